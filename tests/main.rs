@@ -4,6 +4,7 @@ mod support;
 mod tidy;
 
 mod audit;
+mod browser;
 mod catalogue;
 mod certificates;
 mod commands;

@@ -24,7 +24,7 @@ const BANNED: [(&str, &str); 6] = [
 ];
 
 /// What each room may import of the others, and what must be absent from it.
-const FENCES: [(&str, &[&str], &[&str]); 24] = [
+const FENCES: [(&str, &[&str], &[&str]); 25] = [
     ("reasons", &[], &["tokio", "tonic", "prost", "clap"]),
     ("audit", &[], &["tokio", "tonic", "openraft", "sled", "chrono", "rand", "prost"]),
     ("ledger", &[], &["chrono", "tokio", "rand", "tracing", "serde_json", "prost", "openraft"]),
@@ -70,6 +70,14 @@ const FENCES: [(&str, &[&str], &[&str]); 24] = [
         &["openraft", "sled", "tokio"],
     ),
     (
+        "pages",
+        &[
+            "access", "calendar", "client", "identity", "ledger", "nation", "terminal", "wire",
+            "written",
+        ],
+        &["openraft", "sled", "governor", "clap"],
+    ),
+    (
         "node",
         &[
             "access",
@@ -77,6 +85,7 @@ const FENCES: [(&str, &[&str], &[&str]); 24] = [
             "configuration",
             "gateway",
             "identity",
+            "pages",
             "replica",
             "router",
             "store",
@@ -93,6 +102,7 @@ const FENCES: [(&str, &[&str], &[&str]); 24] = [
             "calendar",
             "client",
             "configuration",
+            "identity",
             "ledger",
             "nation",
             "store",
@@ -283,7 +293,10 @@ fn files(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
     for entry in entries {
         let path = entry.expect("an entry of a folder can be read").path();
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        if path.is_dir() && !["target", "generated"].contains(&name) && !name.starts_with('.') {
+        if path.is_dir()
+            && !["target", "generated", "node_modules"].contains(&name)
+            && !name.starts_with('.')
+        {
             found.extend(files(&path, wanted));
         } else if wanted(&path) {
             found.push(path);

@@ -1,4 +1,4 @@
-"""Draws the README's picture from a running demo: where an intensive care bed is free, and the answer
+"""Draws the manual's map from a running demo: where an intensive care bed is free, and the answer
 to one search. Run it with `tests/python/check.sh picture.py 3000 > crates/cupo/demo.svg`."""
 
 import sys

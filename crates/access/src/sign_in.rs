@@ -1,4 +1,5 @@
-//! Signing in once, on a machine that need not have a browser (RFC 8628), and staying signed in.
+//! Signing in once, in a browser (RFC 7636) or on a machine without one (RFC 8628), and staying
+//! signed in.
 
 use crate::Secret;
 use crate::limits::{CODE_PATIENCE, POLL_PAUSE};
@@ -9,7 +10,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// An institution's OpenID Connect provider, asked by a program that it knows by name. It keeps
-/// whoever calls it waiting: it is for commands, not for servers.
+/// whoever calls it waiting: a server asks it on a thread that may block.
 #[derive(Debug)]
 pub struct Provider {
     web: Web,
@@ -21,6 +22,7 @@ pub struct Provider {
 #[derive(Debug, Deserialize)]
 struct Endpoints {
     token_endpoint: String,
+    authorization_endpoint: Option<String>,
     device_authorization_endpoint: Option<String>,
     revocation_endpoint: Option<String>,
 }
@@ -130,6 +132,27 @@ impl Provider {
             }
         }
         Err(SignInError::Expired)
+    }
+
+    /// Where a browser signs in; nowhere if the provider does not offer it.
+    #[must_use]
+    pub fn page(&self) -> Option<&str> {
+        self.endpoints.authorization_endpoint.as_deref()
+    }
+
+    /// The tokens for the code with which a browser came back to `redirect`.
+    ///
+    /// # Errors
+    /// The provider refuses, or does not answer.
+    pub fn redeem(
+        &self,
+        [code, verifier, redirect]: [&str; 3],
+        resource: Option<&str>,
+    ) -> Result<Tokens, SignInError> {
+        let mut form = vec![("grant_type", "authorization_code"), ("code", code)];
+        form.extend([("code_verifier", verifier), ("redirect_uri", redirect)]);
+        form.extend(resource.map(|resource| ("resource", resource)));
+        self.given(self.ask(&self.endpoints.token_endpoint, form)?)
     }
 
     /// New tokens for somebody who signed in before.

@@ -6,6 +6,7 @@
 mod endpoints;
 mod error;
 pub mod limits;
+pub mod proof;
 mod purpose;
 mod reason;
 pub mod records;

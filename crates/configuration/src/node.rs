@@ -47,6 +47,9 @@ pub struct Node {
     /// The sites whose pages may call from a browser, as browsers name them and separated by
     /// commas: `https://citas.example.mx`. Programs need none.
     pub origins: String,
+    /// The file with the name, colour and ways of signing in of its own pages, seen from the
+    /// directory it is started in. Empty for cupo's own look, and signing in by token.
+    pub pages: PathBuf,
     /// How its connections are secured.
     pub tls: Tls,
     /// How much is let in.
@@ -116,6 +119,7 @@ impl Default for Node {
             stop_seconds: 10,
             log: "info,openraft=error".to_owned(),
             origins: String::new(),
+            pages: PathBuf::new(),
             tls: Tls::default(),
             admission: Admission::default(),
             checkpoints: Checkpoints::default(),

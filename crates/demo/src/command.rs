@@ -9,11 +9,12 @@ use super::founding::{Founded, found_cluster, found_nation, session, status};
 use super::layout::Layout;
 use super::logins::Logins;
 use super::notebook::{Notebook, Told};
-use super::people::{admit, judge_by_all};
+use super::people::{admit, citizen, judge_by_all};
 use super::screen::{Picture, Screen};
 use super::servers::{Happening, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
+use client::{Session, records};
 use ledger::words::{Clues, Moment, PersonId};
 use nation::{Habits, Nation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -127,17 +128,15 @@ impl Stage<'_> {
         let founded = found_nation(&desk_session, &self.doors, nation, now).await?;
         judge_by_all(&self.doors).await?;
         let visitor = admit(&desk_session).await?;
-        let ward = founded.wards.first().and_then(|ward| ward.facility.split_once('/'));
-        let facility = ward.and_then(|(_, clues)| Clues::parse(clues).ok());
-        self.logins
-            .sign_in(facility, NonZeroU128::new(u128::from_be_bytes(visitor)).map(PersonId))?;
+        let by_hand = self.sign_in(&desk_session, &founded).await?;
         screen.say(self.welcome(&founded, Uuid::from_bytes(visitor)));
         let figures = Arc::new(Figures::default());
         let notebook = Arc::new(Notebook::default());
         let stop = CancellationToken::new();
         let mut people = JoinSet::new();
         let habits = if self.demo.check { WATCHED } else { LIVELY };
-        let hospitals = Hospital::of(&founded.wards, self.demo.seed, habits);
+        let simulated = founded.wards.iter().filter(|ward| ward.facility != by_hand).cloned();
+        let hospitals = Hospital::of(&simulated.collect::<Vec<_>>(), self.demo.seed, habits);
         for (turn, hospital) in hospitals.into_iter().enumerate() {
             let (doors, figures) = (self.doors.clone(), Arc::clone(&figures));
             people.spawn(hospital.run(doors, turn, figures, stop.clone()));
@@ -153,6 +152,16 @@ impl Stage<'_> {
             return Ok(Exit::Done);
         }
         self.prove(&mut screen, &founded, &notebook).await
+    }
+
+    /// Signs one of each role in, and says where staff work: at a hospital with intensive care,
+    /// whose beds nobody reports but they.
+    async fn sign_in(&self, session: &Session, founded: &Founded) -> Result<String, DemoError> {
+        let intensive = founded.wards.iter().find(|ward| ward.service.contains("intensive"));
+        let facility = intensive.or(founded.wards.first()).map_or("", |ward| &ward.facility);
+        let person = NonZeroU128::new(u128::from_be_bytes(citizen(session).await?)).map(PersonId);
+        self.logins.sign_in(Clues::parse(records::code(facility)).ok(), person)?;
+        Ok(facility.to_owned())
     }
 
     /// What there is to see, and what to try in another terminal, for somebody who permits it.
@@ -177,14 +186,17 @@ impl Stage<'_> {
         );
         let logins = self.logins.directory().display();
         let logins = format!("  {cupo} login --token {logins}/desk.token\n");
+        let pages = self.servers.addresses().into_iter().next().unwrap_or_default();
         Texts {
             es: format!(
-                "{facilities} establecimientos, {beds} camas, {slots} citas. En otra terminal:\n\
+                "{facilities} establecimientos, {beds} camas, {slots} citas.\n\n\
+                 Abre http://{pages}/\n\nO en otra terminal:\n\
                  {commands}  kill -9 PID   # {pids}\n\
                  También se puede iniciar sesión: desk, ward, citizen, operator, auditor.\n{logins}"
             ),
             en: format!(
-                "{facilities} facilities, {beds} beds, {slots} slots. In another terminal:\n\
+                "{facilities} facilities, {beds} beds, {slots} slots.\n\n\
+                 Open http://{pages}/\n\nOr in another terminal:\n\
                  {commands}  kill -9 PID   # {pids}\n\
                  You can also sign in: desk, ward, citizen, operator, auditor.\n{logins}"
             ),

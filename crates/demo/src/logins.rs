@@ -7,6 +7,7 @@ use super::error::DemoError;
 use super::layout::Layout;
 use access::{Authority, Certified, Citizens, Issuer, Login, Outgoing};
 use client::ClientError;
+use identity::{Day, Fresh, PublishedKey, PublishedKeys};
 use ledger::words::{Author, Clues, PersonId, Role};
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
@@ -55,13 +56,14 @@ impl Logins {
         let name = issuer.name();
         let issuers = format!("[[issuer]]\nissuer = \"{name}\"\nkeys = {published:?}\n");
         write(&callers, &format!("trust_loopback = true\n\n{issuers}"))?;
+        let pages = pages(&directory)?;
         for node in layout.nodes() {
             let certified = Certified::Node { cluster: cluster.clone(), node: node.number };
             let issued = authority.issue(certified, &[], DAYS).map_err(ClientError::from)?;
             let text = fs::read_to_string(&node.config)?;
             let own = format!(
-                "callers = {callers:?}\n{text}\n[tls]\ncertificate = {:?}\nkey = {:?}\n\
-                 authorities = {:?}\nrevoked = {:?}\n",
+                "callers = {callers:?}\npages = {pages:?}\n{text}\n[tls]\ncertificate = {:?}\n\
+                 key = {:?}\nauthorities = {:?}\nrevoked = {:?}\n",
                 issued.file,
                 issued.file.with_extension("key"),
                 authority.file(),
@@ -121,6 +123,25 @@ impl Layout {
     pub(crate) fn logins(&self) -> PathBuf {
         self.cluster_file().with_file_name(DIRECTORY)
     }
+}
+
+/// Writes the settings of the pages: they offer these logins, and sign and check credentials. The
+/// key is the same each time, as that of identifiers is: a demo's people are nobody.
+fn pages(directory: &Path) -> io::Result<PathBuf> {
+    let signer = identity::Issuer::generate(&Fresh::new(*b"the key of a demo proves nothing"));
+    let today = i32::from(ledger::words::Day::of(client::records::now()).0);
+    let until = Day(today + i32::from(DAYS));
+    let published = PublishedKey::of(&signer, Day(today - 1), until, until)
+        .and_then(|key| PublishedKeys::new(vec![key]));
+    write(
+        &directory.join("credential-keys.toml"),
+        &published.map_err(io::Error::other)?.to_text(),
+    )?;
+    write(&directory.join("credential.key"), &signer.to_text())?;
+    let file = directory.join("pages.toml");
+    let said = "trial_logins = \".\"\ncredential_keys = \"credential-keys.toml\"\n\
+                credential_signing_key = \"credential.key\"\n";
+    write(&file, said).map(|()| file)
 }
 
 /// Writes a file that only its owner may read.

@@ -70,6 +70,22 @@ pub async fn admit(session: &Session) -> Result<Person, ClientError> {
         label: Uuid::now_v7().simple().to_string(),
     };
     let person = v1::person_reference::Person::Temporary(newcomer);
+    let number = register(session, person).await?;
+    let grant = permission(Bytes::copy_from_slice(&number));
+    let granted = insist(|| {
+        session.ask(|asked: Asked| {
+            let request = asked.request(grant.clone());
+            async move { ConsentServiceClient::new(asked.channel).grant_consent(request).await }
+        })
+    });
+    granted.await?;
+    Ok(number)
+}
+
+async fn register(
+    session: &Session,
+    person: v1::person_reference::Person,
+) -> Result<Person, ClientError> {
     let register = v1::RegisterPersonRequest {
         person: Some(v1::PersonReference { person: Some(person), ..Default::default() }),
         author: Some(DESK),
@@ -83,15 +99,33 @@ pub async fn admit(session: &Session) -> Result<Person, ClientError> {
         })
     });
     let number = known.await?.number;
-    let grant = permission(number.clone());
-    let granted = insist(|| {
-        session.ask(|asked: Asked| {
-            let request = asked.request(grant.clone());
-            async move { ConsentServiceClient::new(asked.channel).grant_consent(request).await }
-        })
-    });
-    granted.await?;
     Person::try_from(&number[..]).map_err(|_| ClientError::Incomplete { what: "number" })
+}
+
+/// The CURP of nobody: the citizen who is signed in.
+const CITIZEN: &str = "XEXA400101HDFBBB01";
+
+/// Enters the citizen who is signed in, with a credential. They have permitted nothing yet.
+///
+/// # Errors
+/// When the cluster refuses, or nobody answers however often it is asked.
+pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
+    let number = register(session, v1::person_reference::Person::Curp(CITIZEN.to_owned())).await?;
+    let person = Some(v1::person_reference::Person::Curp(CITIZEN.to_owned()));
+    let issue = v1::ChangeCredentialRequest {
+        person: Some(v1::PersonReference { person, ..Default::default() }),
+        change: v1::change_credential_request::Change::Issue.into(),
+        author: Some(DESK),
+        request_id: Uuid::now_v7().to_string(),
+        ..Default::default()
+    };
+    let issued = session.ask(|asked: Asked| {
+        let request = asked.request(issue.clone());
+        async move { PeopleServiceClient::new(asked.channel).change_credential(request).await }
+    });
+    // On the data of an earlier demo they have one; and without one, their page says so.
+    drop(issued.await);
+    Ok(number)
 }
 
 /// Somebody's word that they may be booked anywhere, given at a counter.

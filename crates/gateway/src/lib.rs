@@ -13,6 +13,7 @@
 //! served.
 
 mod admission;
+mod changes;
 mod changing;
 mod complaint;
 mod connections;
@@ -37,11 +38,14 @@ mod search;
 mod serve;
 mod services;
 mod settings;
+mod site;
 mod slots;
 mod standing;
 mod streams;
 mod touched;
 
+pub use changes::Changes;
 pub use connections::{Connection, Visitor, connections};
 pub use serve::{Gateway, ServeError};
 pub use settings::{Attestation, Budget, Settings};
+pub use site::Site;

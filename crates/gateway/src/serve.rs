@@ -1,6 +1,7 @@
 //! Serving: the services behind admission, on one listener, until the node stops.
 
 use crate::admission::{Admission, AdmissionLayer};
+use crate::changes::Changes;
 use crate::connections::connections;
 use crate::edge::Edge;
 use crate::json::Front;
@@ -16,6 +17,7 @@ use crate::services::{
     Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, People, Policies, Referrals,
 };
 use crate::settings::Settings;
+use crate::site::Site;
 use prost::Message;
 use prost_types::FileDescriptorSet;
 use replica::{Clock, Replica};
@@ -75,6 +77,7 @@ pub enum ServeError {
 pub struct Gateway {
     edge: Arc<Edge>,
     closing: watch::Sender<bool>,
+    site: Option<Arc<dyn Site>>,
 }
 
 impl Gateway {
@@ -91,7 +94,13 @@ impl Gateway {
             closing: closing.subscribe(),
             settings,
         };
-        Self { edge: Arc::new(edge), closing }
+        Self { edge: Arc::new(edge), closing, site: None }
+    }
+
+    /// Serves pages as well, made with what tells their screens of changes.
+    #[must_use]
+    pub fn with_site<S: Site>(self, site: impl FnOnce(Changes) -> S) -> Self {
+        Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.edge))))), ..self }
     }
 
     /// Everything that is served, behind admission: the services, health and reflection.
@@ -179,7 +188,7 @@ impl Gateway {
             drop(closing.wait_for(|closing| *closing).await);
         };
         let settings = &self.edge.settings;
-        let front = Front::new(routes, Arc::clone(&self.edge));
+        let front = Front::new(routes, Arc::clone(&self.edge), self.site.clone());
         let serving = server(settings).serve_with_incoming_shutdown(front, incoming, stopped);
         tokio::pin!(serving);
         tokio::pin!(shutdown);

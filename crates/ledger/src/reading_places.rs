@@ -2,7 +2,7 @@
 
 use crate::ledger::Ledger;
 use crate::words::{
-    Commitment, CommitmentId, Moment, Place, ServiceClass, ServiceId, Status, Vacancy,
+    Commitment, CommitmentId, Moment, PersonId, Place, ServiceClass, ServiceId, Status, Vacancy,
 };
 use alloc::vec::Vec;
 
@@ -13,6 +13,11 @@ impl Ledger {
     #[must_use]
     pub fn in_the_way(&self, id: CommitmentId) -> Vec<CommitmentId> {
         self.state().in_the_way(id)
+    }
+
+    /// The live holds and bookings of somebody, under all of their numbers.
+    pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
+        self.state().owned_by(person)
     }
 
     /// Services of a class that have room: a free bed, or slots at all.

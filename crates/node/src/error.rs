@@ -69,6 +69,9 @@ pub enum StartError {
         #[source]
         problem: TableError,
     },
+    /// The settings of the pages are wrong.
+    #[error(transparent)]
+    Pages(#[from] pages::SettingsError),
     /// The files of TLS are wrong.
     #[error(transparent)]
     Tls(#[from] FileError),
@@ -124,6 +127,7 @@ impl Explain for StartError {
             ),
             Self::Callers { file, problem } => callers(file, problem),
             Self::MeasuredWays { file, problem } => ways(file, problem),
+            Self::Pages(error) => error.explain(),
             Self::Tls(error) => tls(error),
             Self::Threads(error) => Explanation::new(
                 Exit::Other,

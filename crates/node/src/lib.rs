@@ -12,6 +12,7 @@ pub mod limits;
 mod node;
 mod notice;
 pub mod restore;
+mod site;
 mod transport;
 mod ways;
 
@@ -43,7 +44,7 @@ pub fn run(read: &Configuration) -> Result<Exit, StartError> {
     Ok(exit)
 }
 
-/// Checks the files of a node's TLS, as its start does.
+/// Checks the files of a node's TLS and pages, as its start does.
 ///
 /// # Errors
 /// What is wrong with them.
@@ -51,7 +52,7 @@ pub fn check(read: &Configuration) -> Result<(), StartError> {
     if let Some((files, node)) = node::tls(read) {
         access::Tls::check(&files, &node)?;
     }
-    Ok(())
+    site::settings(read).map(drop)
 }
 
 /// Sends the log to stderr; a terminal gets colours unless `NO_COLOR` says otherwise.

@@ -4,7 +4,7 @@ use super::data::Data;
 use super::descriptors;
 use super::ending::{self, Asked};
 use super::error::StartError;
-use super::{keys, ways};
+use super::{keys, site, ways};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{Passport, PeerClient, PeerServer};
@@ -32,6 +32,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     let mut asked = Asked::new().map_err(StartError::Threads)?;
     let identity_keys = keys::read(&read.node.identity_keys)?;
     let (measured_ways, logins) = (ways::read(&read.node.measured_ways)?, keys::logins(read)?);
+    let pages = site::settings(read)?;
     let tls = tls(read).map(|(files, node)| Tls::open(files, node)).transpose()?;
     let Data { disk, index, store, signer, lock: _lock } = Data::open(read)?;
     let address = read.node.listen;
@@ -40,11 +41,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
 
     let node = read.node.node;
     let passport = Passport::new(&read.cluster, node);
-    let members = read.cluster.members.iter();
-    let addresses = members.map(|one| (NodeId(one.node), one.address.to_string())).collect();
-    let offset = read.cluster.peer_port_offset;
-    let network =
-        Arc::new(PeerClient::new(passport.clone(), offset, addresses).secured(tls.clone()));
+    let network = Arc::new(peer_client(read, passport.clone()).secured(tls.clone()));
     let parts = Parts::new(disk, index, network, Arc::new(|reason| ending::fatal(&reason)));
     let mut settings = settings(read, store);
     settings.identity_keys = identity_keys.as_deref().map(Keys::fingerprints).unwrap_or_default();
@@ -66,6 +63,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
         ..edge_settings(read, signer)
     };
     let edge = Gateway::new(replica.clone(), replica.clock(), edge_settings);
+    let edge = edge.with_site(|changes| site::new(pages, replica.clock(), changes));
     let edge = tokio::spawn(edge.serve(callers, no_callers.clone().cancelled_owned()));
     let (address, peers) = (address.to_string(), peers.to_string());
     Notice::Listening { node, address, peers }.tell(language);
@@ -103,6 +101,12 @@ pub(super) fn tls(read: &Configuration) -> Option<(TlsFiles, Certified)> {
     let configuration::Tls { certificate, key, authorities, revoked } = read.node.tls.clone();
     let node = Certified::Node { cluster: read.cluster.name.clone(), node: read.node.node };
     read.node.has_tls().then_some((TlsFiles { certificate, key, authorities, revoked }, node))
+}
+
+fn peer_client(read: &Configuration, passport: Passport) -> PeerClient {
+    let members = read.cluster.members.iter();
+    let addresses = members.map(|one| (NodeId(one.node), one.address.to_string())).collect();
+    PeerClient::new(passport, read.cluster.peer_port_offset, addresses)
 }
 
 async fn listen(address: SocketAddr) -> Result<TcpListener, StartError> {

@@ -12,6 +12,7 @@ mod date;
 pub mod findings;
 pub mod hours;
 pub mod import;
+pub mod need;
 mod plain;
 pub mod policy;
 mod state;

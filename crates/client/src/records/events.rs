@@ -28,6 +28,13 @@ sheet! {
     }
 }
 
+/// What happened, and how it stands since, as words.
+#[must_use]
+pub fn happened(event: &v1::Event) -> [Cell; 2] {
+    let Told { kind, status, .. } = told(event.happening.as_ref());
+    [kind, status]
+}
+
 /// What is told of a happening, whatever kind it is.
 #[derive(Default)]
 pub(super) struct Told {

@@ -25,7 +25,7 @@ pub use cluster::{
     MEMBER, MEMBER_LEVEL, MEMBERSHIP, SNAPSHOT, Standing, VERIFIED, member, member_level,
     membership, snapshot, verified,
 };
-pub use events::{EVENT, event};
+pub use events::{EVENT, event, happened};
 pub use explanations::{DECISION, EXPLANATION, decided, decision, explanation, parts};
 pub use facilities::{
     CAPACITY, FACILITY, OFFER, SERVICE, WHOLE, WITH_OFFER, capacity, facility, offers, service,

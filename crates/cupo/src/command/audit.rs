@@ -5,9 +5,10 @@ use super::audit_tail::AuditTail;
 use super::context::Page;
 use super::{Context, Failure, audit_file, audit_tail};
 use crate::messages::{Help, Notice};
-use audit::{Consistency, Hash, Inclusion, SignedHead, leaf};
+use audit::SignedHead;
 use bytes::Bytes;
 use clap::Subcommand;
+use client::proof::{holds, read};
 use client::{Asked, ClientError, records};
 use std::path::PathBuf;
 use terminal::{Exit, say};
@@ -143,18 +144,6 @@ fn agree(heads: &[SignedHead]) -> bool {
     })
 }
 
-/// A head whose signature holds and is over what the message says.
-fn read(message: &v1::SignedHead) -> Option<SignedHead> {
-    let signed = SignedHead::parse(&message.text).ok()?;
-    let head = &signed.head;
-    let same = (head.revision, head.batches, head.events)
-        == (message.revision, message.batch_count, message.event_count)
-        && message.root[..] == head.root
-        && message.chain[..] == head.chain
-        && message.public_key[..] == signed.key;
-    (same && signed.holds()).then_some(signed)
-}
-
 async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
     let request = v1::WhoSawRequest {
         person: Bytes::copy_from_slice(person.as_bytes()),
@@ -187,29 +176,4 @@ async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<E
     let holds = holds(&proof, revision, since);
     context.thing(&records::PROOF, &records::proof(&proof, holds))?;
     Ok(if holds { Exit::Done } else { Exit::Other })
-}
-
-/// Whether a proof shows what was asked, by the head's signature alone.
-fn holds(proof: &v1::ProveResponse, revision: u64, since: Option<u64>) -> bool {
-    let Some(head) = proof.head.as_ref().and_then(read) else { return false };
-    let Ok(chain) = Hash::try_from(&proof.chain[..]) else { return false };
-    let hashes = |list: &[Bytes]| -> Option<Vec<Hash>> {
-        let bounded = list.len() <= audit::limits::PROOF_HASHES_MAX;
-        bounded.then(|| list.iter().map(|hash| Hash::try_from(&hash[..]).ok()).collect())?
-    };
-    let Some(path) = hashes(&proof.inclusion) else { return false };
-    let inclusion = Inclusion { index: proof.leaf, size: head.head.batches, path };
-    let own = leaf(proof.first, proof.last, &chain);
-    let is_in = (proof.first..=proof.last).contains(&revision)
-        && inclusion.root(&own) == Some(head.head.root);
-    let continues = || {
-        let earlier = proof.since.as_ref().and_then(read)?;
-        let path = hashes(&proof.consistency)?;
-        let (from, to) = (earlier.head.batches, head.head.batches);
-        let consistency = Consistency { from, to, path };
-        // Nothing is every journal's beginning.
-        let nothing = from == 0 && earlier.head.events == 0;
-        Some(nothing || consistency.holds(&earlier.head.root, &head.head.root))
-    };
-    is_in && (since.is_none() || continues() == Some(true))
 }

@@ -199,6 +199,8 @@ pub struct ReferralList {
     pub stage: Option<i32>,
     #[arg(long, help = say(["Solo las que agotaron su tiempo", "Only those whose time ran out"]))]
     pub escalated: bool,
+    #[arg(long, help = say(["Sin decir de quién son", "Without saying whose they are"]))]
+    pub without_people: bool,
     #[arg(long, value_name = "OC", value_parser = values::state,
         help = say(Help::StateFilter))]
     pub state: Option<String>,
@@ -439,6 +441,7 @@ async fn list(context: &Context, wanted: &ReferralList) -> Result<Exit, Failure>
         asked: facility(wanted.asked),
         stage: wanted.stage.unwrap_or_default(),
         escalated: wanted.escalated,
+        without_people: wanted.without_people,
         page_size: wanted.page.page_size,
         page_token: wanted.page.page_token.clone(),
         consistency: None,

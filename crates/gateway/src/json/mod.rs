@@ -24,6 +24,7 @@ use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::language;
 use crate::limits::HEADER_BYTES_MAX;
+use crate::site::Site;
 use futures::future::Either;
 use paths::Paths;
 use prost::bytes::Bytes;
@@ -60,13 +61,14 @@ struct Door {
     routes: Routes,
     paths: Paths,
     edge: Arc<Edge>,
+    site: Option<Arc<dyn Site>>,
 }
 
 impl Front {
     /// The services of gRPC, and the ways to them by HTTP.
-    pub fn new(routes: Routes, edge: Arc<Edge>) -> Self {
+    pub fn new(routes: Routes, edge: Arc<Edge>, site: Option<Arc<dyn Site>>) -> Self {
         let routes = routes.prepare();
-        let door = Door { routes: routes.clone(), paths: Paths::of(&POOL), edge };
+        let door = Door { routes: routes.clone(), paths: Paths::of(&POOL), edge, site };
         Self { grpc: GrpcWebLayer::new().layer(routes), door: Arc::new(door) }
     }
 }
@@ -90,6 +92,10 @@ impl Service<Request<Body>> for Front {
         }
         let (mut grpc, door) = (self.grpc.clone(), Arc::clone(&self.door));
         Either::Right(Box::pin(async move {
+            let site = door.site.as_ref().filter(|site| site.takes(&request));
+            if let Some(site) = site.filter(|_| headers_fit(&request)) {
+                return Ok(site.answer(door.routes.clone(), request).await);
+            }
             let allowed = &door.edge.settings.origins;
             let origin = match origin::asked(request.headers(), allowed) {
                 Ok(origin) => origin,
@@ -117,10 +123,7 @@ impl Service<Request<Body>> for Front {
 
 impl Door {
     async fn answer(&self, request: Request<Body>) -> Response<axum::body::Body> {
-        let headers = request.headers();
-        let size: usize =
-            headers.iter().map(|(name, value)| name.as_str().len() + value.len()).sum();
-        if size > HEADER_BYTES_MAX as usize {
+        if !headers_fit(&request) {
             return refuse(&request, &Complaint::message_too_large(HEADER_BYTES_MAX as usize));
         }
         // Whoever asks for the head alone is answered in full: the transport leaves out the rest.
@@ -166,6 +169,11 @@ impl Door {
             _ => return None,
         })
     }
+}
+
+fn headers_fit(request: &Request<Body>) -> bool {
+    let sizes = request.headers().iter().map(|(name, value)| name.as_str().len() + value.len());
+    sizes.sum::<usize>() <= HEADER_BYTES_MAX as usize
 }
 
 /// Characters of an unknown path that a refusal repeats.

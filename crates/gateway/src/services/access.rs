@@ -73,6 +73,7 @@ fn caller(edge: &Edge, call: &Call) -> v1::GetCallerResponse {
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
         person: request::person_bytes(who.person),
         proof: proof.into(),
+        verified: login.is_some_and(|login| login.verified),
         issue_time: login.filter(|login| login.issued > 0).and_then(|login| moment(login.issued)),
         expire_time: login.and_then(|login| moment(login.until)),
     }

@@ -82,7 +82,9 @@ async fn who_saw(
     let limit = pages::size(asked.page_size, PAGE_ENTRIES_MAX)?;
     let after = history::after(&asked.page_token)?;
     let (author, institution_code) = (asked.author.as_ref(), &asked.institution_code);
+    let asked_at = edge.replica.look_up(|view| view.revision());
     edge.look_back(call, person, Looker { author, institution_code }).await?;
+    history::followed(edge, asked_at).await;
     let (replica, numbers) = (edge.replica.clone(), edge.replica.view().numbers_of(person));
     let read = move || replica.seen(numbers[0], &numbers[1..], after.as_ref(), limit);
     let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;

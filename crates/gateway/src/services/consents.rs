@@ -4,6 +4,7 @@ use crate::admission::Call;
 use crate::complaint::Complaint;
 use crate::disclosure::Looker;
 use crate::edge::{Changed, Edge};
+use crate::limits::PAGE_SIZE_MAX;
 use ledger::acts::{Answer, AnswerConsentRequest, DecideBooking, GrantConsent, RevokeConsent};
 use ledger::words::{ConsentId, ConsentRequestId, Purpose};
 use ledger::{Act, Done, View};
@@ -150,15 +151,14 @@ async fn list(
     let (id, _) = view.person(whom.find("person", &view)?)?;
     let consents = view.consents_of(id);
     let requests = view.consent_requests_of(id);
-    let undecided = view
-        .undecided_of(id)
-        .filter_map(|id| view.commitment(id).map(|found| commitment::message(&view, id, found)));
+    let told = |id| view.commitment(id).map(|found| commitment::message(&view, id, found));
     Ok(v1::GetPermissionsResponse {
         consents: consents.map(|(id, found)| person::consent_message(&view, id, found)).collect(),
         requests: requests
             .map(|(id, found)| person::consent_request_message(&view, id, found))
             .collect(),
-        undecided: undecided.collect(),
+        undecided: view.undecided_of(id).filter_map(told).collect(),
+        commitments: view.owned_by(id).filter_map(told).take(PAGE_SIZE_MAX).collect(),
         orders: view.orders_of(id).map(|(id, found)| person::order_message(id, found)).collect(),
         revision: view.revision().0,
     })

@@ -66,7 +66,7 @@ pub(super) async fn page(
 
 /// Waits a moment until the history has taken in what there was when it was asked for: who has just
 /// booked finds it there. It comes from the journal, which is written a little later.
-async fn followed(edge: &Edge, revision: Revision) {
+pub(super) async fn followed(edge: &Edge, revision: Revision) {
     for _ in 0..FOLLOWED_LOOKS {
         if edge.replica.history_revision().is_none_or(|known| known >= revision) {
             return;

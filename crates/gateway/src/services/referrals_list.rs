@@ -10,7 +10,7 @@ use crate::pages::{self, Room};
 use crate::relation::{Care, Touched};
 use ledger::View;
 use ledger::words::{
-    FacilityId, Moment, Offer, OfferAnswer, Referral, ReferralId, Role, ServiceId, Stage,
+    FacilityId, Moment, Offer, OfferAnswer, PersonId, Referral, ReferralId, Role, ServiceId, Stage,
 };
 use router::Atlas;
 use std::collections::BTreeSet;
@@ -70,7 +70,12 @@ pub(super) async fn referrals(
     } else {
         keyed(view.referrals_from(ReferralId(from[2])), by_number, from)
     };
-    let (referrals, next) = page(edge, call, &view, walk, size, fits);
+    let (mut referrals, people, next) = page(&view, walk, size, fits);
+    if of.without_people {
+        referrals.iter_mut().for_each(|one| one.person.clear());
+    } else {
+        edge.listed(call, people);
+    }
     let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
     Ok(v1::ListReferralsResponse { referrals, next_page_token, revision })
 }
@@ -100,7 +105,8 @@ pub(super) async fn returns(
     };
     let owed = view.referrals_at(Stage::ReturnOwed);
     let walk = keyed(owed, |found| [0, found.since.micros()], from);
-    let (referrals, next) = page(edge, call, &view, walk, size, fits);
+    let (referrals, people, next) = page(&view, walk, size, fits);
+    edge.listed(call, people);
     let (next_page_token, revision) = (next_page(&view, next, filter), view.revision().0);
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision })
 }
@@ -192,15 +198,14 @@ fn keyed<'a>(
     Box::new(all.skip_while(move |(key, ..)| *key < from))
 }
 
-/// A page, and where the next one begins; what fits nothing does not walk the nation at once.
+/// A page, whom it names, and where the next one begins; what fits nothing does not walk the nation
+/// at once.
 fn page(
-    edge: &Edge,
-    call: &Call,
     view: &View,
     walk: Walk<'_>,
     size: usize,
     fits: impl Fn(&Referral) -> bool,
-) -> (Vec<v1::Referral>, Option<Order>) {
+) -> (Vec<v1::Referral>, Vec<PersonId>, Option<Order>) {
     let (mut page, mut people, mut room, mut next) = (vec![], vec![], Room::new(size), None);
     for (looked_at, (key, id, found)) in walk.enumerate() {
         let told = fits(found).then(|| referral_message::brief(view, id, found));
@@ -211,6 +216,5 @@ fn page(
         people.extend(told.as_ref().and(found.person));
         page.extend(told);
     }
-    edge.listed(call, people);
-    (page, next)
+    (page, people, next)
 }

@@ -409,6 +409,9 @@ async fn whoever_refuses_is_passed_over_and_lists_tell_what_is_where() {
     let all = v1::ListReferralsRequest { page_size: 1, ..Default::default() };
     let page = client.list_referrals(all.clone()).await.expect("it reads").into_inner();
     assert_eq!(page.referrals[0].id, made.id);
+    let board = v1::ListReferralsRequest { without_people: true, ..all.clone() };
+    let board = client.list_referrals(board).await.expect("it reads").into_inner();
+    assert_eq!([&page, &board].map(|page| page.referrals[0].person.len()), [16, 0]);
     let rest = v1::ListReferralsRequest { page_token: page.next_page_token, ..all };
     assert_eq!(list(&mut client, rest).await, [second]);
     let late = v1::ListReferralsRequest { escalated: true, ..Default::default() };

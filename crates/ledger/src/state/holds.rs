@@ -114,7 +114,8 @@ impl State {
         }
     }
 
-    fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
+    /// The live holds and bookings of somebody, under all of their numbers.
+    pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.numbers_of(person).flat_map(|number| {
             let from = self.owned.range((number, CommitmentId(0))..);
             from.take_while(move |(other, _)| *other == number).map(|(_, id)| *id)

@@ -3131,6 +3131,8 @@ pub struct GetCallerResponse {
     pub issue_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "7")]
     pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "8")]
+    pub verified: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EndLoginsRequest {
@@ -11536,6 +11538,8 @@ pub struct GetPermissionsResponse {
     pub orders: ::prost::alloc::vec::Vec<Order>,
     #[prost(uint64, tag = "5")]
     pub revision: u64,
+    #[prost(message, repeated, tag = "6")]
+    pub commitments: ::prost::alloc::vec::Vec<Commitment>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct AnswerConsentRequestRequest {
@@ -14938,6 +14942,8 @@ pub struct ListReferralsRequest {
     pub consistency: ::core::option::Option<Consistency>,
     #[prost(string, tag = "8")]
     pub state: ::prost::alloc::string::String,
+    #[prost(bool, tag = "9")]
+    pub without_people: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ListReferralsResponse {

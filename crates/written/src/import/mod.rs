@@ -24,6 +24,7 @@ mod import_test;
 
 pub use catalogue::{Catalogue, Finding, Remark};
 pub use feed::read_feed;
+pub use institutions::institution_name;
 pub use known::{Known, known_profile};
 pub use remark::{Problem, Refusal};
 pub use send::{BATCH_ROWS, import_batch, put_institutions};

@@ -1,0 +1,35 @@
+//! Puts the pages on the gateway's port. Neither crate knows the other, so they build side by side.
+
+use crate::error::StartError;
+use configuration::Configuration;
+use futures::future::BoxFuture;
+use gateway::{Changes, Site};
+use pages::{Pages, Settings};
+use replica::Clock;
+use std::sync::Arc;
+use tonic::body::Body;
+use tonic::codegen::http::{Request, Response};
+use tonic::service::Routes;
+
+/// What a node's file says of its pages.
+pub(super) fn settings(read: &Configuration) -> Result<Settings, StartError> {
+    let file = &read.node.pages;
+    Ok(if file.as_os_str().is_empty() { Settings::default() } else { Settings::read(file)? })
+}
+
+/// The pages of a node.
+pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: Changes) -> impl Site {
+    Served(Pages::new(settings, move || clock.now(), move |name| changes.of(name)))
+}
+
+struct Served(Pages);
+
+impl Site for Served {
+    fn takes(&self, request: &Request<Body>) -> bool {
+        Pages::takes(request)
+    }
+
+    fn answer(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>> {
+        self.0.answer(services, request)
+    }
+}

@@ -1,0 +1,144 @@
+// Every page works without this. It adds live updates, running clocks, arrow keys and drafts.
+
+/** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
+const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
+const [main] = all("main");
+
+// Ages run on from the cluster's time, whatever this machine's clock says.
+const skew = Number(main.dataset.now) - Date.now() / 1000;
+function age() {
+  for (const one of all("[data-since]")) {
+    const s = Math.max(0, Date.now() / 1000 + skew - Number(one.dataset.since));
+    const [by, unit] =
+      s < 120 ? [1, "s"] : s < 7200 ? [60, "min"] : s < 172800 ? [3600, "h"] : [86400, "d"];
+    one.textContent = `${Math.floor(s / by)} ${unit}`;
+  }
+}
+
+/** What markup says, apart from the forms' identities and the clocks. @param {string} html */
+const meaning = (html) =>
+  html.replace(/name="request" value="[^"]*"|(data-since="\d+">)[^<]*/g, "$1");
+
+/** The same for a control, so that the cursor never moves to another patient's. @param {Element} one */
+const control = (one) =>
+  one.getAttribute("href") ?? meaning((one.closest("form")?.outerHTML ?? "") + one.outerHTML);
+
+/** @param {HTMLElement} part @param {HTMLElement} next */
+function replace(part, next) {
+  for (const { id } of all("details[open]", part)) all(`#${id}`, next)[0]?.setAttribute("open", "");
+  if (meaning(part.innerHTML) === meaning(next.innerHTML)) {
+    const fresh = all("[name=request]", next);
+    for (const [nth, one] of all("[name=request]", part).entries()) one.replaceWith(fresh[nth]);
+    return;
+  }
+  const active = document.activeElement;
+  const had = active && part.contains(active) && control(active);
+  const scrolled = all(".table", part).map((one) => one.scrollLeft);
+  part.replaceChildren(...next.childNodes);
+  for (const [nth, one] of all(".table", part).entries()) one.scrollLeft = scrolled[nth];
+  if (!had) return;
+  const same = all("a, button, summary, [tabindex]", part).find((one) => control(one) === had);
+  (same ?? all("[autofocus]", part)[0])?.focus({ preventScroll: true });
+}
+
+/** @param {string} address */
+function live(address) {
+  /** @type {EventSource | undefined} */
+  let stream;
+  let [heard, pressed, due, busy, failed] = [0, 0, false, false, false];
+  async function renew() {
+    if (!due || busy) return;
+    [due, busy] = [false, true];
+    try {
+      const answer = await fetch(location.href, { signal: AbortSignal.timeout(15000) });
+      if (answer.redirected) location.assign(answer.url);
+      const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+      failed = !answer.ok;
+      // Nothing moves under a finger.
+      if (Date.now() - pressed < 700) due = true;
+      else if (!failed)
+        for (const one of all("[data-live]")) replace(one, page.getElementById(one.id) ?? one);
+    } catch {
+      failed = true;
+    }
+    busy = false;
+    due ||= failed;
+  }
+  // A hidden tab gives its connection back: over HTTP/1.1 a browser has six.
+  function open() {
+    stream?.close();
+    if (document.hidden) return;
+    heard = Date.now();
+    stream = new EventSource(address);
+    stream.onmessage = ({ data }) => {
+      heard = Date.now();
+      due ||= data === "changed";
+      renew();
+    };
+    stream.onerror = () => {
+      due = true;
+    };
+  }
+  open();
+  document.addEventListener("visibilitychange", open);
+  addEventListener("pointerdown", () => {
+    pressed = Date.now();
+  });
+  setInterval(() => {
+    if (document.hidden) return;
+    const closed = stream?.readyState === EventSource.CLOSED;
+    all("#stale")[0].hidden = !failed && !closed;
+    if (Date.now() - heard > (closed ? 5000 : 45000)) {
+      due = true;
+      open();
+    }
+    renew();
+  }, 1000);
+}
+
+addEventListener("keydown", (event) => {
+  // A key that is held down takes no second step.
+  if (event.key === "Enter" && event.repeat) event.preventDefault();
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (!step || !document.body.matches(".desk")) return;
+  const stops = all(".line, .rows > li");
+  const next = stops[stops.findIndex((one) => one.contains(document.activeElement)) + step];
+  if (!next) return;
+  event.preventDefault();
+  (all("[required], button", next)[0] ?? all("a", next)[0])?.focus();
+});
+
+addEventListener("click", ({ target }) => {
+  if (!(target instanceof HTMLElement)) return;
+  if ("print" in target.dataset) print();
+  const { locate } = target.dataset;
+  if (!locate) return;
+  navigator.geolocation.getCurrentPosition(
+    // To about a kilometre: not their door.
+    ({ coords }) =>
+      location.assign(
+        `${location.search}&near=${coords.latitude.toFixed(2)},${coords.longitude.toFixed(2)}`,
+      ),
+    () => target.replaceChildren(locate),
+    { timeout: 15000 },
+  );
+});
+
+for (const input of document.querySelectorAll("input")) {
+  if (input.type === "file") {
+    input.onchange = async () => {
+      const text = await input.files?.[0]?.slice(0, 16384).text();
+      for (const area of document.querySelectorAll("textarea")) area.value = text ?? "";
+    };
+  } else if (input.id === "need") {
+    // What was typed of a need outlasts an interruption. A card is never stored.
+    const key = `need ${new FormData(input.form ?? undefined).get("case")}`;
+    input.value ||= sessionStorage.getItem(key) ?? "";
+    input.oninput = () => sessionStorage.setItem(key, input.value);
+  } else if (input.autofocus) {
+    if (input.defaultValue && input.value === input.defaultValue) input.select();
+  }
+}
+
+setInterval(age, 1000);
+if (main.dataset.stream) live(main.dataset.stream);

@@ -1,0 +1,300 @@
+//! An auditor's pages: one search, and who saw or decided what.
+
+use crate::calls::{Directory, reference};
+use crate::cases::Case;
+use crate::failure::{Answer, Failure};
+use crate::fields::{Fields, with};
+use crate::forms::{self, Line};
+use crate::limits::{EVENTS_SHOWN, REVISIONS_READ};
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{card, events, frame, receipt, when};
+use calendar::Zone;
+use client::records::{self, NO_PLACE};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::request::author_text;
+use wire::v1::event::Happening;
+use wire::v1::{self, person_change};
+use written::values;
+
+catalogue! {
+    Text {
+        Title: "Buscar en el registro" | "Search the journal";
+        Label: "Persona, reserva, establecimiento o personal"
+            | "Person, booking, facility or clerk";
+        Hint: "Una CURP o credencial, un folio, una CLUES, o desk:17. Tu búsqueda queda registrada."
+            | "A CURP or credential, a booking's number, a CLUES, or desk:17. Searches are logged.";
+        Search: "Buscar" | "Search";
+        Unknown: "No es un folio, una CLUES ni personal; y como persona: {}"
+            | "It is no booking, CLUES or clerk; and as a person: {}";
+        Forgotten: "Una dirección no dice de quién se trata: busca a la persona otra vez."
+            | "An address does not say whom it is about: search for the person again.";
+        Owed: "Urgencias sin justificar" | "Emergencies that owe a justification";
+        Due: "vence el {}" | "due on {}";
+        Overdue: "atrasada" | "overdue";
+        Withdrawn: "Permisos retirados" | "Permissions that were withdrawn";
+        Person: "Una persona" | "A person";
+        Booking: "Folio {}" | "Booking {}";
+        Newest: "Lo más reciente primero" | "The newest first";
+        Read: "Se leyeron los asientos {} a {}." | "Entries {} to {} were read.";
+        Nothing: "No se encontró nada." | "Nothing was found.";
+        Until: "Hasta (hora de la Ciudad de México)" | "Until (Mexico City time)";
+        Older: "Ver lo anterior" | "See older ones";
+        More: "Ver más" | "See more";
+        When: "Cuándo" | "When";
+        Who: "Quién" | "Who";
+        What: "Qué" | "What";
+        Right: "Fundamento" | "Legal basis";
+        Proof: "Prueba" | "Proof";
+        Whose: "Ver a la persona" | "See the person";
+    }
+}
+
+routes! {
+    GET "" => home;
+    POST "" => search;
+    GET "person" => person;
+    GET "booking" => booking;
+    GET "journal" => journal;
+    GET "owed" => owed;
+    GET "receipt" => receipt::download;
+    GET "verify" => receipt::page;
+    POST "verify" => receipt::page;
+}
+
+async fn home(visit: &Visit<'_>) -> Answer {
+    first_page(visit, None).await
+}
+
+async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
+    let trial = card::of_trial(visit).await;
+    let (label, hint) = (visit.say(Text::Label), visit.say(Text::Hint));
+    let (value, button) = (visit.fields.text("what"), visit.say(Text::Search));
+    let line = Line { name: "what", label, hint, value, wrong, button };
+    let lists = [
+        (visit.say(Text::Owed), "owed"),
+        (visit.say(Text::Withdrawn), "journal"),
+        (visit.say(receipt::Text::Check), "verify"),
+    ];
+    let body = html! {
+        (forms::form(HOME, Fields::default(), html! { (line) }))
+        @if let Some(person) = trial {
+            div.actions {
+                (forms::button(HOME, with("what", person), visit.say(card::Text::Trial)))
+            }
+        }
+        (forms::choices(lists.map(|(label, to)| (label, to.to_owned()))))
+    };
+    visit.page(visit.say(Text::Title), body)
+}
+
+async fn search(visit: &Visit<'_>) -> Answer {
+    match address(visit, visit.fields.text("what")).await {
+        Ok(address) => frame::see(&address),
+        Err(failure) => first_page(visit, Some(&failure.told(visit))).await,
+    }
+}
+
+async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
+    if let Ok(id) = values::commitment(what.trim()) {
+        return Ok(crate::booking::address(id));
+    } else if let Ok(clues) = values::clues(what.trim()) {
+        return Ok(with("facility", clues).to("journal"));
+    } else if let Ok(author) = values::author(what.trim()) {
+        return Ok(with("author", author_text(&author)).to("journal"));
+    }
+    let unknown = |why: Failure| Failure::Wrong(visit.fill(Text::Unknown, &[&why.told(visit)]));
+    let person = reference(card::read(visit, what).map_err(unknown)?.0);
+    let found = ask!(visit, People.get_person(GetPersonRequest { person }))?;
+    let case = Case::of(visit, &found.person.unwrap_or_default().number);
+    case.keep(visit);
+    Ok(case.name().to("person"))
+}
+
+async fn person(visit: &Visit<'_>) -> Answer {
+    let Some(case) = Case::named(visit) else {
+        return first_page(visit, Some(visit.say(Text::Forgotten))).await;
+    };
+    let found = ask!(
+        visit,
+        Audit.who_saw(WhoSawRequest {
+            person: case.person(),
+            page_size: EVENTS_SHOWN as i32,
+            page_token: visit.fields.text("from").to_owned(),
+        })
+    )?;
+    let older = Some(found.next_page_token).filter(|token| !token.is_empty());
+    let older = older.map(|token| case.name().with("from", token));
+    visit.page(visit.say(Text::Person), table(visit, &found.events, older).await?)
+}
+
+async fn booking(visit: &Visit<'_>) -> Answer {
+    let id = visit.needs("id")?;
+    let mut all = events::of_booking(visit, id).await?;
+    all.reverse();
+    let body = table(visit, &all, None).await?;
+    visit.page(&visit.fill(Text::Booking, &[&id]), body)
+}
+
+/// What happened at a `facility`, what an `author` did, or else which permissions were withdrawn.
+/// These have no index, so one page reads a stretch of the journal.
+async fn journal(visit: &Visit<'_>) -> Answer {
+    let asked = visit.fields.only(&["facility", "author"]);
+    let author = asked.has("author").then(|| values::author(asked.text("author")));
+    let author = author.transpose().map_err(|_| Failure::NoPage)?;
+    let (title, facility) = match (asked.text("facility"), &author) {
+        ("", None) => (visit.say(Text::Withdrawn).to_owned(), String::new()),
+        ("", Some(author)) => (author_text(author), String::new()),
+        (clues, _) => {
+            let found = visit.facility(&format!("facilities/{clues}")).await?;
+            (found.display_name, found.name)
+        }
+    };
+    let wants_all = author.is_some() || !facility.is_empty();
+    let last = last_revision(visit).await?;
+    let mut first = last.saturating_sub(REVISIONS_READ) + 1;
+    let mut stream = ask!(visit, Audit.tail_events(TailEventsRequest { first, facility, author }))?;
+    let mut all: Vec<v1::Event> = Vec::new();
+    while let Some(part) = stream.message().await.map_err(Failure::Refused)? {
+        let wanted = |one: &v1::Event| one.revision <= last && (wants_all || is_withdrawal(one));
+        all.extend(part.events.into_iter().filter(wanted));
+        if all.len() > EVENTS_SHOWN {
+            // A revision is never divided between two pages.
+            first = all[all.len() - EVENTS_SHOWN].revision;
+            all.retain(|one| one.revision >= first);
+        }
+        if part.revision >= last {
+            break;
+        }
+    }
+    all.reverse();
+    let table =
+        table(visit, &all, (first > 1).then(|| asked.clone().with("last", first - 1))).await?;
+    let body = html! {
+        form action="journal" {
+            (forms::hidden(&asked))
+            label for="until" { (visit.say(Text::Until)) }
+            div.line {
+                input id="until" name="until" type="datetime-local"
+                    value=(visit.fields.text("until"));
+                button { (visit.say(Text::Search)) }
+            }
+        }
+        p.hint { (visit.fill(Text::Read, &[&first, &last])) }
+        (table)
+    };
+    visit.page(&title, body)
+}
+
+fn is_withdrawal(event: &v1::Event) -> bool {
+    let revoked = person_change::Kind::ConsentRevoked;
+    matches!(&event.happening, Some(Happening::Person(change)) if change.kind() == revoked)
+}
+
+/// The revision `last`, or the last one of the minute `until`, or the newest.
+async fn last_revision(visit: &Visit<'_>) -> Result<u64, Failure> {
+    if !visit.fields.has("until") {
+        let newest = ask!(visit, Cluster.get_status(GetStatusRequest {}))?.revision;
+        return Ok(visit.fields.parsed("last").unwrap_or(newest).min(newest));
+    }
+    let until = written::time::time(&visit.fields.text("until").replace('T', " "));
+    let until = until.and_then(|time| time.at(Zone::CAPITAL));
+    let until =
+        until.map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+    let (mut low, mut high) = (0, ask!(visit, Audit.get_head(GetHeadRequest {}))?.revision);
+    while low < high {
+        let middle = high - (high - low) / 2;
+        let time = match ask!(visit, Audit.get_head(GetHeadRequest { revision: Some(middle) })) {
+            Err(gone) if gone.reason() == Some(v1::ErrorReason::RevisionCompacted) => None,
+            found => found?.head.and_then(|head| head.time),
+        };
+        let is_before = when::moment(time) < until.plus_seconds(60);
+        (low, high) = if is_before { (middle, high) } else { (low, middle - 1) };
+    }
+    Ok(low)
+}
+
+async fn owed(visit: &Visit<'_>) -> Answer {
+    let page = ask!(
+        visit,
+        Policies.list_justifications(ListJustificationsRequest {
+            page_token: visit.fields.text("from").to_owned(),
+        })
+    )?;
+    let body = html! {
+        @if page.justifications.is_empty() { p { (visit.say(Text::Nothing)) } }
+        ul.rows { @for one in &page.justifications { li { p {
+            (booking_link(visit, one.commitment_id)) " · " (author_link(visit, one.author)) " · "
+            (visit.fill(Text::Due, &[&visit.when(one.due_time, NO_PLACE)]))
+            @if one.overdue { " " span.late { (visit.say(Text::Overdue)) } }
+        } } } }
+        @if !page.next_page_token.is_empty() {
+            p {
+                a href=(with("from", &page.next_page_token).to("owed")) { (visit.say(Text::More)) }
+            }
+        }
+    };
+    visit.page(visit.say(Text::Owed), body)
+}
+
+fn booking_link(visit: &Visit<'_>, id: u64) -> Markup {
+    html! { a href=(crate::booking::address(id)) { (visit.fill(Text::Booking, &[&id])) } }
+}
+
+/// A citizen's number would name them, so it is in no address.
+fn author_link(visit: &Visit<'_>, author: Option<v1::Author>) -> Markup {
+    let staff = author.filter(|one| one.role() != v1::Role::Citizen).map(|one| author_text(&one));
+    html! {
+        (events::role(visit, author))
+        @if let Some(staff) = staff {
+            " " a href=(with("author", &staff).to("journal")) { (staff) }
+        }
+    }
+}
+
+async fn table(
+    visit: &Visit<'_>,
+    all: &[v1::Event],
+    older: Option<Fields>,
+) -> Result<Markup, Failure> {
+    let directory = events::directory(visit, all).await?;
+    let headings = [Text::When, Text::Who, Text::What, Text::Right, Text::Proof];
+    Ok(html! {
+        @if all.is_empty() { p { (visit.say(Text::Nothing)) } } @else {
+            @let rows = html! { @for one in all { (row(visit, one, &directory)) } };
+            (forms::table(visit.say(Text::Newest), &headings.map(|text| visit.say(text)), rows))
+        }
+        @if let Some(older) = older {
+            p { a href=(older.to(&visit.page)) { (visit.say(Text::Older)) } }
+        }
+    })
+}
+
+fn row(visit: &Visit<'_>, one: &v1::Event, directory: &Directory) -> Markup {
+    let place = |name: &str| {
+        let to = with("facility", records::code(name)).to("journal");
+        html! { @if !name.is_empty() { br; a href=(to) { (directory.of(name).display_name) } } }
+    };
+    let (booking, person) = match &one.happening {
+        Some(Happening::Commitment(change)) => (Some(change.id), &change.person[..]),
+        Some(Happening::Person(change)) => (None, &change.person[..]),
+        Some(Happening::Referral(change)) => (None, &change.person[..]),
+        _ => (None, &[][..]),
+    };
+    let person = uuid::Uuid::from_slice(person).ok().filter(|_| visit.page != "person");
+    html! { tr {
+        td { (when::exact(one.time, &one.time_zone)) br; small { (visit.clocks(&one.time_zone)) } }
+        td { (author_link(visit, one.author)) (place(&one.author_facility)) }
+        td {
+            (events::what(visit, one))
+            @if let Some(id) = booking { " · " (booking_link(visit, id)) }
+            (place(&one.facility))
+            @if let Some(person) = person {
+                (forms::button(HOME, with("what", person), visit.say(Text::Whose)))
+            }
+        }
+        td { (events::right(visit, one).unwrap_or_default()) }
+        td { a href=(with("revision", one.revision).to("receipt")) { "↓\u{a0}" (one.revision) } }
+    } }
+}

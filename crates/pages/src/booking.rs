@@ -1,0 +1,205 @@
+//! One hold or booking, as its patient and their desk see and change it.
+
+use crate::calls::newest;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::visit::{Visit, capital};
+use crate::{forms, frame, places};
+use client::records::words;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, BasisKind, CommitmentStatus as Status};
+
+catalogue! {
+    /// What is said of bookings.
+    Text {
+        Folio: "Folio" | "Number";
+        What: "Qué" | "What";
+        When: "Cuándo" | "When";
+        Where: "Dónde" | "Where";
+        Telephone: "Teléfono" | "Telephone";
+        Right: "Fundamento" | "Legal basis";
+        KeptUntil: "Apartado hasta" | "Kept until";
+        ExpectedUntil: "Le esperan hasta" | "Expected until";
+        Held: "Lugar apartado" | "A place is kept";
+        Booked: "Cita confirmada" | "Appointment confirmed";
+        BedBooked: "Cama reservada" | "Bed booked";
+        Cancelled: "Reserva cancelada" | "Booking cancelled";
+        Other: "Folio {}: {}" | "Number {}: {}";
+        Stranded: "La unidad cerró este horario. Hay que cambiar la cita."
+            | "The facility has closed this hour. The appointment must be moved.";
+        Confirm: "Confirmar" | "Confirm";
+        Release: "Liberar el lugar" | "Give the place back";
+        Cancel: "Cancelar la reserva" | "Cancel the booking";
+        CancelAsk: "¿Cancelar esta reserva?" | "Cancel this booking?";
+        CancelYes: "Sí, cancelar" | "Yes, cancel it";
+        CancelNo: "No, conservarla" | "No, keep it";
+        Print: "Imprimir" | "Print";
+    }
+}
+
+/// A hold or booking with its facility.
+pub struct Booking {
+    /// The hold or booking.
+    pub it: v1::Commitment,
+    /// Where it is.
+    pub at: v1::Facility,
+}
+
+/// The resource name of the booking that the field `id` names.
+pub fn name(visit: &Visit<'_>) -> Result<String, Failure> {
+    Ok(format!("bookings/{}", visit.needs::<u64>("id")?))
+}
+
+/// The address of a booking's page.
+pub fn address(id: impl std::fmt::Display) -> String {
+    with("id", id).to("booking")
+}
+
+/// The address of what was just granted.
+pub fn granted(answer: &v1::GrantResponse) -> String {
+    address(answer.grants.first().map_or(0, |grant| grant.id))
+}
+
+impl Booking {
+    /// The one that the field `id` names, as it stands.
+    pub async fn named(visit: &Visit<'_>) -> Result<Self, Failure> {
+        let (name, consistency) = (name(visit)?, newest());
+        let found = ask!(visit, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
+        let it = found.commitment.unwrap_or_default();
+        Ok(Self { at: visit.facility(&it.service).await?, it })
+    }
+
+    /// How it stands, as a heading.
+    pub fn title(&self, visit: &Visit<'_>) -> String {
+        let text = match self.it.status() {
+            Status::Held => Text::Held,
+            Status::Booked if self.it.slot_start_time.is_some() => Text::Booked,
+            Status::Booked => Text::BedBooked,
+            Status::Cancelled => Text::Cancelled,
+            _ => {
+                let status = visit.word(words::commitment_status(self.it.status));
+                return visit.fill(Text::Other, &[&self.it.id, &status]);
+            }
+        };
+        visit.say(text).to_owned()
+    }
+
+    /// The number of the question that its person has not answered yet.
+    pub fn question(&self) -> Option<u64> {
+        let basis = self.it.basis.filter(|_| self.it.status() == Status::Held)?;
+        (basis.kind() == BasisKind::ConsentRequest).then_some(basis.reference)
+    }
+
+    /// What stands on its slip.
+    pub fn slip(&self, visit: &Visit<'_>) -> Markup {
+        let it = &self.it;
+        let until = match it.status() {
+            Status::Held => Some(Text::KeptUntil),
+            Status::Booked if it.slot_start_time.is_none() => Some(Text::ExpectedUntil),
+            _ => None,
+        };
+        html! {
+            @if it.stranded { (forms::alarm(visit.say(Text::Stranded))) }
+            dl.slip {
+                dt { (visit.say(Text::Folio)) } dd.large { (it.id) }
+                (facts(visit, &self.at, &it.service, it.slot_start_time))
+                @if let Some(until) = until.filter(|_| it.deadline_time.is_some()) {
+                    dt { (visit.say(until)) }
+                    dd {
+                        (visit.soon(it.deadline_time, &it.time_zone)) ", "
+                        (visit.clocks(&it.time_zone))
+                    }
+                }
+                @if let Some(basis) = it.basis {
+                    dt { (visit.say(Text::Right)) }
+                    dd { (visit.title(words::basis_kind(basis.kind))) }
+                }
+            }
+        }
+    }
+
+    /// The buttons of a hold.
+    pub fn decide(&self, visit: &Visit<'_>) -> Markup {
+        let hold = with("id", self.it.id).with("fencing", self.it.fencing);
+        let confirm = html! { button.main autofocus { (visit.say(Text::Confirm)) } };
+        html! {
+            div.actions {
+                @if self.question().is_none() { (forms::form("confirm", hold.clone(), confirm)) }
+                (forms::button("release", hold, visit.say(Text::Release)))
+            }
+        }
+    }
+
+    /// The buttons that every booking has.
+    pub fn print_or_cancel(&self, visit: &Visit<'_>) -> Markup {
+        html! {
+            button type="button" data-print { (visit.say(Text::Print)) }
+            a.button href=(with("id", self.it.id).to("cancel")) { (visit.say(Text::Cancel)) }
+        }
+    }
+}
+
+/// What, when and where, as lines of a slip.
+pub fn facts(
+    visit: &Visit<'_>,
+    at: &v1::Facility,
+    service: &str,
+    start: Option<prost_types::Timestamp>,
+) -> Markup {
+    html! {
+        dt { (visit.say(Text::What)) } dd { (visit.kind(places::kind_at(at, service))) }
+        @if start.is_some() {
+            dt { (visit.say(Text::When)) }
+            dd {
+                strong { (capital(&visit.when(start, &at.time_zone))) }
+                br; (visit.clocks(&at.time_zone))
+            }
+        }
+        dt { (visit.say(Text::Where)) }
+        dd { strong { (at.display_name) } br; (places::institution(&at.institution)) }
+        @if !at.telephone.is_empty() {
+            dt { (visit.say(Text::Telephone)) } dd { (forms::telephone(&at.telephone)) }
+        }
+    }
+}
+
+fn back(visit: &Visit<'_>) -> Answer {
+    frame::see(&address(visit.fields.text("id")))
+}
+
+/// Turns a hold into a booking.
+pub async fn confirm(visit: &Visit<'_>) -> Answer {
+    let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
+    change!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
+    back(visit)
+}
+
+/// Gives a hold back.
+pub async fn release(visit: &Visit<'_>) -> Answer {
+    let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
+    change!(visit, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
+    back(visit)
+}
+
+/// Asks before a booking is cancelled: its place may be gone a moment later.
+pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
+    let booking = Booking::named(visit).await?;
+    if booking.it.status() != Status::Booked {
+        return back(visit);
+    }
+    let body = html! {
+        (booking.slip(visit))
+        div.actions {
+            (forms::main_button("cancel", with("id", booking.it.id), visit.say(Text::CancelYes)))
+            a.button href=(address(booking.it.id)) { (visit.say(Text::CancelNo)) }
+        }
+    };
+    visit.page(visit.say(Text::CancelAsk), body)
+}
+
+/// Cancels a booking.
+pub async fn cancel(visit: &Visit<'_>) -> Answer {
+    change!(visit, Bookings.cancel_booking(CancelBookingRequest { name: name(visit)? }))?;
+    back(visit)
+}

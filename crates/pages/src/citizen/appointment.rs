@@ -1,0 +1,80 @@
+//! One appointment: its slip, and what its person can do with it.
+
+use crate::booking::{self, Booking};
+use crate::failure::Answer;
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{consent, forms, frame};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{CommitmentStatus as Status, Disposal};
+
+catalogue! {
+    /// What is said of an appointment.
+    Text {
+        Bring: "Lleva tu credencial o tu CURP. Si no puedes ir, cancela: alguien usará tu lugar."
+            | "Bring your credential or CURP. If you cannot come, cancel: somebody will use it.";
+        Calendar: "Agregar a mi calendario" | "Add to my calendar";
+        Way: "Cómo llegar (mapa)" | "The way there (map)";
+        Move: "Cambiar la cita" | "Move the appointment";
+        Receipt: "Descargar el comprobante firmado" | "Download the signed receipt";
+        Undecided: "Terminó el permiso o la afiliación con que se hizo esta reserva. Dinos antes \
+                    del {} si la conservas."
+            | "The permission or coverage that this booking rested on has ended. Tell us by {} \
+               whether you keep it.";
+        Keep: "La conservo" | "I keep it";
+        GiveUp: "Ya no la quiero" | "I give it up";
+        Home: "Volver a mis citas" | "Back to my appointments";
+    }
+}
+
+/// The page of the booking `id`.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    let booking = Booking::named(visit).await?;
+    let (it, id) = (&booking.it, with("id", booking.it.id));
+    let body = html! {
+        @if it.undecided_time.is_some() {
+            @let due = visit.when(it.undecided_time, &it.time_zone);
+            (forms::alarm(&visit.fill(Text::Undecided, &[&due])))
+            div.actions {
+                (forms::main_button("decide", id.clone().with("keep", 1), visit.say(Text::Keep)))
+                (forms::button("decide", id.clone(), visit.say(Text::GiveUp)))
+            }
+        }
+        (booking.slip(visit))
+        (consent::question(visit, &booking))
+        @if it.status() == Status::Held && booking.question().is_none() { (booking.decide(visit)) }
+        @if it.status() == Status::Booked { (actions(visit, &booking)) }
+        p.screen { a href=(id.to("receipt")) { (visit.say(Text::Receipt)) } }
+        p.screen { a href=(HOME) { (visit.say(Text::Home)) } }
+    };
+    visit.page(&booking.title(visit), body)
+}
+
+fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
+    let calendar = with("id", booking.it.id).to("calendar");
+    html! {
+        p { (visit.say(Text::Bring)) }
+        div.actions {
+            @if let Some(to) = super::book::moving(booking) {
+                a.button.main href=(calendar) { (visit.say(Text::Calendar)) }
+                a.button href=(to) { (visit.say(Text::Move)) }
+            }
+            @if let Some(at) = booking.at.position {
+                // A link that they choose to follow; it tells the map nothing but the place.
+                @let map = with("mlat", at.latitude).with("mlon", at.longitude).with("zoom", 16);
+                a.button href=(map.to("https://www.openstreetmap.org/")) { (visit.say(Text::Way)) }
+            }
+            (booking.print_or_cancel(visit))
+        }
+    }
+}
+
+/// Keeps or gives up a booking whose legal basis has ended.
+pub async fn decide(visit: &Visit<'_>) -> Answer {
+    let disposal = if visit.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
+    let (name, given) = (booking::name(visit)?, consent::given(visit));
+    change!(visit, Consents.decide_booking(DecideBookingRequest { name, disposal, given }))?;
+    frame::see(&booking::address(visit.fields.text("id")))
+}

@@ -1,0 +1,268 @@
+//! Booking, one question a page. The answers so far are the address, so Back and links work.
+
+use crate::booking::{self, Booking};
+use crate::calls::only;
+use crate::failure::{Answer, Failure};
+use crate::fields::Fields;
+use crate::hours::{self, Part};
+use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
+use crate::visit::Visit;
+use crate::when::DAY_SECONDS;
+use crate::{forms, frame, places};
+use client::records::words;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::need::Kind;
+use wire::v1::{self, BasisKind, Specialty};
+
+catalogue! {
+    Text {
+        What: "¿Para qué es la cita?" | "What is the appointment for?";
+        WhatRemote: "¿Para qué es la teleconsulta?" | "What is the teleconsultation for?";
+        Others: "Otra especialidad" | "Another specialty";
+        Remote: "Prefiero una consulta a distancia" | "I prefer a remote consultation";
+        InPerson: "Prefiero ir en persona" | "I prefer to go in person";
+        Another: "Es para otra persona" | "It is for somebody else";
+        AnotherHow: "Aquí solo puedes pedir citas para ti. Para un hijo, tu madre u otra persona, \
+                     lleva su CURP a la ventanilla de su clínica, o llama por teléfono. Si tiene \
+                     cuenta, también puede entrar con ella."
+            | "Here you can book for yourself alone. For a child, your mother or anybody else, \
+               take their CURP to their clinic's counter, or telephone. If they have an account, \
+               they can also sign in with it.";
+        ForMe: "Pedir una cita para mí" | "Book for myself";
+        Near: "¿Cerca de dónde?" | "Near where?";
+        Town: "La ciudad más cercana" | "The nearest town";
+        Choose: "Elige una" | "Choose one";
+        Locate: "Usar mi ubicación" | "Use my location";
+        Unlocated: "No se supo dónde estás: elige una ciudad" | "Not located: choose a town";
+        Next: "Seguir" | "Continue";
+        Days: "¿Cuándo puedes?" | "When can you come?";
+        Place: "¿Dónde y qué día?" | "Where, and on which day?";
+        Asks: "Es de otra institución: te pediremos permiso."
+            | "It belongs to another institution: you will be asked for permission.";
+        MoreDays: "Más días aquí" | "More days here";
+        Nothing: "No hay lugar para esto en los próximos seis meses."
+            | "There is no place for this in the next six months.";
+        Otherwise: "¿Nada te sirve?" | "Nothing suits you?";
+        AnyTime: "Buscar a cualquier hora" | "Look at any time";
+        Elsewhere: "Buscar cerca de otra ciudad" | "Look near another town";
+        Wait: "Anotarme en la lista de espera" | "Join the waiting list";
+        Check: "Revisa tu cita" | "Check your appointment";
+        Instead: "Sustituye a tu cita del {}." | "It replaces your appointment on {}.";
+        Take: "Reservar esta cita" | "Book this appointment";
+        Change: "Elegir otro día u hora" | "Choose another day or time";
+    }
+}
+
+/// What most people come for.
+const USUAL: [Specialty; 5] = [
+    Specialty::FamilyMedicine,
+    Specialty::GeneralPractice,
+    Specialty::Paediatrics,
+    Specialty::GynaecologyObstetrics,
+    Specialty::Dentistry,
+];
+
+fn answers(visit: &Visit<'_>) -> Fields {
+    visit.fields.only(&["for", "remote", "near", "part", "move"])
+}
+
+/// The address of the next question, after this answer.
+fn next(visit: &Visit<'_>, name: &str, answer: impl std::fmt::Display) -> String {
+    answers(visit).with(name, answer).to("book")
+}
+
+/// The first question that has no answer yet.
+pub async fn question(visit: &Visit<'_>) -> Answer {
+    if !visit.fields.has("for") {
+        what(visit)
+    } else if !visit.fields.has("near") {
+        near(visit)
+    } else if !visit.fields.has("part") {
+        let parts = Part::ALL.iter().zip(0..);
+        let parts = parts.map(|(part, number)| (visit.say(*part), next(visit, "part", number)));
+        visit.page(visit.say(Text::Days), forms::choices(parts))
+    } else {
+        place(visit).await
+    }
+}
+
+fn other_manner(visit: &Visit<'_>) -> (&'static str, String) {
+    match visit.fields.has("remote") {
+        true => (visit.say(Text::InPerson), next(visit, "remote", "")),
+        false => (visit.say(Text::Remote), next(visit, "remote", 1)),
+    }
+}
+
+fn what(visit: &Visit<'_>) -> Answer {
+    let choice = |one: Specialty| {
+        (visit.title(words::specialty(one.into())), next(visit, "for", i32::from(one)))
+    };
+    let all = (1..=i32::from(u8::MAX)).filter_map(|number| Specialty::try_from(number).ok());
+    let mut others: Vec<_> = all.filter(|one| !USUAL.contains(one)).map(choice).collect();
+    others.sort();
+    let (manner, to) = other_manner(visit);
+    let body = html! {
+        (forms::choices(USUAL.map(choice)))
+        details { summary { (visit.say(Text::Others)) } (forms::choices(others)) }
+        p { a href=(to) { (manner) } }
+        p { a href="other" { (visit.say(Text::Another)) } }
+    };
+    let title = if visit.fields.has("remote") { Text::WhatRemote } else { Text::What };
+    visit.page(visit.say(title), body)
+}
+
+/// The register does not know who may speak for whom, so this says where to go.
+pub async fn for_another(visit: &Visit<'_>) -> Answer {
+    let body = html! {
+        p { (visit.say(Text::AnotherHow)) }
+        p { a href="book" { (visit.say(Text::ForMe)) } }
+    };
+    visit.page(visit.say(Text::Another), body)
+}
+
+fn near(visit: &Visit<'_>) -> Answer {
+    let body = html! {
+        p { button.wide type="button" data-locate=(visit.say(Text::Unlocated)) {
+            (visit.say(Text::Locate))
+        } }
+        form action="book" {
+            (forms::hidden(&answers(visit)))
+            label for="near" { (visit.say(Text::Town)) }
+            select id="near" name="near" required {
+                option value="" { (visit.say(Text::Choose)) }
+                @for state in &nation::STATES {
+                    optgroup label=(state.name) { @for town in state.towns {
+                        @let degrees = |hundredths| f64::from(hundredths) / 100.0;
+                        @let (north, east) = (degrees(town.north_e2), degrees(-town.west_e2));
+                        option value=(format!("{north:.2},{east:.2}")) { (town.name) }
+                    } }
+                }
+            }
+            p { button.main.wide { (visit.say(Text::Next)) } }
+        }
+    };
+    visit.page(visit.say(Text::Near), body)
+}
+
+fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
+    let near = written::values::near(visit.fields.text("near"));
+    let near = near.map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+    let latest_time = wire::time::timestamp(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
+    let slot = v1::SlotNeed { specialty: visit.needs("for")?, latest_time, ..Default::default() };
+    let kind = if visit.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
+    let near = v1::Position { latitude: near.latitude, longitude: near.longitude };
+    Ok(v1::Need { kind: Some(kind(slot)), near: Some(near), ..Default::default() })
+}
+
+async fn place(visit: &Visit<'_>) -> Answer {
+    let (need, moves) = (Some(need(visit)?), visit.fields.has("move"));
+    let wanted = visit.need(need.as_ref());
+    let found = ask!(
+        visit,
+        Bookings.search_places(SearchPlacesRequest {
+            need,
+            hours: hours::suiting(visit),
+            // A move is one commit, in which nobody can be asked.
+            ask: visit.caller.verified && !moves,
+            limit: PLACES_SHOWN,
+            days: 3,
+        })
+    )?;
+    let mut ways = vec![(visit.say(Text::Elsewhere), next(visit, "near", ""))];
+    ways.extend(hours::suiting(visit).map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
+    ways.extend((!moves).then(|| other_manner(visit)));
+    let body = html! {
+        p { (wanted) }
+        @for one in &found.candidates { (offer(visit, one)) }
+        @if found.candidates.is_empty() {
+            p { strong { (visit.say(Text::Nothing)) } }
+            @if let Some(later) = found.remedies.and_then(|all| all.later) {
+                (offer(visit, &later))
+            }
+        } @else {
+            h2 { (visit.say(Text::Otherwise)) }
+        }
+        (forms::choices(ways))
+        @if !moves { (forms::button("wait", answers(visit), visit.say(Text::Wait))) }
+    };
+    visit.page(visit.say(Text::Place), body)
+}
+
+fn offer(visit: &Visit<'_>, place: &v1::Candidate) -> Markup {
+    let asks = place.basis() == BasisKind::ConsentRequest;
+    let asked = visit.fields.only(&["part", "move"]).with("service", &place.service);
+    let asked = if asks { asked.with("ask", 1) } else { asked };
+    html! {
+        div.card {
+            h2 { (place.facility_display_name) }
+            p { (places::institution(&place.institution)) " · " (visit.way(place)) }
+            @if asks { p.hint { (visit.say(Text::Asks)) } }
+            (hours::days(visit, &asked, &place.days))
+            p { a href=(asked.to("hours")) { (visit.say(Text::MoreDays)) } }
+        }
+    }
+}
+
+/// Days and hours of one place.
+pub async fn hours(visit: &Visit<'_>) -> Answer {
+    hours::page(visit, |slot, hour| html! { a.button href=(slot.to("check")) { (hour) } }).await
+}
+
+/// The last look. Whoever comes back here after booking is shown their booking.
+pub async fn check(visit: &Visit<'_>) -> Answer {
+    let (slot, own) = (hours::chosen(visit).await?, super::own(visit).await?.commitments);
+    if let Some(taken) = own.iter().find(|one| one.place == slot.name) {
+        return frame::see(&booking::address(taken.id));
+    }
+    let at = visit.facility(&slot.service).await?;
+    let replaced = own.iter().find(|one| Some(one.id) == visit.fields.parsed("move"));
+    let asked = visit.fields.only(&["service", "ask", "move"]);
+    let take = html! { button.main.wide { (visit.say(Text::Take)) } };
+    let body = html! {
+        dl.slip { (booking::facts(visit, &at, &slot.service, slot.start_time)) }
+        @if let Some(old) = replaced {
+            p { (visit.fill(Text::Instead, &[&visit.when(old.slot_start_time, &old.time_zone)])) }
+        }
+        @if asked.has("ask") { p { (visit.say(Text::Asks)) } }
+        (forms::form("check", asked.clone().with("place", &slot.name), take))
+        p { a href=(asked.to("hours")) { (visit.say(Text::Change)) } }
+    };
+    visit.page(visit.say(Text::Check), body)
+}
+
+/// Books, moves, or keeps the place while they are asked for permission.
+pub async fn take(visit: &Visit<'_>) -> Answer {
+    let candidates = only(visit.fields.text("place"));
+    let (legs, person) =
+        (vec![v1::Leg { candidates: candidates.clone() }], visit.caller.person.clone());
+    let taken = if let Some(id) = visit.fields.parsed::<u64>("move") {
+        let name = format!("bookings/{id}");
+        change!(visit, Bookings.transfer_booking(TransferBookingRequest { name, candidates }))
+    } else if visit.fields.has("ask") {
+        change!(visit, Bookings.create_hold(CreateHoldRequest { legs, person, ask_person: true }))
+    } else {
+        change!(visit, Bookings.book(BookRequest { legs, person }))
+    };
+    frame::see(&booking::granted(&taken?))
+}
+
+/// Has the cluster go on looking.
+pub async fn wait(visit: &Visit<'_>) -> Answer {
+    let (need, person) = (Some(need(visit)?), visit.caller.person.clone());
+    change!(visit, Referrals.create_referral(CreateReferralRequest { need, person }))?;
+    frame::see(&visit.home())
+}
+
+/// The address at which another place for an appointment is chosen, beginning with its own.
+pub fn moving(booking: &Booking) -> Option<String> {
+    use v1::service_kind::Kind;
+    let (specialty, remote) = match places::kind_at(&booking.at, &booking.it.service)?.kind? {
+        Kind::Bed(_) => return None,
+        Kind::Outpatient(specialty) => (specialty, ""),
+        Kind::Teleconsultation(specialty) => (specialty, "1"),
+    };
+    let near = booking.at.position.map(|at| format!("{:.4},{:.4}", at.latitude, at.longitude));
+    let asked = Fields::default().with("for", specialty).with("remote", remote);
+    Some(asked.with("near", near.unwrap_or_default()).with("move", booking.it.id).to("book"))
+}

@@ -1,0 +1,124 @@
+//! A citizen's pages: for a telephone held in one hand.
+
+mod appointment;
+mod book;
+mod calendar_entry;
+mod credential;
+mod permissions;
+
+use crate::calls::numbered;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::visit::{Visit, capital};
+use crate::{booking, consent, forms, frame, places, receipt, when};
+use client::records::words;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
+
+catalogue! {
+    Text {
+        Title: "Mis citas" | "My appointments";
+        None: "No tienes ninguna cita." | "You have no appointment.";
+        Book: "Pedir una cita" | "Book an appointment";
+        Answer: "Espera tu respuesta" | "Waits for your answer";
+        Move: "Hay que cambiarla" | "Must be moved";
+        Waiting: "En lista de espera" | "On the waiting list";
+        Leave: "Ya no la necesito" | "I no longer need it";
+        More: "Mis datos" | "My data";
+    }
+}
+
+routes! {
+    GET "" => home;
+    GET "book" => book::question;
+    GET "other" => book::for_another;
+    GET "hours" => book::hours;
+    GET "check" => book::check;
+    POST "check" => book::take;
+    POST "wait" => book::wait;
+    POST "leave" => leave;
+    GET "booking" => appointment::page;
+    GET "calendar" => calendar_entry::download;
+    POST "decide" => appointment::decide;
+    POST "answer" => consent::answer;
+    POST "confirm" => booking::confirm;
+    POST "release" => booking::release;
+    GET "cancel" => booking::ask_to_cancel;
+    POST "cancel" => booking::cancel;
+    GET "permissions" => permissions::list;
+    POST "withdraw" => permissions::withdraw;
+    GET "seen" => permissions::seen;
+    GET "credential" => credential::page;
+    GET "code.png" => credential::picture;
+    GET "receipt" => receipt::download;
+    GET "verify" => receipt::page;
+    POST "verify" => receipt::page;
+}
+
+/// What the visitor has permitted, and is booked for.
+async fn own(visit: &Visit<'_>) -> Result<v1::GetPermissionsResponse, Failure> {
+    let person = numbered(&visit.caller.person);
+    ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))
+}
+
+/// What a booking asks of its person.
+fn asks(one: &v1::Commitment) -> Option<Text> {
+    let waits = one.status() == Status::Held || one.undecided_time.is_some();
+    waits.then_some(Text::Answer).or(one.stranded.then_some(Text::Move))
+}
+
+async fn home(visit: &Visit<'_>) -> Answer {
+    let mut all = own(visit).await?.commitments;
+    all.sort_by_key(|one| (asks(one).is_none(), when::moment(one.slot_start_time)));
+    let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
+    let without_people = true;
+    let mut waiting =
+        list!(visit, Referrals.list_referrals(ListReferralsRequest { without_people }).referrals);
+    waiting.retain(|one| one.stage() < Stage::Accepted);
+    let more = [
+        (visit.say(credential::Text::Title), "credential"),
+        (visit.say(permissions::Text::Title), "permissions"),
+        (visit.say(permissions::Text::Seen), "seen"),
+        (visit.say(receipt::Text::Check), "verify"),
+    ];
+    let body = html! {
+        @if all.is_empty() { p { (visit.say(Text::None)) } }
+        @for one in &all { (card(visit, one, directory.of(&one.service))) }
+        @for one in &waiting {
+            div.card {
+                h2 { (visit.say(Text::Waiting)) }
+                p {
+                    (visit.need(one.need.as_ref())) ": "
+                    (visit.word(words::referral_stage(one.stage)))
+                }
+                (forms::button("leave", with("name", &one.name), visit.say(Text::Leave)))
+            }
+        }
+        p { a.button.main.wide href="book" { (visit.say(Text::Book)) } }
+        h2 { (visit.say(Text::More)) }
+        (forms::choices(more.map(|(label, to)| (label, to.to_owned()))))
+    };
+    visit.page(visit.say(Text::Title), body)
+}
+
+fn card(visit: &Visit<'_>, one: &v1::Commitment, at: &v1::Facility) -> Markup {
+    let kind = visit.kind(places::kind_at(at, &one.service));
+    html! {
+        div.card {
+            @if let Some(text) = asks(one) { p { span.late { (visit.say(text)) } } }
+            h2 { a href=(booking::address(one.id)) {
+                @if one.slot_start_time.is_some() {
+                    (capital(&visit.when(one.slot_start_time, &one.time_zone)))
+                } @else { (visit.say(booking::Text::Folio)) " " (one.id) }
+            } }
+            p { (kind) br; (at.display_name) }
+        }
+    }
+}
+
+async fn leave(visit: &Visit<'_>) -> Answer {
+    let (name, reason) = (visit.needs("name")?, v1::CloseReason::Withdrawn.into());
+    change!(visit, Referrals.close_referral(CloseReferralRequest { name, reason }))?;
+    frame::see(&visit.home())
+}

@@ -1,0 +1,96 @@
+//! Asking a person whether another institution may see them: in their own hands, or at a desk.
+
+use crate::booking::{self, Booking};
+use crate::failure::Answer;
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::when::{self, DAY_SECONDS};
+use crate::workplace::Workplace;
+use crate::{forms, frame, places};
+use ledger::words::Moment;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::time::timestamp;
+use wire::v1::{self, Channel, ErrorReason};
+
+catalogue! {
+    Text {
+        ReadOut: "Pregúntale a la persona" | "Ask the person";
+        Needed: "Falta tu permiso" | "Your permission is needed";
+        Question: "Este lugar es de {}. ¿Permites que esa institución te reserve y te atienda, \
+                   hasta el {}? Puedes retirar el permiso cuando quieras."
+            | "This place belongs to {}. Do you permit that institution to book and see you, \
+               until {}? You can withdraw your permission at any time.";
+        OrPhone: "Quedas como testigo. También puede contestar en su teléfono, en «Mis citas»."
+            | "You are the witness. They can also answer on their telephone, in “My appointments”.";
+        Yes: "Sí, lo permito" | "Yes, I permit it";
+        No: "No lo permito" | "I do not permit it";
+        SaysYes: "Dice que sí: confirmar" | "They say yes: confirm";
+        SaysNo: "Dice que no" | "They say no";
+    }
+}
+
+/// For how many days after its visit a permission is asked: a visit may be moved, a stay go on.
+const AFTER_DAYS: u64 = 30;
+
+/// How the visitor gives a person's word: their own, or as its witness.
+pub fn given(visit: &Visit<'_>) -> Option<v1::Utterance> {
+    let clerk = visit.caller.author.filter(|_| visit.workplace != Some(Workplace::Citizen));
+    let channel = if clerk.is_some() { Channel::Counter } else { Channel::App };
+    Some(v1::Utterance { channel: channel.into(), witness: clerk.map(|clerk| clerk.principal) })
+}
+
+/// The question of a hold, if it has one. The cursor is on the question and not on its answer: no
+/// key that is pressed once too often consents.
+pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
+    let Some(number) = hold.question() else { return html! {} };
+    let ends = when::moment(hold.it.slot_end_time.or(hold.it.grant_time));
+    let until = ends.plus_seconds(AFTER_DAYS * DAY_SECONDS);
+    let day = visit.day_of(timestamp(until), &hold.it.time_zone);
+    let asked = with("id", hold.it.id).with("question", number);
+    let is_own = visit.workplace == Some(Workplace::Citizen);
+    let [title, yes, no] = match is_own {
+        true => [Text::Needed, Text::Yes, Text::No],
+        false => [Text::ReadOut, Text::SaysYes, Text::SaysNo],
+    };
+    html! {
+        div.card tabindex="-1" autofocus {
+            h2 { (visit.say(title)) }
+            p { (visit.fill(Text::Question, &[&places::institution(&hold.at.institution), &day])) }
+            div.actions {
+                @let permitted = asked.clone().with("until", until.seconds());
+                (forms::main_button("answer", permitted, visit.say(yes)))
+                (forms::button("answer", asked, visit.say(no)))
+            }
+            @if !is_own { p.hint { (visit.say(Text::OrPhone)) } }
+        }
+    }
+}
+
+/// Records the answer. After a yes, whoever took the hold has it confirmed.
+pub async fn answer(visit: &Visit<'_>) -> Answer {
+    let until_time = visit.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
+    let granted = until_time.is_some();
+    change!(
+        visit,
+        Consents.answer_consent_request(AnswerConsentRequestRequest {
+            id: visit.needs("question")?,
+            given: given(visit),
+            granted,
+            until_time,
+        })
+    )?;
+    let hold = Booking::named(visit).await?.it;
+    if granted && hold.status() == v1::CommitmentStatus::Held && hold.author == visit.caller.author
+    {
+        let (name, fencing, request_id) = (hold.name, hold.fencing, visit.request_id(1)?);
+        match ask!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing, request_id })) {
+            // A referral's place is booked when its facility accepts.
+            Err(failure) if failure.reason() != Some(ErrorReason::OfReferral) => {
+                return Err(failure);
+            }
+            _ => {}
+        }
+    }
+    frame::see(&booking::address(hold.id))
+}

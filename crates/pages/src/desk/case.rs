@@ -1,0 +1,297 @@
+//! One patient at the desk: who they are, what they need, and where there is room.
+
+use crate::calls::{at_least, numbered, only, reference};
+use crate::cases::Case;
+use crate::failure::{Answer, Failure};
+use crate::fields::{Fields, with};
+use crate::forms::{self, Line};
+use crate::limits::PLACES_SHOWN;
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{card, frame, hours, places};
+use client::records::{self, words};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::person_reference::Person;
+use wire::v1::{self, BasisKind, ErrorReason};
+
+catalogue! {
+    Text {
+        Title: "Buscar lugar" | "Find a place";
+        Covered: "Le atiende {}. Otra institución necesita su permiso, salvo en una urgencia."
+            | "Covered by {}. Another institution needs their permission, except in an emergency.";
+        Foreign: "No es de {}, ni le ha dado permiso. Cada lugar dice qué falta."
+            | "Not covered by {}, which has no permission either. Each place says what is missing.";
+        Void: "Esta credencial ya no vale. Comprueba quién es con otra identificación."
+            | "This credential is no longer good. Check who it is by another document.";
+        Unchecked: "No se puede saber aquí si la credencial fue reemplazada."
+            | "Whether the credential was replaced cannot be checked here.";
+        Forgotten: "Este equipo ya no recuerda a esa persona. Escanea su credencial otra vez."
+            | "This computer no longer remembers that person. Scan their card again.";
+        Made: "Ya se pidió un lugar para esta persona: verlo"
+            | "A place was requested for this person already: see it";
+        Need: "¿Qué necesita?" | "What do they need?";
+        NeedHint: "Por ejemplo: UCI adulto con ventilador rojo · cama niño amarillo · cardiología"
+            | "For example: ICU adult with ventilator red · bed child yellow · cardiology";
+        Search: "Buscar" | "Search";
+        Keys: "↑ ↓ eligen, Enter toma el lugar." | "↑ ↓ choose, Enter takes the place.";
+        Free: "libres: {}" | "free: {}";
+        OtherHour: "otro día u hora" | "another day or time";
+        Own: "no hace falta permiso" | "no permission needed";
+        Asks: "falta su permiso" | "their permission is missing";
+        By: "por {}" | "by {}";
+        Keep: "Apartar" | "Keep";
+        KeepAsk: "Apartar y preguntar" | "Keep and ask";
+        Book: "Reservar ya" | "Book now";
+        Nothing: "Ahora no hay ningún lugar así." | "There is no such place now.";
+        Nowhere: "Ningún establecimiento del país tiene esto." | "No facility anywhere has this.";
+        NoIsolation: "Sin aislamiento" | "Without isolation";
+        NoVentilator: "Sin ventilador" | "Without a ventilator";
+        Neither: "Sin aislamiento ni ventilador" | "Without isolation or ventilator";
+        Later: "Más adelante" | "Later";
+        LeftOut: "Quedaron fuera" | "Left out";
+        Refer: "Referir: que el sistema busque y pregunte" | "Refer: let the system search and ask";
+    }
+}
+
+/// Takes a card. Whoever is not in the register is entered.
+pub async fn open(visit: &Visit<'_>) -> Answer {
+    match identify(visit).await {
+        Ok(case) => {
+            let need = visit.fields.text("need");
+            case.with("need", need).keep(visit);
+            frame::see(&case.name().with("need", need).to("case"))
+        }
+        Err(failure) => Box::pin(super::first_page(visit, Some(&failure.told(visit)))).await,
+    }
+}
+
+async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
+    let (person, generation) = if visit.fields.has("unknown") {
+        let (kind, label) =
+            (v1::Standing::Unidentified.into(), visit.request_id(0)?.replace('-', ""));
+        let clues = records::code(&visit.caller.facility).to_owned();
+        (Person::Temporary(v1::TemporaryIdentifier { kind, clues, label }), 0)
+    } else {
+        card::read(visit, visit.fields.text("card"))?
+    };
+    let (number, revision) = match person {
+        Person::Number(number) => (number, 0),
+        other => {
+            let person = reference(other);
+            let known = change!(visit, People.register_person(RegisterPersonRequest { person }))?;
+            (known.number, known.revision)
+        }
+    };
+    let seen = ask!(
+        visit,
+        People.verify(VerifyRequest {
+            person: numbered(&number),
+            purpose: v1::Purpose::Booking.into(),
+            consistency: at_least(revision),
+            generation,
+        })
+    )?;
+    if matches!(seen.reason(), ErrorReason::UnknownPerson | ErrorReason::PersonErased) {
+        return Err(Failure::Wrong(
+            wire::reason::row(seen.reason()).told(&seen.metadata, visit.language),
+        ));
+    }
+    let card = match (generation > 0 && !seen.credential_good, seen.permitted) {
+        (false, _) => "",
+        (true, true) => "void",
+        (true, false) => "unchecked",
+    };
+    let covered = places::institutions(&seen.institution_codes);
+    Ok(Case::of(visit, &number).with("covered", &covered).with("card", card))
+}
+
+/// The address of the hold, booking or referral that was made for somebody.
+pub fn made(case: &Case) -> Option<String> {
+    case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
+}
+
+/// What is asked for somebody.
+struct Wanted {
+    case: Case,
+    need: v1::Need,
+    triage: i32,
+}
+
+impl Wanted {
+    fn read(visit: &Visit<'_>) -> Result<Self, Failure> {
+        let forgotten = || Failure::Wrong(visit.say(Text::Forgotten).to_owned());
+        let case = Case::named(visit).ok_or_else(forgotten)?;
+        let (need, triage) = written::need::read(visit.fields.text("need"))
+            .map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+        Ok(Self { case, need, triage })
+    }
+
+    async fn is_emergency(&self, visit: &Visit<'_>) -> Result<bool, Failure> {
+        let policy = ask!(visit, Policies.get_policy(GetPolicyRequest {}))?.policy;
+        let least = policy.map_or(v1::Triage::Orange.into(), |policy| policy.emergency_triage);
+        Ok((1..=least).contains(&self.triage))
+    }
+
+    fn made(&self, visit: &Visit<'_>, address: &str) -> Answer {
+        self.case.with("made", address).keep(visit);
+        frame::see(address)
+    }
+}
+
+fn asked(visit: &Visit<'_>) -> Fields {
+    visit.fields.only(&["case", "need"])
+}
+
+/// Takes the need. Only words that are understood become an address: others may be a name.
+pub async fn say_need(visit: &Visit<'_>) -> Answer {
+    let Ok(wanted) = Wanted::read(visit) else { return Box::pin(page(visit)).await };
+    wanted.case.with("need", visit.fields.text("need")).keep(visit);
+    frame::see(&asked(visit).to("case"))
+}
+
+/// Who may see them, and the need or the places for it.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    let Some(case) = Case::named(visit) else {
+        return Box::pin(super::first_page(visit, Some(visit.say(Text::Forgotten)))).await;
+    };
+    let (found, wrong) = match visit.fields.has("need").then(|| Wanted::read(visit)) {
+        Some(Ok(wanted)) => (Some(search(visit, &wanted).await?), None),
+        Some(Err(failure)) => (None, Some(failure.told(visit))),
+        None => (None, None),
+    };
+    let (label, hint) = (visit.say(Text::Need), visit.say(Text::NeedHint));
+    let (value, button) = (visit.fields.text("need"), visit.say(Text::Search));
+    let line = Line { name: "need", label, hint, value, wrong: wrong.as_deref(), button };
+    let own = places::institution(&visit.caller.institution_code);
+    let body = html! {
+        p { @match case.0.text("covered") {
+            "" => (visit.fill(Text::Foreign, &[&own])),
+            covered => (visit.fill(Text::Covered, &[&covered])),
+        } }
+        @if case.0.text("card") == "void" { (forms::alarm(visit.say(Text::Void))) }
+        @if case.0.text("card") == "unchecked" { p { (visit.say(Text::Unchecked)) } }
+        @if let Some(to) = made(&case) {
+            p.done { a href=(to) autofocus { (visit.say(Text::Made)) } }
+        }
+        (forms::form("case", case.name(), line.shown(found.is_none() && made(&case).is_none())))
+        @if let Some(found) = found { (found) }
+    };
+    visit.page(visit.say(Text::Title), body)
+}
+
+async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {
+    let here = visit.facility(&visit.caller.facility).await?;
+    let is_emergency = wanted.is_emergency(visit).await?;
+    let found = ask!(
+        visit,
+        Bookings.search_places(SearchPlacesRequest {
+            need: Some(v1::Need { near: here.position, ..wanted.need.clone() }),
+            person: wanted.case.person(),
+            triage: wanted.triage,
+            ask: true,
+            limit: PLACES_SHOWN,
+        })
+    )?;
+    let is_new = made(&wanted.case).is_none();
+    let remedies = found.remedies.unwrap_or_default();
+    let instead = [
+        (Text::NoIsolation, remedies.without_isolation),
+        (Text::NoVentilator, remedies.without_ventilator),
+        (Text::Neither, remedies.without_both),
+        (Text::Later, remedies.later),
+    ];
+    Ok(html! {
+        h2 { (visit.triage(wanted.triage)) " " (visit.need(Some(&wanted.need))) }
+        @if found.candidates.is_empty() {
+            (forms::alarm(visit.say(if remedies.nowhere { Text::Nowhere } else { Text::Nothing })))
+            @for (title, place) in &instead { @if let Some(place) = place {
+                h2 { (visit.say(*title)) }
+                ul.rows { (row(visit, place, is_emergency, false)) }
+            } }
+        } @else {
+            p.hint.scripted { (visit.say(Text::Keys)) }
+            ul.rows { @for (nth, place) in found.candidates.iter().enumerate() {
+                (row(visit, place, is_emergency, is_new && nth == 0))
+            } }
+        }
+        (forms::button("refer", asked(visit), visit.say(Text::Refer)))
+        @if !found.exclusions.is_empty() { details {
+            summary { (visit.say(Text::LeftOut)) }
+            ul { @for one in &found.exclusions {
+                li { (visit.title(words::exclusion_reason(one.reason))) ": " (one.count) }
+            } }
+        } }
+    })
+}
+
+fn row(visit: &Visit<'_>, place: &v1::Candidate, is_emergency: bool, is_first: bool) -> Markup {
+    let (right, label) = match place.basis() {
+        BasisKind::Unspecified => (visit.say(Text::Own).to_owned(), Text::Keep),
+        BasisKind::ConsentRequest => (visit.say(Text::Asks).to_owned(), Text::KeepAsk),
+        _ => (visit.fill(Text::By, &[&visit.word(words::basis_kind(place.basis))]), Text::Keep),
+    };
+    let books = is_emergency && label == Text::Keep;
+    let take = asked(visit).with("place", &place.place).with("now", if books { "1" } else { "" });
+    let id = format!("place-{}", place.place_number);
+    let label = visit.say(if books { Text::Book } else { label });
+    let button =
+        html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
+    html! { li {
+        p id=(id) {
+            strong { (place.facility_display_name) } " · " (places::institution(&place.institution))
+            " · " (right) br; (visit.kind(place.kind)) " · " (visit.way(place)) " · "
+            @if place.start_time.is_some() {
+                strong { (visit.when(place.start_time, &place.time_zone)) } " · "
+                @let to = asked(visit).with("service", &place.service).to("hours");
+                a href=(to) { (visit.say(Text::OtherHour)) }
+            } @else {
+                strong { (visit.fill(Text::Free, &[&place.free])) } " · "
+                (visit.heard(place.heard_time, place.freshness()))
+            }
+        }
+        (forms::form("keep", take, button))
+    } }
+}
+
+/// Days and hours of one place.
+pub async fn hours(visit: &Visit<'_>) -> Answer {
+    hours::page(visit, |slot, hour| forms::button("keep", slot, hour)).await
+}
+
+/// Keeps a place, and asks the person where that is needed; in an emergency books it.
+pub async fn keep(visit: &Visit<'_>) -> Answer {
+    let wanted = Wanted::read(visit)?;
+    let place = match visit.fields.text("place") {
+        "" => hours::chosen(visit).await?.name,
+        place => place.to_owned(),
+    };
+    let legs = vec![v1::Leg { candidates: only(&place) }];
+    let (person, triage, ask_person) = (wanted.case.person(), wanted.triage, true);
+    let taken = if visit.fields.has("now") {
+        change!(visit, Bookings.book(BookRequest { legs, person, triage }))?
+    } else {
+        change!(
+            visit,
+            Bookings.create_hold(CreateHoldRequest { legs, person, triage, ask_person })
+        )?
+    };
+    let other = taken.in_the_way.first().map_or("", |name| records::code(name));
+    let id = taken.grants.first().map_or(0, |grant| grant.id);
+    wanted.made(visit, &with("id", id).with("other", other).to("booking"))
+}
+
+/// Has the cluster search, and ask the hospitals.
+pub async fn refer(visit: &Visit<'_>) -> Answer {
+    let wanted = Wanted::read(visit)?;
+    let made = change!(
+        visit,
+        Referrals.create_referral(CreateReferralRequest {
+            origin: visit.caller.facility.clone(),
+            person: wanted.case.person(),
+            need: Some(wanted.need.clone()),
+            triage: wanted.triage,
+        })
+    )?;
+    wanted.made(visit, &with("id", made.id).to("referral"))
+}

@@ -1,0 +1,82 @@
+//! A place that the desk has kept or booked, and why an emergency left no time to ask.
+
+use crate::booking::{self, Booking};
+use crate::failure::Answer;
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{consent, forms, frame};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
+
+catalogue! {
+    Text {
+        Other: "Esta persona tiene además el folio {}. Cancela lo que no necesite."
+            | "This person also has number {}. Cancel what they do not need.";
+        Next: "Siguiente persona" | "Next person";
+        Owed: "Folio {}: justificar antes del {}" | "Number {}: justify by {}";
+        Overdue: "atrasada" | "overdue";
+        Why: "Folio {}: ¿por qué no se pidió permiso?" | "Number {}: why was no permission asked?";
+        Danger: "Peligraba la vida" | "Life was in danger";
+        Unable: "La persona no podía contestar" | "The person could not answer";
+        NoneNearer: "No había un lugar más cerca" | "There was no place nearer";
+        OwnFull: "Su institución no tenía lugar" | "Their own institution was full";
+        Mistake: "Se declaró urgencia por error" | "It was declared an emergency in error";
+    }
+}
+
+/// The page of the booking `id`. It changes by itself when the person answers on their telephone.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    let booking = Booking::named(visit).await?;
+    let status = booking.it.status();
+    let body = html! {
+        @if let Some(other) = visit.fields.parsed::<u64>("other") {
+            p.alarm { a href=(booking::address(other)) { (visit.fill(Text::Other, &[&other])) } }
+        }
+        div id="booking" data-live {
+            (booking.slip(visit))
+            (consent::question(visit, &booking))
+            @if status == Status::Held { (booking.decide(visit)) } @else { div.actions {
+                a.button.main href=(HOME) autofocus { (visit.say(Text::Next)) }
+                @if status == Status::Booked { (booking.print_or_cancel(visit)) }
+            } }
+        }
+    };
+    let stream = with("of", "booking").with("id", booking.it.id).to("live");
+    // Each look is in the person's record, so only what waits for somebody is looked at again.
+    let stream = booking.question().map(|_| stream);
+    Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
+}
+
+/// A justification that is owed, as a row.
+pub fn owed(visit: &Visit<'_>, one: &v1::Justification, zone: &str) -> Markup {
+    let to = with("id", one.id).with("booking", one.commitment_id).to("justify");
+    html! {
+        a href=(to) {
+            (visit.fill(Text::Owed, &[&one.commitment_id, &visit.when(one.due_time, zone)]))
+        }
+        @if one.overdue { span.late { (visit.say(Text::Overdue)) } }
+    }
+}
+
+/// The reasons to choose from.
+pub async fn ask_why(visit: &Visit<'_>) -> Answer {
+    let reasons = [
+        (Reason::LifeInDanger, Text::Danger),
+        (Reason::UnableToConsent, Text::Unable),
+        (Reason::NoneNearer, Text::NoneNearer),
+        (Reason::OwnInstitutionFull, Text::OwnFull),
+        (Reason::DeclaredInError, Text::Mistake),
+    ];
+    let reasons = reasons.map(|(reason, text)| (reason.into(), visit.say(text).to_owned()));
+    let body = forms::one_of("justify", visit.fields.only(&["id"]), "reason", reasons);
+    visit.page(&visit.fill(Text::Why, &[&visit.needs::<u64>("booking")?]), body)
+}
+
+/// Records the reason.
+pub async fn justify(visit: &Visit<'_>) -> Answer {
+    let (id, reason) = (visit.needs("id")?, visit.needs("reason")?);
+    change!(visit, Policies.justify(JustifyRequest { id, reason }))?;
+    frame::see(HOME)
+}

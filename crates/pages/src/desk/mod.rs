@@ -1,0 +1,139 @@
+//! A referral desk's pages. The cursor always stands where the usual next step is: the card, the
+//! need, Enter to search, Enter to keep the best place, Enter to confirm it.
+
+mod case;
+mod kept;
+pub mod referral;
+
+use crate::booking::{self, Booking};
+use crate::cases::Case;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::forms::{self, Line};
+use crate::visit::Visit;
+use crate::{card, consent, live, when};
+use client::records;
+use ledger::words::Moment;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, ReferralStage as Stage};
+
+catalogue! {
+    Text {
+        Card: "Credencial o CURP" | "Credential or CURP";
+        CardHint: "Escanéala o escríbela, y pulsa Enter." | "Scan or type it, and press Enter.";
+        Open: "Abrir" | "Open";
+        Unknown: "Persona sin identificar" | "Unidentified person";
+        Recent: "Atendidos en este equipo" | "Seen at this computer";
+        NoNeed: "falta decir qué necesita" | "the need is not said yet";
+        Owed: "Urgencias por justificar" | "Emergencies to justify";
+        Late: "Fuera de tiempo" | "Out of time";
+        Triage: "Esperan triage" | "Waiting for triage";
+        Searching: "Buscan lugar" | "Looking for a place";
+        Going: "Por trasladar o en camino" | "To be taken there, or on the way";
+        There: "Ya llegaron" | "Arrived";
+    }
+}
+
+routes! {
+    GET "" => home;
+    POST "" => case::open;
+    GET "case" => case::page;
+    POST "case" => case::say_need;
+    GET "hours" => case::hours;
+    POST "keep" => case::keep;
+    POST "refer" => case::refer;
+    GET "booking" => kept::page;
+    GET "justify" => kept::ask_why;
+    POST "justify" => kept::justify;
+    POST "answer" => consent::answer;
+    POST "confirm" => booking::confirm;
+    POST "release" => booking::release;
+    GET "cancel" => booking::ask_to_cancel;
+    POST "cancel" => booking::cancel;
+    GET "referral" => referral::page;
+    POST "referral" => referral::change;
+    GET "live" => stream;
+}
+
+async fn stream(visit: &Visit<'_>) -> Answer {
+    let name = match visit.fields.text("of") {
+        "booking" => format!("bookings/{}", Booking::named(visit).await?.it.id),
+        "referral" => referral::named(visit).await?.name,
+        _ => format!("{}/referrals", visit.caller.facility),
+    };
+    live::of(visit, name)
+}
+
+async fn home(visit: &Visit<'_>) -> Answer {
+    first_page(visit, None).await
+}
+
+/// The card's field, with what is wrong with it, above the worklists.
+async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
+    let here = visit.facility(&visit.caller.facility).await?;
+    let trial = card::of_trial(visit).await;
+    let lists = worklists(visit, &here).await?;
+    let need = visit.fields.only(&["need"]);
+    let (label, hint) = (visit.say(Text::Card), visit.say(Text::CardHint));
+    let (value, button) = (visit.fields.text("card"), visit.say(Text::Open));
+    let line = Line { name: "card", label, hint, value, wrong, button };
+    let cases = Case::all(visit);
+    let body = html! { div.columns {
+        div {
+            (forms::form("./", need.clone(), html! { (line) }))
+            div.actions {
+                (forms::button("./", need.clone().with("unknown", 1), visit.say(Text::Unknown)))
+                @if let Some(person) = trial {
+                    (forms::button("./", need.with("card", person), visit.say(card::Text::Trial)))
+                }
+            }
+            @let rows = cases.iter().map(|case| recent(visit, case, &here.time_zone));
+            (forms::counted(visit.say(Text::Recent), rows))
+        }
+        div id="lists" data-live { (lists) }
+    } };
+    visit.live_page(&here.display_name, "live", body)
+}
+
+fn recent(visit: &Visit<'_>, case: &Case, zone: &str) -> Markup {
+    let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
+    let need = if case.0.has("need") { case.0.text("need") } else { visit.say(Text::NoNeed) };
+    let to = case::made(case).unwrap_or_else(|| case.0.only(&["case", "need"]).to("case"));
+    html! { a href=(to) { (visit.soon(opened, zone)) " · " (need) } }
+}
+
+async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
+    // Those of its state who asked for themselves are any desk's there.
+    let state = records::code(&here.name).get(..2).unwrap_or_default();
+    let mut all = list!(
+        visit,
+        Referrals
+            .list_referrals(ListReferralsRequest { state: state.to_owned(), without_people: true })
+            .referrals
+    );
+    all.retain(|one| one.origin.is_empty() || one.origin == here.name);
+    all.sort_by_key(|one| when::moment(one.request_time));
+    let directory = visit.directory(all.iter().map(|one| &one.owner_facility).collect()).await?;
+    let owed =
+        list!(visit, Policies.list_justifications(ListJustificationsRequest {}).justifications);
+    let list_of = |one: &v1::Referral| match one.stage() {
+        _ if one.escalate_time.is_some() => Text::Late,
+        Stage::Requested => Text::Triage,
+        Stage::Searching | Stage::Offered => Text::Searching,
+        Stage::Accepted | Stage::TransportArranged | Stage::Departed => Text::Going,
+        _ => Text::There,
+    };
+    let row = |one: &v1::Referral| {
+        let to = with("id", one.id).to("referral");
+        referral::row(visit, one, &directory, Some(&to))
+    };
+    Ok(html! {
+        @for list in [Text::Late, Text::Triage, Text::Searching, Text::Going, Text::There] {
+            @let own: Vec<_> = all.iter().filter(|one| list_of(one) == list).collect();
+            (forms::counted(visit.say(list), own.into_iter().map(row)))
+        }
+        @let rows = owed.iter().map(|one| kept::owed(visit, one, &here.time_zone));
+        (forms::counted(visit.say(Text::Owed), rows))
+    })
+}

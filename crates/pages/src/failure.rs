@@ -1,0 +1,127 @@
+//! What went wrong, as a page that says what to do.
+
+use crate::forms;
+use crate::visit::{Visit, capital};
+use http::{Response, StatusCode};
+use maud::html;
+use terminal::catalogue;
+use tonic::body::Body;
+use tonic::{Code, Status};
+use tonic_types::StatusExt;
+use wire::v1::ErrorReason;
+
+catalogue! {
+    Text {
+        NotDone: "No se pudo" | "That did not work";
+        Unsure: "El servicio no contestó" | "The service did not answer";
+        NoPage: "Esta dirección no lleva a ninguna página. Empieza desde el inicio."
+            | "This address leads to no page. Begin at the start.";
+        Foreign: "Este formulario viene de otro sitio. No se hizo nada."
+            | "This form comes from another site. Nothing was done.";
+        TooLong: "La lista es demasiado larga para una página. Usa la línea de comandos."
+            | "The list is too long for a page. Use the command line.";
+        Later: "Inténtalo otra vez en unos segundos." | "Try again in a few seconds.";
+        MayBeDone: "Puede que ya esté hecho. Este botón nunca lo hace dos veces."
+            | "It may be done already. This button never does it twice.";
+        Taken: "Otra persona tomó ese lugar hace un momento. Elige otro."
+            | "Somebody took that place a moment ago. Choose another.";
+        Clash: "Ya hay una reserva que choca con esta. Elige otra hora, o cancela antes aquella."
+            | "Another booking is in the way. Choose another time, or cancel that one first.";
+        Held: "Ya hay un lugar así apartado. Confírmalo o libéralo primero, desde el inicio."
+            | "Such a place is kept already. Confirm or release it first, from the start page.";
+        Over: "Esto terminó hace tiempo, y ya no se muestra aquí."
+            | "This ended some time ago, and is no longer shown here.";
+        Again: "Intentar otra vez" | "Try again";
+        Back: "Volver" | "Go back";
+        Start: "Ir al inicio" | "Go to the start";
+    }
+}
+
+/// A page, or why there is none.
+pub type Answer = Result<Response<Body>, Failure>;
+
+/// Why a visitor does not get what they asked for.
+#[derive(Debug)]
+pub enum Failure {
+    /// A service refused.
+    Refused(Status),
+    /// What they wrote cannot be used, and why, in their language.
+    Wrong(String),
+    /// The address leads nowhere.
+    NoPage,
+    /// Another site sent the form.
+    Foreign,
+    /// A list has more pages than are read.
+    TooLong,
+}
+
+impl Failure {
+    /// The reason that a service gave.
+    pub fn reason(&self) -> Option<ErrorReason> {
+        if let Self::Refused(status) = self { client::reason_of(status) } else { None }
+    }
+
+    /// Whether the same may work in a moment, or has worked.
+    pub fn passes(&self) -> bool {
+        self.status() == StatusCode::SERVICE_UNAVAILABLE
+    }
+
+    fn status(&self) -> StatusCode {
+        match self {
+            Self::Wrong(_) | Self::TooLong => StatusCode::BAD_REQUEST,
+            Self::NoPage => StatusCode::NOT_FOUND,
+            Self::Foreign => StatusCode::FORBIDDEN,
+            Self::Refused(status) => match status.code() {
+                Code::Unavailable | Code::DeadlineExceeded => StatusCode::SERVICE_UNAVAILABLE,
+                Code::Unauthenticated | Code::PermissionDenied => StatusCode::FORBIDDEN,
+                Code::ResourceExhausted => StatusCode::TOO_MANY_REQUESTS,
+                Code::NotFound => StatusCode::NOT_FOUND,
+                Code::InvalidArgument => StatusCode::BAD_REQUEST,
+                _ => StatusCode::CONFLICT,
+            },
+        }
+    }
+
+    /// What happened and what to do. Where a service's remedy is for programs, this has its own.
+    pub fn told(&self, visit: &Visit<'_>) -> String {
+        let text = match (self, self.reason()) {
+            (Self::Wrong(text), _) => return capital(text),
+            (Self::NoPage, _) => Text::NoPage,
+            (Self::Foreign, _) => Text::Foreign,
+            (Self::TooLong, _) => Text::TooLong,
+            _ if self.passes() => Text::Later,
+            (_, Some(ErrorReason::Taken)) => Text::Taken,
+            (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => Text::Clash,
+            (_, Some(ErrorReason::HoldsAnother)) => Text::Held,
+            (_, Some(ErrorReason::Forgotten)) => Text::Over,
+            (Self::Refused(status), _) => {
+                let said = status.get_details_localized_message().map(|said| said.message);
+                return capital(said.as_deref().unwrap_or(status.message()));
+            }
+        };
+        visit.say(text).to_owned()
+    }
+}
+
+/// The page of a failure. A form without an answer can be sent again under the same identity.
+pub fn page(visit: &Visit<'_>, failure: &Failure) -> Response<Body> {
+    let body = html! {
+        (forms::alarm(&failure.told(visit)))
+        @if failure.passes() && visit.posts() {
+            p { (visit.say(Text::MayBeDone)) }
+            form method="post" {
+                (forms::hidden(&visit.fields))
+                button.main autofocus { (visit.say(Text::Again)) }
+            }
+        } @else if failure.passes() {
+            p { a.button.main href="" { (visit.say(Text::Again)) } }
+        } @else if visit.posts() {
+            p { a.button.main href=(visit.before()) autofocus { (visit.say(Text::Back)) } }
+        }
+        p { a href=(visit.home()) { (visit.say(Text::Start)) } }
+    };
+    let title = if failure.passes() { Text::Unsure } else { Text::NotDone };
+    let mut answer = visit.framed(visit.say(title), None, &body);
+    *answer.status_mut() = failure.status();
+    answer
+}

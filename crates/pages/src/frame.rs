@@ -1,0 +1,132 @@
+//! What stands around every page, and answers that are no page.
+
+use crate::failure::{Answer, Failure};
+use crate::fields::Fields;
+use crate::forms;
+use crate::visit::Visit;
+use crate::workplace::{ROOT, Workplace};
+use http::{HeaderValue, Response, StatusCode, header};
+use maud::{DOCTYPE, Markup, html};
+use terminal::catalogue;
+use terminal::language::Language;
+use tonic::body::Body;
+
+catalogue! {
+    Text {
+        Skip: "Ir al contenido" | "Skip to the content";
+        Own: "Español" | "English";
+        SignOut: "Salir" | "Sign out";
+        Stale: "Esta pantalla no se está actualizando: lo que ves puede ser viejo."
+            | "This screen is not being updated: what you see may be old.";
+        Refresh: "Actualizar" | "Refresh";
+        Emergency: "En una urgencia llama al" | "In an emergency call";
+        Help: "Ayuda:" | "Help:";
+    }
+}
+
+impl Visit<'_> {
+    /// A page.
+    pub fn page(&self, title: &str, body: Markup) -> Answer {
+        Ok(self.framed(title, None, &body))
+    }
+
+    /// A page whose parts with `data-live` are renewed when the stream at this address says so.
+    pub fn live_page(&self, title: &str, stream: &str, body: Markup) -> Answer {
+        Ok(self.framed(title, Some(stream), &body))
+    }
+
+    /// Either of them.
+    pub fn framed(&self, title: &str, stream: Option<&str>, body: &Markup) -> Response<Body> {
+        let said = &self.site.settings.said;
+        let asset = |name| format!("{ROOT}{name}?v={}", self.site.version);
+        let page = html! {
+            (DOCTYPE)
+            html lang=(self.language.tag()) {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    title { (title) " · " (said.name) }
+                    link rel="stylesheet" href=(asset("cupo.css"));
+                    link rel="icon" href=(asset("logo.svg"));
+                    script type="module" src=(asset("cupo.js")) {}
+                }
+                body class=[self.workplace.map(Workplace::code)] {
+                    (self.heading(&asset("logo.svg")))
+                    main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
+                        h1 id="title" data-live { (title) }
+                        @if stream.is_some() {
+                            @let refresh = html! { a href="" { (self.say(Text::Refresh)) } };
+                            p.alarm id="stale" role="alert" hidden {
+                                (self.say(Text::Stale)) " " (refresh)
+                            }
+                            noscript { p { (refresh) } }
+                        }
+                        (body)
+                    }
+                    @if matches!(self.workplace, None | Some(Workplace::Citizen)) {
+                        footer {
+                            (self.say(Text::Emergency)) " " (forms::telephone("911")) ". "
+                            @if !said.telephone.is_empty() {
+                                (self.say(Text::Help)) " " (forms::telephone(&said.telephone))
+                            }
+                        }
+                    }
+                }
+            }
+        };
+        content("text/html; charset=utf-8", page.into_string())
+    }
+
+    fn heading(&self, logo: &str) -> Markup {
+        // What a form said may name somebody, and never becomes an address.
+        let (here, fields) = match self.posts() {
+            true => (self.home(), Fields::default()),
+            false => (String::new(), self.fields.clone()),
+        };
+        let others = [Language::Es, Language::En].into_iter().filter(|one| *one != self.language);
+        html! {
+            header {
+                a.skip href="#main" { (self.say(Text::Skip)) }
+                a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.said.name) }
+                @if let Some(workplace) = self.workplace {
+                    a href=(self.home()) { (self.say(workplace)) }
+                }
+                div {
+                    @for other in others {
+                        @let to = fields.clone().with("lang", other.code()).to(&here);
+                        a href=(to) lang=(other.tag()) { (Text::Own.texts().into_language(other)) }
+                    }
+                    @if !self.token.is_empty() {
+                        form method="post" action={ (self.home()) "sign-out" } {
+                            button { (self.say(Text::SignOut)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// An answer of this media type.
+pub fn content(kind: &'static str, body: impl Into<axum::body::Body>) -> Response<Body> {
+    let mut answer = Response::new(Body::new(body.into()));
+    answer.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
+    answer
+}
+
+/// A file to be saved.
+pub fn download(kind: &'static str, name: &str, text: String) -> Answer {
+    let mut answer = content(kind, text);
+    let saved = HeaderValue::try_from(format!("attachment; filename=\"{name}\""));
+    answer.headers_mut().insert(header::CONTENT_DISPOSITION, saved.map_err(|_| Failure::NoPage)?);
+    Ok(answer)
+}
+
+/// Sends the browser on, so that a reload changes nothing.
+pub fn see(address: &str) -> Answer {
+    let mut answer = Response::new(Body::empty());
+    *answer.status_mut() = StatusCode::SEE_OTHER;
+    let address = HeaderValue::try_from(address).map_err(|_| Failure::NoPage)?;
+    answer.headers_mut().insert(header::LOCATION, address);
+    Ok(answer)
+}

@@ -1,0 +1,132 @@
+//! Choosing a slot of one service: days first, then hours.
+
+use crate::failure::{Answer, Failure};
+use crate::fields::Fields;
+use crate::visit::{Visit, capital};
+use crate::workplace::HOME;
+use crate::{forms, places, when};
+use calendar::{LocalDate, LocalTime};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::time::timestamp;
+use wire::v1::{self, Weekday};
+
+catalogue! {
+    /// Which days and hours suit somebody.
+    Part {
+        Any: "Lo antes posible" | "As soon as possible";
+        Morning: "Por la mañana, antes de las 14:00" | "In the morning, before 14:00";
+        Afternoon: "Por la tarde, desde las 14:00" | "In the afternoon, from 14:00";
+        Weekend: "En fin de semana" | "At the weekend";
+    }
+}
+
+catalogue! {
+    Text {
+        Days: "¿Qué día?" | "Which day?";
+        Hours: "¿A qué hora?" | "At what time?";
+        One: "{} · 1 lugar" | "{} · 1 free";
+        Free: "{} · {} lugares" | "{} · {} free";
+        Later: "Más adelante" | "Later";
+        OtherDay: "Elegir otro día" | "Choose another day";
+        Full: "Aquí ya no queda lugar." | "No place is left here.";
+        Start: "Buscar en otra parte" | "Look elsewhere";
+    }
+}
+
+/// Days, or hours, on one page.
+const SHOWN: [i32; 2] = [14, 48];
+
+/// The hours that the field `part` means, by its place in [`Part`].
+pub fn suiting(visit: &Visit<'_>) -> Option<v1::Hours> {
+    let (change_of_shift, all) = (14 * 60, v1::Hours::default());
+    Some(match Part::ALL.get(visit.fields.parsed::<usize>("part")?)? {
+        Part::Any => return None,
+        Part::Morning => v1::Hours { until_minute: change_of_shift, ..all },
+        Part::Afternoon => v1::Hours { from_minute: change_of_shift, ..all },
+        Part::Weekend => {
+            v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
+        }
+    })
+}
+
+/// Days with room, each leading to its hours.
+pub fn days(visit: &Visit<'_>, asked: &Fields, days: &[v1::FreeDay]) -> Markup {
+    forms::choices(days.iter().map(|day| {
+        let name = capital(&visit.day_of(day.start_time, &day.time_zone));
+        let label = match day.free {
+            1 => visit.fill(Text::One, &[&name]),
+            free => visit.fill(Text::Free, &[&name, &free]),
+        };
+        (label, asked.clone().with("day", &day.date).to("hours"))
+    }))
+}
+
+/// The page `hours`: the days of `service`, or the hours of its `day`. `offer` makes what chooses
+/// an hour, of the fields that name it and its label.
+pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answer {
+    let parent: String = visit.needs("service")?;
+    let facility = visit.facility(&parent).await?;
+    let zone = &facility.time_zone;
+    let day = LocalDate::parse(visit.fields.text("day")).ok();
+    let begins =
+        |day: LocalDate| when::zone(zone).moment_or_next(day, LocalTime::new(0, 0, 0).ok()?).ok();
+    let found = ask!(
+        visit,
+        Capacities.list_slots(ListSlotsRequest {
+            parent: parent.clone(),
+            earliest_time: day
+                .and_then(begins)
+                .filter(|from| *from > visit.now)
+                .and_then(timestamp),
+            latest_time: day.and_then(|day| timestamp(begins(day.plus_days(1)?)?)),
+            hours: suiting(visit),
+            by_day: day.is_none(),
+            page_size: SHOWN[usize::from(day.is_some())],
+            page_token: visit.fields.text("from").to_owned(),
+        })
+    )?;
+    let asked = visit.fields.clone().with("from", "").with("lang", "");
+    let chosen = |slot: &v1::Slot| {
+        let start = when::moment(slot.start_time).micros();
+        asked.only(&["service", "ask", "move", "case", "need"]).with("start", start)
+    };
+    let body = html! {
+        p { (visit.kind(places::kind_at(&facility, &parent))) " · " (places::named(&facility)) }
+        @if let Some(day) = day {
+            p { strong { (capital(&visit.day(day))) } ", " (visit.clocks(zone)) }
+            ul.hours { @for slot in &found.slots {
+                li { (offer(chosen(slot), &when::hour(slot.start_time, zone))) }
+            } }
+        } @else {
+            (days(visit, &asked, &found.days))
+        }
+        @if !found.next_page_token.is_empty() {
+            @let to = asked.clone().with("from", &found.next_page_token).to("hours");
+            p { a href=(to) { (visit.say(Text::Later)) } }
+        } @else if found.days.is_empty() && found.slots.is_empty() {
+            p { (visit.say(Text::Full)) " " a href=(HOME) { (visit.say(Text::Start)) } }
+        }
+        @if day.is_some() {
+            p { a href=(asked.clone().with("day", "").to("hours")) { (visit.say(Text::OtherDay)) } }
+        }
+    };
+    visit.page(visit.say(if day.is_some() { Text::Hours } else { Text::Days }), body)
+}
+
+/// The slot that `service` and `start` name: one with room, if there is one.
+pub async fn chosen(visit: &Visit<'_>) -> Result<v1::Slot, Failure> {
+    let start = ledger::words::Moment::from_micros(visit.needs("start")?);
+    let found = ask!(
+        visit,
+        Capacities.list_slots(ListSlotsRequest {
+            parent: visit.needs("service")?,
+            earliest_time: timestamp(start),
+            latest_time: timestamp(start.plus_seconds(1)),
+            show_full: true,
+        })
+    )?;
+    let slots = found.slots.into_iter().filter(|slot| when::moment(slot.start_time) == start);
+    let best = slots.max_by_key(|slot| (!slot.blocked, slot.available));
+    best.ok_or_else(|| Failure::Wrong(visit.say(Text::Full).to_owned()))
+}

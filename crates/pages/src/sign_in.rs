@@ -1,0 +1,198 @@
+//! Who may come in. A login is a token in a cookie, which every server checks as any other token.
+
+use crate::calls::Access;
+use crate::failure::{Answer, Failure};
+use crate::fields::{Fields, with};
+use crate::forms::{self, Line};
+use crate::limits::COOKIE_BYTES_MAX;
+use crate::visit::Visit;
+use crate::workplace::{HOME, ROOT, Workplace};
+use crate::{frame, providers};
+use http::{HeaderValue, Response};
+use maud::html;
+use terminal::catalogue;
+use tonic::Code;
+use tonic::body::Body;
+use wire::v1::{self, CallerProof};
+
+catalogue! {
+    Text {
+        Front: "Hay cupo" | "There is room";
+        About: "Camas, citas y teleconsultas en hospitales y clínicas públicos."
+            | "Beds, appointments and teleconsultations in public hospitals and clinics.";
+        Trial: "Esto es una demostración: entra con cualquier papel."
+            | "This is a demo: come in with any role.";
+        SignIn: "Entrar" | "Sign in";
+        Ended: "Tu sesión terminó. Entra otra vez para seguir donde estabas."
+            | "Your login has ended. Sign in again to go on where you were.";
+        With: "Entrar con {}" | "Sign in with {}";
+        Try: "Entrar a la demostración" | "Enter the demo";
+        Token: "Clave de acceso" | "Access token";
+        TokenHint: "Pega la que te dio quien opera el servicio."
+            | "Paste the one that the service's operator gave you.";
+        NoAccount: "¿No tienes cuenta? Pide tu cita en la ventanilla de tu clínica o por teléfono."
+            | "No account? Ask for your appointment at your clinic's counter or by telephone.";
+        OtherRole: "Este acceso no es para «{}». Elige tu lugar de trabajo en la portada."
+            | "This login is not for “{}”. Choose your workplace on the front page.";
+        TooLong: "La clave pasa de {} letras, y el navegador no la guarda. Pide una más corta."
+            | "The token has more than {} characters, too many for a browser. Get a shorter one.";
+        Where: "¿Dónde trabajas hoy?" | "Where do you work today?";
+        Clues: "CLUES del establecimiento" | "The facility's CLUES";
+        CluesHint: "Once letras y números, como OCIMB000011." | "Eleven characters: OCIMB000011.";
+    }
+}
+
+/// The front page: the five workplaces.
+pub async fn front(visit: &Visit<'_>) -> Answer {
+    let is_trial = trial_token(visit, Workplace::Citizen).await.is_some();
+    let body = html! {
+        p { (visit.say(Text::About)) @if is_trial { " " (visit.say(Text::Trial)) } }
+        @if is_trial {
+            ul.choices { @for one in Workplace::ALL {
+                li { (forms::button(&(one.path() + "sign-in"), with("trial", 1), visit.say(*one))) }
+            } }
+        } @else {
+            (forms::choices(Workplace::ALL.iter().map(|one| (visit.say(*one), one.path()))))
+        }
+    };
+    visit.page(visit.say(Text::Front), body)
+}
+
+/// Finds out who visits. Whoever may not go on to their page gets another answer.
+pub async fn admit(
+    visit: &mut Visit<'_>,
+    workplace: Workplace,
+) -> Result<Option<Response<Body>>, Failure> {
+    match (visit.posts(), visit.page.as_str()) {
+        (false, "sign-in") => return page(visit, workplace, None).await.map(Some),
+        (true, "sign-in") => return by_form(visit, workplace).await.map(Some),
+        (false, "provider") => return providers::leave(visit, workplace).await.map(Some),
+        (true, "sign-out") => return sign_out(visit, workplace).await.map(Some),
+        _ => {}
+    }
+    let mut token = visit.cookie("login").to_owned();
+    let mut known = caller(visit, &token).await;
+    if let Err(failure) = &known
+        && let Some(renewed) = providers::renew(visit, failure).await
+    {
+        (known, token) = (caller(visit, &renewed).await, renewed);
+    }
+    let known = match known {
+        Err(Failure::Refused(status)) if status.code() == Code::Unauthenticated => None,
+        known => Some(known?).filter(|known| works_in(known, workplace)),
+    };
+    let Some(known) = known else {
+        let next = if visit.posts() { visit.before() } else { visit.fields.to(&visit.page) };
+        let asked = with("next", next).with("ended", if token.is_empty() { "" } else { "1" });
+        return frame::see(&asked.to(&(visit.home() + "sign-in"))).map(Some);
+    };
+    (visit.token, visit.caller) = (token, known);
+    if matches!(workplace, Workplace::Desk | Workplace::Ward) && visit.caller.facility.is_empty() {
+        visit.caller.facility = visit.cookie("facility").to_owned();
+        if visit.caller.facility.is_empty() {
+            return choose_facility(visit).await.map(Some);
+        }
+    }
+    Ok(None)
+}
+
+/// Whom a token proves, with the certificate of the connection.
+pub async fn caller(visit: &Visit<'_>, token: &str) -> Result<v1::GetCallerResponse, Failure> {
+    let call = visit.call(token, v1::GetCallerRequest {});
+    let answer = Access::new(visit.services.clone()).get_caller(call).await;
+    answer.map(tonic::Response::into_inner).map_err(Failure::Refused)
+}
+
+fn works_in(caller: &v1::GetCallerResponse, workplace: Workplace) -> bool {
+    matches!(caller.proof(), CallerProof::Token | CallerProof::Certificate)
+        && caller.author.is_some_and(|author| author.role() == workplace.role())
+}
+
+/// The token that a demo keeps for a workplace. Only those get it who may do anything anyway,
+/// because they are taken at their word; and no page of another site that leads to this machine.
+pub async fn trial_token(visit: &Visit<'_>, workplace: Workplace) -> Option<String> {
+    let folder = visit.site.settings.said.trial_logins.as_ref().filter(|_| visit.is_local())?;
+    caller(visit, "").await.ok().filter(|known| known.proof() == CallerProof::Word)?;
+    tokio::fs::read_to_string(folder.join(format!("{}.token", workplace.code()))).await.ok()
+}
+
+async fn page(visit: &Visit<'_>, workplace: Workplace, wrong: Option<&str>) -> Answer {
+    let next = visit.fields.only(&["next"]);
+    let is_trial = trial_token(visit, workplace).await.is_some();
+    let offered = providers::offered(visit, workplace).await;
+    let (label, hint) = (visit.say(Text::Token), visit.say(Text::TokenHint));
+    let button = visit.say(Text::SignIn);
+    let token = Line { name: "token", label, hint, value: "", wrong, button };
+    let body = html! {
+        @if visit.fields.has("ended") { (forms::alarm(visit.say(Text::Ended))) }
+        @if is_trial {
+            (forms::main_button("sign-in", next.clone().with("trial", 1), visit.say(Text::Try)))
+        }
+        // Links, because a form may not lead to another site.
+        @for (number, name) in &offered {
+            @let to = next.clone().with("number", number).to("provider");
+            p { a.button.main href=(to) { (visit.fill(Text::With, &[name])) } }
+        }
+        details open[wrong.is_some() || offered.is_empty() && !is_trial] {
+            summary { (visit.fill(Text::With, &[&label.to_lowercase()])) }
+            (forms::form("sign-in", next, html! { (token) }))
+        }
+        @if workplace == Workplace::Citizen { p { (visit.say(Text::NoAccount)) } }
+    };
+    visit.page(button, body)
+}
+
+async fn by_form(visit: &Visit<'_>, workplace: Workplace) -> Answer {
+    let token = match visit.fields.has("trial") {
+        true => trial_token(visit, workplace).await.ok_or(Failure::NoPage)?,
+        false => visit.fields.text("token").to_owned(),
+    };
+    match enter(visit, workplace, token.trim(), visit.fields.text("next")).await {
+        Err(failure) => page(visit, workplace, Some(&failure.told(visit))).await,
+        entered => entered,
+    }
+}
+
+/// Lets whom a token proves into a workplace, and on to a page of it.
+pub async fn enter(visit: &Visit<'_>, workplace: Workplace, token: &str, next: &str) -> Answer {
+    if token.len() > COOKIE_BYTES_MAX {
+        return Err(Failure::Wrong(visit.fill(Text::TooLong, &[&COOKIE_BYTES_MAX])));
+    }
+    if !works_in(&caller(visit, token).await?, workplace) {
+        return Err(Failure::Wrong(visit.fill(Text::OtherRole, &[&visit.say(workplace)])));
+    }
+    for (name, value) in [("login", token), ("renewal", ""), ("facility", "")] {
+        visit.keep(&workplace.path(), name, value);
+    }
+    frame::see(&(workplace.path() + next))
+}
+
+async fn sign_out(visit: &Visit<'_>, workplace: Workplace) -> Answer {
+    providers::forget(visit).await;
+    for name in ["login", "renewal", "facility", "cases"] {
+        visit.keep(&workplace.path(), name, "");
+    }
+    let mut answer = frame::see(ROOT)?;
+    answer.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
+    Ok(answer)
+}
+
+/// Whose login is for a whole institution says at which of its facilities they are.
+async fn choose_facility(visit: &Visit<'_>) -> Answer {
+    let (value, mut wrong) = (visit.fields.text("clues"), None);
+    if visit.posts() && !value.is_empty() {
+        let parent = format!("facilities/{}", value.trim().to_uppercase());
+        // Refused unless it is theirs.
+        match ask!(visit, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
+            Ok(_) => {
+                visit.keep(&visit.home(), "facility", visit.facility(&parent).await?.name);
+                return frame::see(HOME);
+            }
+            Err(failure) => wrong = Some(failure.told(visit)),
+        }
+    }
+    let (label, hint) = (visit.say(Text::Clues), visit.say(Text::CluesHint));
+    let (wrong, button) = (wrong.as_deref(), visit.say(Text::SignIn));
+    let line = Line { name: "clues", label, hint, value, wrong, button };
+    visit.page(visit.say(Text::Where), forms::form(HOME, Fields::default(), html! { (line) }))
+}

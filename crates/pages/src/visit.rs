@@ -1,0 +1,198 @@
+//! One request of a browser: who asks for which page, with what, and in which language.
+
+use crate::failure::Failure;
+use crate::fields::Fields;
+use crate::limits::{FORM_BYTES_MAX, FORM_PATIENCE};
+use crate::site::Pages;
+use crate::workplace::{HOME, ROOT, Workplace};
+use http::request::Parts;
+use http::uri::Authority;
+use http::{HeaderValue, Method, header};
+use http_body_util::{BodyExt, Limited};
+use ledger::words::Moment;
+use std::fmt::Display;
+use std::net::IpAddr;
+use std::str::FromStr;
+use std::sync::{Mutex, PoisonError};
+use terminal::catalogue;
+use terminal::language::{Language, Texts};
+use terminal::output::Cell;
+use tonic::body::Body;
+use tonic::service::Routes;
+use wire::v1;
+
+catalogue! {
+    Text {
+        Unread: "El formulario llegó cortado o pasa de {} bytes. Acórtalo y envíalo otra vez."
+            | "The form was cut off, or has more than {} bytes. Shorten it and send it again.";
+    }
+}
+
+/// One request.
+pub struct Visit<'a> {
+    /// What all visits share.
+    pub site: &'a Pages,
+    /// What it calls.
+    pub services: Routes,
+    /// The request without its form.
+    pub head: Parts,
+    /// Where it is; nowhere for the front page and what all workplaces share.
+    pub workplace: Option<Workplace>,
+    /// The last part of its path.
+    pub page: String,
+    /// What its form says, or its address where there is no form.
+    pub fields: Fields,
+    /// Spanish, unless they chose another.
+    pub language: Language,
+    /// The cluster's time when it came.
+    pub now: Moment,
+    /// Their token; empty for none.
+    pub token: String,
+    /// Who they proved to be; nobody until `sign_in` has admitted them.
+    pub caller: v1::GetCallerResponse,
+    cookies: Mutex<Vec<HeaderValue>>,
+}
+
+impl<'a> Visit<'a> {
+    /// Reads all but the form.
+    pub fn new(site: &'a Pages, services: Routes, head: Parts) -> Self {
+        let path = head.uri.path().strip_prefix(ROOT).unwrap_or_default();
+        let within = path.split_once('/').and_then(|(at, page)| Some((Workplace::of(at)?, page)));
+        let mut visit = Self {
+            workplace: within.map(|(workplace, _)| workplace),
+            page: within.map_or(path, |(_, page)| page).to_owned(),
+            fields: Fields::read(head.uri.query().unwrap_or_default().as_bytes()),
+            language: Language::default(),
+            now: (site.clock)(),
+            token: String::new(),
+            caller: v1::GetCallerResponse::default(),
+            cookies: Mutex::default(),
+            site,
+            services,
+            head,
+        };
+        let chosen = Language::of_tag(visit.fields.text("lang"));
+        if let Some(chosen) = chosen {
+            visit.keep("/", "lang", chosen.code());
+        }
+        visit.language = chosen.or(Language::of_tag(visit.cookie("lang"))).unwrap_or_default();
+        visit
+    }
+
+    /// Reads the form, if one is sent. One that another site made the browser send is refused.
+    pub async fn read_form(&mut self, body: Body) -> Result<(), Failure> {
+        match self.head.method {
+            Method::GET | Method::HEAD => return Ok(()),
+            Method::POST => {}
+            _ => return Err(Failure::NoPage),
+        }
+        let is_own = match self.header("sec-fetch-site") {
+            "" => self.header("origin").split_once("://").is_some_and(|(_, at)| at == self.host()),
+            site => site == "same-origin",
+        };
+        if !is_own {
+            return Err(Failure::Foreign);
+        }
+        let read =
+            tokio::time::timeout(FORM_PATIENCE, Limited::new(body, FORM_BYTES_MAX).collect());
+        let Ok(Ok(form)) = read.await else {
+            return Err(Failure::Wrong(self.fill(Text::Unread, &[&FORM_BYTES_MAX])));
+        };
+        self.fields = Fields::read(&form.to_bytes());
+        Ok(())
+    }
+
+    /// Whether it sends a form.
+    pub fn posts(&self) -> bool {
+        self.head.method == Method::POST
+    }
+
+    /// A field that pages write themselves: without it the address leads nowhere.
+    pub fn needs<T: FromStr>(&self, name: &str) -> Result<T, Failure> {
+        self.fields.parsed(name).filter(|_| self.fields.has(name)).ok_or(Failure::NoPage)
+    }
+
+    /// A header; empty for none.
+    pub fn header(&self, name: &str) -> &str {
+        self.head.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
+    }
+
+    /// The server's name and port, as the browser knows them.
+    pub fn host(&self) -> &str {
+        self.head.uri.authority().map_or_else(|| self.header("host"), Authority::as_str)
+    }
+
+    /// Whether the browser takes the server for its own machine. Everywhere else it uses TLS.
+    pub fn is_local(&self) -> bool {
+        self.host().parse::<Authority>().is_ok_and(|known| {
+            let name = known.host().trim_matches(['[', ']']);
+            name == "localhost" || name.parse::<IpAddr>().is_ok_and(|at| at.is_loopback())
+        })
+    }
+
+    /// The path of this workplace's first page.
+    pub fn home(&self) -> String {
+        self.workplace.map_or_else(|| ROOT.to_owned(), Workplace::path)
+    }
+
+    /// The page of this workplace that they come from, with its query; else the first one.
+    pub fn before(&self) -> String {
+        let own = format!("://{}{}", self.host(), self.home());
+        let page = self.header("referer").split_once(&own).map_or("", |(_, page)| page);
+        format!("{HOME}{page}")
+    }
+
+    /// A cookie; empty for none.
+    pub fn cookie(&self, name: &str) -> &str {
+        let lines = self.head.headers.get_all(header::COOKIE).iter();
+        let mut all = lines.filter_map(|line| line.to_str().ok()).flat_map(|line| line.split(';'));
+        all.find_map(|one| one.trim().strip_prefix("cupo_")?.strip_prefix(name)?.strip_prefix('='))
+            .unwrap_or_default()
+    }
+
+    /// Has the browser keep a value for the pages under a path until it is closed, or forget it if
+    /// it is empty. The value holds no `;`. Scripts cannot read it.
+    pub fn keep(&self, path: &str, name: &str, value: impl Display) {
+        let value = value.to_string();
+        let secure = if self.is_local() { "" } else { "; Secure" };
+        let ends = if value.is_empty() { "; Max-Age=0" } else { "" };
+        let line =
+            format!("cupo_{name}={value}; Path={path}; HttpOnly; SameSite=Lax{secure}{ends}");
+        let mut cookies = self.cookies.lock().unwrap_or_else(PoisonError::into_inner);
+        cookies.extend(HeaderValue::try_from(line));
+    }
+
+    /// What the browser is to keep.
+    pub fn into_cookies(self) -> Vec<HeaderValue> {
+        self.cookies.into_inner().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// A text in their language.
+    pub fn say(&self, text: impl Into<Texts<&'static str>>) -> &'static str {
+        text.into().into_language(self.language)
+    }
+
+    /// The same with a value for each `{}`.
+    pub fn fill(&self, text: impl Into<Texts<&'static str>>, values: &[&dyn Display]) -> String {
+        let text = self.say(text);
+        debug_assert_eq!(text.matches("{}").count(), values.len(), "{text}");
+        let values = values.iter().map(ToString::to_string).chain([String::new()]);
+        text.split("{}").zip(values).map(|(before, value)| format!("{before}{value}")).collect()
+    }
+
+    /// A value as the command line's tables show it.
+    pub fn word(&self, cell: Cell) -> String {
+        cell.human(self.language)
+    }
+
+    /// The same at the beginning of a line.
+    pub fn title(&self, cell: Cell) -> String {
+        capital(&self.word(cell))
+    }
+}
+
+/// A text that begins with a capital.
+pub fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}

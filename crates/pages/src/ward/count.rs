@@ -1,0 +1,145 @@
+//! A ward's beds as six heaps, between which a tap moves one.
+
+use terminal::catalogue;
+use wire::v1::{self, CommitmentStatus};
+
+catalogue! {
+    /// How a bed stands. Each bed is in one.
+    Heap {
+        Free: "Libres" | "Free";
+        Occupied: "Ocupadas" | "Occupied";
+        Dirty: "Sucias" | "Dirty";
+        Cleaning: "En limpieza" | "Being cleaned";
+        Blocked: "Bloqueadas" | "Blocked";
+        Broken: "Descompuestas" | "Out of order";
+    }
+}
+
+/// The beds of one ward.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Count {
+    /// How many there are in each [`Heap`].
+    pub heaps: [u32; 6],
+    /// Empty beds that the last report did not offer, for another reason than being blocked.
+    pub aside: u32,
+    surge: u32,
+    closed: u32,
+}
+
+impl Count {
+    /// The last report, with whoever has arrived since in a bed. A new count includes everybody who
+    /// has arrived: left among the free ones, their beds would be given again.
+    pub fn of(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
+        let beds = ward.beds.unwrap_or_default();
+        let free = ward.reported_available.unwrap_or_default().min(beds.free);
+        let blocked = beds.blocked.min(beds.free - free);
+        let count = Self {
+            heaps: [free, beds.occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
+            aside: beds.free - free - blocked,
+            surge: beds.surge,
+            closed: beds.closed,
+        };
+        let since = bookings.iter().filter(|one| {
+            let is_new =
+                one.number > ward.accounted_through || ward.exceptions.contains(&one.number);
+            one.service == ward.name && one.status() == CommitmentStatus::Arrived && is_new
+        });
+        since.fold(count, |count, _| count.moved(Heap::Free, Heap::Occupied).unwrap_or(count))
+    }
+
+    /// The same with one bed in another heap; nothing where there is none to move.
+    pub fn moved(mut self, from: Heap, to: Heap) -> Option<Self> {
+        self.heaps[from as usize] = self.heaps[from as usize].checked_sub(1)?;
+        self.heaps[to as usize] += 1;
+        Some(self)
+    }
+
+    /// The same ward with all its beds counted anew.
+    pub const fn anew(self, heaps: [u32; 6]) -> Self {
+        Self { heaps, aside: 0, closed: 0, ..self }
+    }
+
+    /// What a form carries, so that a tap on old numbers is found out.
+    pub fn seen(&self) -> String {
+        self.heaps.map(|beds| beds.to_string()).join("-")
+    }
+
+    /// As a report says it: the beds, and how many of them are available.
+    pub fn report(&self) -> (v1::BedCount, u32) {
+        let [available, occupied, dirty, cleaning, blocked, out_of_order] = self.heaps;
+        let all = self.heaps.iter().sum::<u32>() + self.aside;
+        let closed = self.closed.min(all - blocked - available);
+        let surge = self.surge.min(all - blocked - closed);
+        let (free, open) = (available + blocked + self.aside, all - blocked - closed - surge);
+        let beds = v1::BedCount {
+            free,
+            occupied,
+            dirty,
+            cleaning,
+            out_of_order,
+            open,
+            blocked,
+            surge,
+            closed,
+        };
+        (beds, available)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ward(beds: v1::BedCount, available: u32) -> v1::Capacity {
+        let (beds, reported_available) = (Some(beds), Some(available));
+        v1::Capacity { beds, reported_available, ..Default::default() }
+    }
+
+    #[test]
+    fn whoever_arrived_since_the_last_count_takes_a_free_bed() {
+        let beds = v1::BedCount { free: 3, occupied: 2, open: 5, ..Default::default() };
+        let ward = v1::Capacity { accounted_through: 2, exceptions: vec![1], ..ward(beds, 3) };
+        let one = |number, status: CommitmentStatus| v1::Commitment {
+            number,
+            status: status.into(),
+            ..Default::default()
+        };
+        let mut all = [1, 2, 3].map(|number| one(number, CommitmentStatus::Arrived)).to_vec();
+        all.push(one(4, CommitmentStatus::Booked));
+        all.push(v1::Commitment { service: "another".into(), ..one(9, CommitmentStatus::Arrived) });
+        assert_eq!(Count::of(&ward, &all).heaps, [1, 4, 0, 0, 0, 0]);
+    }
+
+    #[test]
+    fn every_move_makes_a_sound_report_that_reads_back_the_same() {
+        let (free, occupied, dirty, open, blocked, surge, closed) = (5, 2, 1, 4, 1, 2, 1);
+        let beds = v1::BedCount {
+            free,
+            occupied,
+            dirty,
+            open,
+            blocked,
+            surge,
+            closed,
+            ..Default::default()
+        };
+        let first = Count::of(&ward(beds, 2), &[]);
+        assert_eq!(first.report(), (beds, 2));
+        assert_eq!(first.moved(Heap::Cleaning, Heap::Free), None);
+        for (from, to) in
+            Heap::ALL.iter().flat_map(|from| Heap::ALL.iter().map(move |to| (from, to)))
+        {
+            for count in std::iter::successors(Some(first), |one| one.moved(*from, *to)).take(4) {
+                let (beds, available) = count.report();
+                let said = v1::WardCount {
+                    beds: Some(beds),
+                    available: Some(available),
+                    ..Default::default()
+                };
+                let (read, _) = wire::capacity::counted(&said).unwrap().unwrap();
+                assert_eq!((read.contradiction(available), read.physical_total()), (None, 8));
+                assert_eq!(Count::of(&ward(beds, available), &[]).heaps, count.heaps);
+            }
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! A ward's pages: offers and arrivals first, then the beds. They show numbers, and name nobody.
+
+mod beds;
+mod count;
+mod patients;
+
+use crate::calls::Directory;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{forms, frame, live, places, when};
+use client::records::{self, words};
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, CommitmentStatus as Status};
+
+catalogue! {
+    Text {
+        Offers: "Piden lugar" | "Asking for a place";
+        Coming: "Vienen en camino" | "On their way";
+        Since: "espera desde hace {}" | "has waited for {}";
+        Until: "contesta antes de las {}" | "answer by {}";
+        From: "Envía:" | "Sent by:";
+        Accept: "Aceptar" | "Accept";
+        Refuse: "Rechazar" | "Refuse";
+        Why: "Referencia {}: ¿por qué no?" | "Referral {}: why not?";
+    }
+}
+
+routes! {
+    GET "" => home;
+    GET "refuse" => ask_why;
+    POST "offer" => answer;
+    POST "tap" => beds::tap;
+    POST "same" => beds::as_before;
+    GET "count" => beds::form;
+    POST "count" => beds::counted;
+    GET "patients" => patients::in_beds;
+    GET "day" => patients::of_today;
+    POST "record" => patients::record;
+    GET "live" => stream;
+}
+
+async fn stream(visit: &Visit<'_>) -> Answer {
+    live::of(visit, visit.caller.facility.clone())
+}
+
+/// The live holds and bookings of this facility.
+async fn bookings(
+    visit: &Visit<'_>,
+    consistency: Option<v1::Consistency>,
+) -> Result<Vec<v1::Commitment>, Failure> {
+    Ok(list!(
+        visit,
+        Bookings
+            .list_bookings(ListBookingsRequest {
+                parent: visit.caller.facility.clone(),
+                consistency,
+            })
+            .commitments
+    ))
+}
+
+async fn home(visit: &Visit<'_>) -> Answer {
+    let (here, consistency) = (visit.facility(&visit.caller.facility).await?, visit.fresh());
+    let mut offers = list!(
+        visit,
+        Referrals.list_offers(ListOffersRequest { parent: here.name.clone(), consistency }).offers
+    );
+    offers.sort_by_key(|one| (one.urgency, when::moment(one.request_time)));
+    let directory = visit.directory(offers.iter().map(|one| &one.origin).collect()).await?;
+    let wards = list!(
+        visit,
+        Capacities
+            .list_capacities(ListCapacitiesRequest { parent: here.name.clone(), consistency })
+            .capacities
+    );
+    let all = bookings(visit, consistency).await?;
+    let is_coming = |one: &&v1::Commitment| one.number > 0 && one.status() == Status::Booked;
+    let mut coming: Vec<_> = all.iter().filter(is_coming).collect();
+    coming.sort_by_key(|one| one.id);
+    let body = html! {
+        div.columns {
+            div id="offers" data-live {
+                @let rows = offers.iter().map(|one| offer(visit, one, &directory));
+                (forms::counted(visit.say(Text::Offers), rows))
+            }
+            div id="coming" data-live {
+                @let rows = coming.iter().map(|one| patients::coming(visit, one, &here));
+                (forms::counted(visit.say(Text::Coming), rows))
+            }
+        }
+        div.actions {
+            a.button href="patients" { (visit.say(patients::Text::InBeds)) }
+            a.button href="day" { (visit.say(patients::Text::Today)) }
+        }
+        div id="beds" data-live { (beds::board(visit, &wards, &all)) }
+    };
+    visit.live_page(&here.display_name, "live", body)
+}
+
+fn offer(visit: &Visit<'_>, one: &v1::AskedOffer, directory: &Directory) -> Markup {
+    let (offer, id) = (one.offer.clone().unwrap_or_default(), records::code(&one.referral));
+    let named = with("id", id).with("offer", offer.number);
+    html! {
+        p {
+            (visit.triage(one.urgency)) " " strong { (id) " · " (visit.need(one.need.as_ref())) }
+            br; (visit.since(visit.say(Text::Since), one.request_time)) " · "
+            strong {
+                (visit.fill(Text::Until, &[&when::hour(offer.deadline_time, &offer.time_zone)]))
+            }
+            @if !one.origin.is_empty() {
+                br; (visit.say(Text::From)) " " (places::named(directory.of(&one.origin)))
+            }
+        }
+        a.button href=(named.to("refuse")) { (visit.say(Text::Refuse)) }
+        (forms::main_button("offer", named, visit.say(Text::Accept)))
+    }
+}
+
+async fn ask_why(visit: &Visit<'_>) -> Answer {
+    let reasons = (1..).take_while(|one| v1::OfferRefusal::try_from(*one).is_ok());
+    let reasons = reasons.map(|one| (one, visit.title(words::offer_refusal(one))));
+    let body = forms::one_of("offer", visit.fields.only(&["id", "offer"]), "refusal", reasons);
+    visit.page(&visit.fill(Text::Why, &[&visit.needs::<u64>("id")?]), body)
+}
+
+async fn answer(visit: &Visit<'_>) -> Answer {
+    let done = change!(
+        visit,
+        Referrals.answer_offer(AnswerOfferRequest {
+            name: format!("referrals/{}", visit.needs::<u64>("id")?),
+            offer: visit.needs("offer")?,
+            accepted: !visit.fields.has("refusal"),
+            refusal: visit.fields.parsed("refusal").unwrap_or_default(),
+        })
+    )?;
+    frame::see(&with("at", done.revision).to(HOME))
+}

@@ -1,0 +1,141 @@
+//! Who comes, who is here, and who has left.
+
+use super::beds;
+use super::count::Heap;
+use crate::booking::{self, Booking};
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::workplace::HOME;
+use crate::{forms, frame, places, when};
+use client::records::words;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::{self, CommitmentStatus as Status};
+
+catalogue! {
+    /// What is said of patients.
+    Text {
+        InBeds: "Pacientes con reserva" | "Patients with a booking";
+        Today: "Citas de hoy" | "Today's appointments";
+        Since: "reservada hace {}" | "booked {} ago";
+        Until: "se le espera hasta: {}" | "expected by {}";
+        Overdue: "ya debió llegar" | "should have arrived";
+        Arrive: "Llegó" | "Arrived";
+        Absent: "No llegó" | "Did not come";
+        Seen: "Atendido" | "Seen";
+        More: "Egreso o corrección" | "Discharge or correction";
+        Discharge: "Egresó: su cama queda sucia" | "Discharged: their bed is dirty";
+        Mistake: "La llegada se anotó por error" | "The arrival was recorded by mistake";
+    }
+}
+
+fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
+    html! {
+        strong { (visit.say(booking::Text::Folio)) " " (one.id) }
+        " · " (visit.kind(places::kind_at(here, &one.service)))
+    }
+}
+
+fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Text) -> Markup {
+    let fields = with("id", one.id).with("what", what).with("page", &visit.page);
+    forms::button("record", fields, visit.say(label))
+}
+
+/// Somebody for whom a bed waits.
+pub fn coming(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
+    html! {
+        p {
+            (named(visit, one, here)) br;
+            (visit.since(visit.say(Text::Since), one.grant_time)) " · "
+            @if one.overdue { span.late { (visit.say(Text::Overdue)) } }
+            @else { (visit.fill(Text::Until, &[&visit.soon(one.deadline_time, &one.time_zone)])) }
+        }
+        @if one.overdue { (button(visit, one, "absent", Text::Absent)) }
+        (button(visit, one, "arrived", Text::Arrive))
+    }
+}
+
+/// Those who came by a booking and lie in a bed.
+pub async fn in_beds(visit: &Visit<'_>) -> Answer {
+    let here = visit.facility(&visit.caller.facility).await?;
+    let mut all = super::bookings(visit, visit.fresh()).await?;
+    all.retain(|one| one.number > 0 && one.status() == Status::Arrived);
+    let rows = all.iter().map(|one| {
+        html! {
+            p { (named(visit, one, &here)) }
+            details { summary { (visit.say(Text::More)) } div.actions {
+                (button(visit, one, "discharged", Text::Discharge))
+                (button(visit, one, "mistake", Text::Mistake))
+            } }
+        }
+    });
+    visit.page(&here.display_name, forms::counted(visit.say(Text::InBeds), rows))
+}
+
+/// The appointments of today, and earlier ones of which nobody has said how they went.
+pub async fn of_today(visit: &Visit<'_>) -> Answer {
+    let here = visit.facility(&visit.caller.facility).await?;
+    let day = |moment| when::zone(&here.time_zone).local(moment).date;
+    let start = |one: &v1::Commitment| when::moment(one.slot_start_time);
+    let mut all = super::bookings(visit, visit.fresh()).await?;
+    all.retain(|one| one.number == 0 && one.status() != Status::Held);
+    all.retain(|one| day(start(one)) <= day(visit.now));
+    all.sort_by_key(|one| (day(start(one)) < day(visit.now), start(one)));
+    let rows = all.iter().map(|one| {
+        html! {
+            p {
+                strong { (visit.soon(one.slot_start_time, &one.time_zone)) } " · "
+                (named(visit, one, &here)) " · " (visit.word(words::commitment_status(one.status)))
+            }
+            @if one.status() == Status::Arrived {
+                (button(visit, one, "seen", Text::Seen))
+            } @else {
+                @if start(one) < visit.now { (button(visit, one, "absent", Text::Absent)) }
+                (button(visit, one, "arrived", Text::Arrive))
+            }
+        }
+    });
+    let body = html! { div id="day" data-live { (forms::counted(visit.say(Text::Today), rows)) } };
+    visit.live_page(&here.display_name, "live", body)
+}
+
+/// Records `what` became of the booking `id`.
+pub async fn record(visit: &Visit<'_>) -> Answer {
+    let name = booking::name(visit)?;
+    let done = match visit.fields.text("what") {
+        "arrived" => change!(visit, Bookings.record_arrival(RecordArrivalRequest { name })),
+        "absent" => change!(visit, Bookings.record_no_show(RecordNoShowRequest { name })),
+        "seen" => change!(visit, Bookings.record_fulfilment(RecordFulfilmentRequest { name })),
+        "discharged" => Box::pin(discharge(visit)).await,
+        "mistake" => change!(
+            visit,
+            Bookings.correct_booking(CorrectBookingRequest {
+                name,
+                recorded: Status::Arrived.into(),
+                reason: visit.say(Text::Mistake).to_owned(),
+            })
+        ),
+        _ => Err(Failure::NoPage),
+    };
+    frame::see(&with("at", done?.revision).to(&format!("{HOME}{}", visit.fields.text("page"))))
+}
+
+/// The bed is counted as theirs first, so that it is not free for a moment when they have left; and
+/// as dirty last, so that a form that is sent again does not vacate a second one.
+async fn discharge(visit: &Visit<'_>) -> Result<v1::ChangeResponse, Failure> {
+    let it = Booking::named(visit).await?.it;
+    let (ward, count) = beds::standing(visit, &it.service).await?;
+    // A ward that has fallen silent is not made to speak by it.
+    let counts = it.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
+    let after = count.moved(Heap::Occupied, Heap::Dirty).filter(|_| counts);
+    if after.is_some() {
+        beds::report(visit, &it.service, Some(count)).await?;
+    }
+    let mut done =
+        change!(visit, Bookings.record_discharge(RecordDischargeRequest { name: it.name }))?;
+    if after.is_some() {
+        done.revision = beds::report(visit, &it.service, after).await?;
+    }
+    Ok(done)
+}

@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Installs what the tests of the pages need and this machine lacks: Debian's Chromium, Java for the Nu
+# checker, Node.js (20.11 or newer), and the packages of package-lock.json.
+set -euo pipefail
+cd "$(dirname "$0")"
+missing=()
+command -v "${CHROMIUM:-chromium}" >/dev/null || missing+=(chromium fonts-dejavu-core)
+command -v java >/dev/null || missing+=(default-jre-headless)
+command -v npm >/dev/null || missing+=(nodejs npm)
+if [ "${#missing[@]}" != 0 ]; then
+  apt=(env DEBIAN_FRONTEND=noninteractive apt-get -qq)
+  [ "$(id -u)" = 0 ] || apt=(sudo "${apt[@]}")
+  "${apt[@]}" update
+  "${apt[@]}" install --yes --no-install-recommends "${missing[@]}" >/dev/null
+fi
+npm ci --ignore-scripts --no-audit --no-fund --loglevel error

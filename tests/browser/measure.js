@@ -1,0 +1,101 @@
+// What pages cost a telephone and a server: node tests/browser/measure.js [SCREENS]
+
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { get } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
+import { startBrowser, startDemo } from "./demo.js";
+import { TELEPHONE, visitor, weight } from "./visitor.js";
+
+const screens = Number(process.argv[2] ?? 5000);
+const demo = await startDemo();
+
+/** @param {string} path @returns {Promise<import("node:http").IncomingMessage>} */
+async function open(path) {
+  const headers = path.startsWith("/web/")
+    ? { cookie: `cupo_login=${demo.token(path.split("/")[2])}` }
+    : {};
+  const [answer] = await once(get(demo.address + path, { headers }), "response");
+  if (answer.statusCode !== 200) throw new Error(`${path}: ${answer.statusCode}`);
+  return answer.resume();
+}
+
+async function telephone() {
+  const browser = await startBrowser();
+  const who = await visitor(browser, demo.address, { viewport: TELEPHONE });
+  await who.opens("/");
+  await who.chooses("Mis citas");
+  const tools = await who.page.context().newCDPSession(who.page);
+  await tools.send("Network.enable");
+  await tools.send("Network.setCacheDisabled", { cacheDisabled: true });
+  await tools.send("Network.emulateNetworkConditions", {
+    offline: false,
+    latency: 150,
+    downloadThroughput: 50_000,
+    uploadThroughput: 50_000,
+  });
+  for (const path of ["/web/citizen/", "/web/citizen/book?for=4"]) {
+    await who.opens(path);
+    const painted = await who.page.waitForFunction(
+      () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
+    );
+    console.log(
+      `${path}: ${await weight(who.page)} bytes, readable after ${Math.round(await painted.jsonValue())} ms`,
+    );
+  }
+  await browser.close();
+}
+
+async function answers() {
+  const search =
+    "/v1/places:search?need.outpatient.specialty=SPECIALTY_PAEDIATRICS&limit=6&days=3&need.near.latitude=17.06&need.near.longitude=-96.72";
+  const pages = [
+    "citizen/book?for=4&near=17.06,-96.72&part=0",
+    "citizen/",
+    "desk/",
+    "ward/",
+    "operator/",
+  ];
+  for (const path of [search, ...pages.map((page) => `/web/${page}`)]) {
+    const times = [];
+    while (times.length < 201) {
+      const began = performance.now();
+      await once(await open(path), "end");
+      times.push(performance.now() - began);
+    }
+    console.log(`${path.split("?")[0]}: median ${times.sort((a, b) => a - b)[100].toFixed(1)} ms`);
+  }
+}
+
+/** The first server's share of a core in per cent over 30 s, and its memory in KiB. */
+async function load() {
+  const read = (file = "") => readFileSync(`/proc/${demo.servers[0]}/${file}`, "utf8");
+  const ticks = () =>
+    read("stat")
+      .split(" ")
+      .slice(13, 15)
+      .reduce((sum, one) => sum + Number(one), 0);
+  const before = ticks();
+  await sleep(30_000);
+  return [(ticks() - before) / 30, Number(read("status").match(/VmRSS:\s+(\d+)/)?.[1])];
+}
+
+async function live() {
+  const [core, memory] = await load();
+  const streams = [];
+  while (streams.length < screens) streams.push(await open("/web/ward/live"));
+  const [coreThen, memoryThen] = await load();
+  const each = ((memoryThen - memory) / screens).toFixed(0);
+  console.log(
+    `${screens} waiting screens: ${core.toFixed(1)} → ${coreThen.toFixed(1)} % of a core, ${each} KiB each`,
+  );
+  for (const stream of streams) stream.destroy();
+}
+
+try {
+  await telephone();
+  await answers();
+  await live();
+} finally {
+  await demo.stop();
+}

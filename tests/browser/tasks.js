@@ -1,0 +1,293 @@
+// The whole task of each role. They follow one another on one cluster.
+
+import assert from "node:assert/strict";
+
+/**
+ * @typedef {Awaited<ReturnType<typeof import("./visitor.js").visitor>>} Visitor
+ * @typedef {Record<"citizen" | "desk" | "ward" | "operator" | "auditor", Visitor>
+ *   & {demo: import("./demo.js").Demo, script: boolean}} Stage
+ */
+
+const CURP = "xexa-400101-hdfbbb01";
+const HOUR = /^\d\d:\d\d$/;
+const OWN = '.card:not(:has-text("otra institución"))';
+/** The last day shown: today's last hour may pass while it is chosen. */
+const LAST_DAY = "li:last-child";
+
+/** @param {Visitor} citizen @param {string} card */
+async function books(citizen, card) {
+  await citizen.opens("/web/citizen/");
+  await citizen.chooses("Pedir una cita");
+  await citizen.sees("¿Para qué", "citizen-what");
+  await citizen.chooses("Pediatría");
+  await citizen.sees("¿Cerca de dónde?", "citizen-near");
+  await citizen.reaches("Elige una");
+  await citizen.page.selectOption("select", { label: "Iztapalapa" });
+  await citizen.chooses("Seguir");
+  await citizen.sees("¿Cuándo puedes?", "citizen-when");
+  await citizen.chooses("Lo antes posible");
+  await citizen.sees("de camino", "citizen-places");
+  await citizen.chooses(/lugar/, `${card} ${LAST_DAY}`);
+  await citizen.sees("¿A qué hora?", "citizen-hours");
+  await citizen.chooses(HOUR, ".hours li:nth-child(2)");
+  await citizen.sees("Revisa tu cita", "citizen-check");
+  await citizen.chooses("Reservar esta cita");
+}
+
+/** @param {Visitor} who */
+async function cancels(who) {
+  await who.chooses("Cancelar la reserva");
+  await who.sees("¿Cancelar esta reserva?", "cancel");
+  await who.chooses("Sí, cancelar");
+  await who.sees("Reserva cancelada");
+}
+
+/** @param {Visitor} citizen */
+async function withdraws(citizen) {
+  await citizen.opens("/web/citizen/permissions");
+  await citizen.sees("Reservas que dependen de él: 1", "citizen-permissions");
+  await citizen.chooses("Retirar este permiso");
+  await citizen.sees("Espera tu respuesta", "citizen-home");
+  await citizen.chooses(/./, ".card");
+  await citizen.sees("Terminó el permiso", "citizen-undecided");
+  await citizen.chooses("Ya no la quiero");
+  await citizen.sees("negado o retirado");
+}
+
+/** @param {Stage["demo"]} demo @param {string} id */
+const booking = async (demo, id) =>
+  (await demo.call("auditor", `bookings/${id}?consistency.linearizable=true`)).commitment;
+
+/** @type {Record<string, (stage: Stage) => Promise<void>>} */
+export const tasks = {
+  async "a citizen books, keeps the papers, moves and cancels"({ citizen, demo }) {
+    await books(citizen, OWN);
+    await citizen.sees("Cita confirmada", "citizen-booked");
+    const id = citizen.id();
+    const { slotStartTime, timeZone } = await booking(demo, id);
+    const start = new Date(slotStartTime);
+    await citizen.sees(start.toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" }));
+    await citizen.sees(
+      start.toLocaleDateString("es-MX", { timeZone, day: "numeric", month: "long" }),
+    );
+    await citizen.page.goBack();
+    await citizen.sees("Cita confirmada");
+    assert.equal(citizen.id(), id, "Back books nothing");
+    const entry = await citizen.downloads("Agregar a mi calendario");
+    assert.ok(
+      entry.includes(`DTSTART:${start.toISOString().replace(/[-:]|\.000/g, "")}\r\n`),
+      entry,
+    );
+    const receipt = await citizen.downloads("comprobante firmado");
+
+    await citizen.chooses("Cambiar la cita");
+    await citizen.chooses("Lo antes posible");
+    await citizen.chooses("Más días aquí");
+    await citizen.sees("¿Qué día?", "citizen-days");
+    await citizen.chooses(/lugar/, LAST_DAY);
+    await citizen.chooses(HOUR, ".hours li:nth-child(4)");
+    await citizen.sees("Sustituye a tu cita");
+    await citizen.chooses("Reservar esta cita");
+    assert.equal((await booking(demo, citizen.id())).transferredFrom, `bookings/${id}`);
+    const moved = citizen.id();
+    await cancels(citizen);
+
+    const changed = receipt.replace(
+      /(proof=.{20})(.)/,
+      (_, before, one) => before + (one === "A" ? "B" : "A"),
+    );
+    for (const [text, verdict] of [
+      [receipt, `sin cambios. Folio ${id},`],
+      [changed, "NO es válido"],
+      [receipt.replace(`id=${id}`, `id=${moved}`), "NO es válido"],
+      ["</textarea><script>", "no es un comprobante"],
+    ]) {
+      await citizen.opens("/web/citizen/verify");
+      await citizen.page.fill("textarea", text);
+      await citizen.chooses("Verificar");
+      await citizen.sees(verdict, "verify");
+    }
+  },
+
+  async "a citizen permits another institution, and withdraws it"({ citizen, demo }) {
+    await books(citizen, '.card:has-text("otra institución")');
+    await citizen.sees("Falta tu permiso", "citizen-asked");
+    await citizen.chooses("Sí, lo permito");
+    await citizen.sees("Cita confirmada");
+    assert.equal((await booking(demo, citizen.id())).basis.kind, "BASIS_KIND_CONSENT");
+    await withdraws(citizen);
+  },
+
+  async "nothing free is no dead end"({ citizen }) {
+    await citizen.opens("/web/citizen/book?for=48&near=17.06,-96.72&part=3&lang=en");
+    await citizen.sees("There is no place", "citizen-nothing");
+    await citizen.chooses("Join the waiting list");
+    await citizen.chooses("Español");
+    await citizen.sees("En lista de espera", "citizen-waiting");
+    await citizen.chooses("Ya no la necesito");
+    assert.equal(await citizen.page.locator(".card").count(), 0);
+  },
+
+  async "a desk books an emergency by the second key, and justifies it"({ desk, auditor, demo }) {
+    await desk.opens("/web/desk/");
+    await desk.enters("XEXA400101HDFBBB02");
+    await desk.sees("dígito", "desk-wrong-card");
+    await desk.chooses("Persona sin identificar");
+    await desk.sees("¿Qué necesita?", "desk-need");
+    await desk.enters("UCI adulto con ventilador, rojo");
+    await desk.sees("Reservar ya", "desk-emergency");
+    await desk.enters();
+    await desk.sees("Cama reservada", "desk-booked");
+    const id = desk.id();
+    assert.equal((await booking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
+    await auditor.opens("/web/auditor/owed");
+    await auditor.sees(`Folio ${id}`, "auditor-owed");
+    await desk.enters();
+    await desk.chooses(`Folio ${id}: justificar`);
+    await desk.sees("¿por qué no se pidió permiso?", "desk-justify");
+    await desk.chooses("Peligraba la vida");
+    await desk.learns("Urgencias por justificar 0");
+    await desk.chooses("UCI adulto");
+    await cancels(desk);
+  },
+
+  async "a desk scans a card, and the person answers on their telephone"({
+    desk,
+    citizen,
+    script,
+  }) {
+    await citizen.opens("/web/citizen/credential");
+    await citizen.sees("Muestra este código", "citizen-credential");
+    await desk.opens("/web/desk/");
+    await desk.enters((await citizen.page.textContent("pre")) ?? "");
+    if (script) {
+      await desk.page.keyboard.type("cama adulto");
+      await desk.opens(desk.page.url());
+      assert.equal(await desk.page.inputValue("#need"), "cama adulto", "nothing typed is lost");
+    }
+    await desk.page.fill("#need", "cama adulto amarillo");
+    await desk.enters();
+    await desk.sees("falta su permiso", "desk-places");
+    await desk.chooses("Apartar y preguntar");
+    await desk.sees("Pregúntale a la persona", "desk-asks");
+    await desk.page.keyboard.press("Enter");
+    await citizen.opens("/web/citizen/");
+    await citizen.chooses(`Folio ${desk.id()}`);
+    await citizen.chooses("Sí, lo permito");
+    await desk.learns("Consentimiento");
+    await desk.enters();
+    await desk.sees("Cama reservada");
+    await withdraws(citizen);
+    await citizen.opens("/web/citizen/seen");
+    await citizen.sees("Mesa de referencia, Hospital", "citizen-seen");
+  },
+
+  async "a referral is accepted, arrives, and its bed is never offered twice"({
+    desk,
+    ward,
+    demo,
+  }) {
+    const { facility } = await demo.call("ward", "caller");
+    const beds = "#bed-general-adult";
+    const offered = async () =>
+      (
+        await demo.call(
+          "ward",
+          `${facility}/services/bed-general-adult/capacity?consistency.linearizable=true`,
+        )
+      ).capacity;
+    await ward.opens("/web/ward/");
+    await ward.chooses("Contar de nuevo", beds);
+    await ward.page.fill("[name=free]", "muchas");
+    await ward.enters();
+    await ward.sees("Libres: escribe un número", "ward-count");
+    for (const [name, count] of Object.entries({
+      free: 12,
+      occupied: 2,
+      dirty: 1,
+      cleaning: 0,
+      blocked: 0,
+      broken: 0,
+    })) {
+      await ward.page.fill(`[name=${name}]`, `${count}`);
+    }
+    await ward.enters();
+
+    await desk.opens("/web/desk/");
+    await desk.chooses("Persona sin identificar");
+    await desk.enters("cama adulto verde");
+    await desk.chooses("Referir");
+    await desk.learns("Sin respuesta aún", "desk-referral");
+    const referral = desk.page.url();
+    await desk.chooses("Pedir el permiso");
+    await desk.chooses("Dice que sí");
+    const row = `li:has(strong:text-is("Folio ${desk.id()}"))`;
+    await desk.opens("/web/desk/");
+    await desk.sees("Buscan lugar 1", "desk-home");
+    await ward.learns("Piden lugar 1", "ward-home");
+    await ward.chooses("Aceptar");
+    await desk.learns("Por trasladar o en camino 1");
+    await desk.opens(referral);
+    await desk.unfolds("Ya salió");
+    await desk.chooses("Llega en 30 min");
+    await desk.sees("En camino");
+
+    await ward.chooses("Llegó", row);
+    await ward.chooses("A limpieza", beds);
+    assert.equal((await offered()).reportedAvailable, 11, "their bed is taken");
+    await ward.chooses("Ya está lista", beds);
+    await ward.chooses("Sin personal", beds);
+    await ward.chooses("Todo sigue igual");
+    await ward.chooses("Pacientes con reserva");
+    await ward.unfolds("Egreso", row);
+    await ward.sees("su cama queda sucia", "ward-patients");
+    await ward.chooses("Egresó", row);
+    const {
+      reportedAvailable,
+      beds: { occupied, dirty, blocked },
+    } = await offered();
+    assert.deepEqual([reportedAvailable, occupied, dirty, blocked], [11, 2, 1, 1]);
+    await ward.opens("/web/ward/day");
+    await ward.sees("Citas de hoy", "ward-day");
+  },
+
+  async "the operations room sees what is late, and whose it is"({ desk, operator }) {
+    await operator.opens("/web/operator/");
+    await operator.sees("El sistema reserva");
+    await desk.opens("/web/desk/");
+    await desk.chooses("Persona sin identificar");
+    await desk.enters("UCI adulto con aislamiento y ventilador, rojo");
+    await desk.sees(/Ningún establecimiento.*Sin aislamiento/, "desk-nothing");
+    await desk.chooses("Referir");
+    await operator.learns(/fuera de tiempo 1.*Hospital/, "operations-country");
+    await operator.chooses("Ags");
+    await operator.chooses("Cuidados intensivos", "nav");
+    await operator.sees("Aguascalientes · Cuidados intensivos", "operations-state");
+    await desk.unfolds("Cerrar la referencia");
+    await desk.chooses("Fue a otra parte");
+    await operator.learns("fuera de tiempo 0");
+    await operator.opens("/");
+  },
+
+  async "an auditor goes from a person to a booking, a clerk and a facility"({ auditor }) {
+    await auditor.opens("/web/auditor/");
+    await auditor.sees("Buscar en el registro", "auditor-home");
+    await auditor.enters(CURP);
+    await auditor.sees("Consentimiento retirado", "auditor-person");
+    await auditor.chooses("Folio");
+    await auditor.sees("Otorgado", "auditor-booking");
+    assert.match(await auditor.downloads("↓"), /cupo-receipt-1:/);
+    await auditor.chooses("Hospital");
+    await auditor.sees("Lo más reciente primero", "auditor-facility");
+    await auditor.opens("/web/auditor/");
+    await auditor.enters("facility:2");
+    await auditor.sees("Oferta aceptada");
+    await auditor.page.fill("#until", "2024-01-01T08:00");
+    await auditor.chooses("Buscar");
+    await auditor.sees("No se encontró nada");
+    await auditor.opens("/web/auditor/");
+    await auditor.chooses("Permisos retirados");
+    await auditor.chooses("Ver a la persona");
+    await auditor.sees("Una persona");
+  },
+};
