@@ -6,23 +6,24 @@ use super::command::{Field, say};
 use super::turns::in_turns;
 use super::unary::{self, Calls};
 use crate::arguments::BenchUnary;
-use demo::DemoError;
+use demo::{DemoError, Doors};
 use serde_json::json;
 
 /// Bookings in turns on a plain and on a secured cluster, and their ratio by how many are in
 /// flight.
 pub async fn measure(plain: &Field, secured: &Field, wanted: &BenchUnary) -> Result<(), DemoError> {
+    // The same connections serve every turn, as they serve an app all day.
+    let (to_plain, to_secured) = (plain.leader().await?, secured.leader().await?);
     for in_flight in wanted.in_flight.iter().copied() {
-        let book = async |field: &Field, seconds| {
+        let book = async |field: &Field, doors: &Doors, seconds| {
             let calls = Calls { in_flight, seconds, steady: false, json: false };
-            let doors = field.leader().await?;
-            let (measured, booked) = unary::closed_loop(&doors, &field.pool, calls).await;
+            let (measured, booked) = unary::closed_loop(doors, &field.pool, calls).await;
             field.clear(booked).await.map(|()| measured)
         };
         let (without, with) = in_turns(
             wanted.scale.seconds,
-            async |seconds| book(plain, seconds).await,
-            async |seconds| book(secured, seconds).await,
+            async |seconds| book(plain, &to_plain, seconds).await,
+            async |seconds| book(secured, &to_secured, seconds).await,
         )
         .await?;
         let what = json!({ "in_flight": in_flight, "operation": "one booking" });
