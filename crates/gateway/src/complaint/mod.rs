@@ -6,6 +6,7 @@
 mod complaint_test;
 mod from;
 
+use calendar::{Zone, rfc3339};
 use ledger::Refusal;
 use ledger::words::Revision;
 use reasons::{Facts, Language, Texts};
@@ -22,6 +23,8 @@ use wire::{FieldError, InputError, Problem, outcome, reason, v1};
 pub(crate) enum Complaint {
     /// The ledger refused.
     Refused(Refusal),
+    /// The same at a facility, whose clocks tell the time that it names.
+    RefusedAt(Refusal, Zone),
     /// The request cannot be read.
     Input(InputError),
     /// The membership stays as it is.
@@ -87,9 +90,9 @@ impl Complaint {
     /// The published reason.
     pub fn reason(&self) -> ErrorReason {
         match self {
-            Self::Refused(refusal) | Self::Input(InputError::Unknown { refusal, .. }) => {
-                reason::of(refusal)
-            }
+            Self::Refused(refusal)
+            | Self::RefusedAt(refusal, _)
+            | Self::Input(InputError::Unknown { refusal, .. }) => reason::of(refusal),
             Self::Input(InputError::Field(FieldError { problem: Problem::Biometric, .. })) => {
                 ErrorReason::BiometricRefused
             }
@@ -138,7 +141,11 @@ impl Complaint {
         }
         let mut facts = self.facts(language);
         for value in facts.values_mut() {
-            *value = calendar::rfc3339::shown(value).unwrap_or_else(|| value.clone());
+            let shown = match self {
+                Self::RefusedAt(_, zone) => rfc3339::parse(value).ok().map(|time| zone.told(time)),
+                _ => rfc3339::shown(value),
+            };
+            *value = shown.unwrap_or_else(|| value.clone());
         }
         row.told(&facts, language)
     }
@@ -176,7 +183,9 @@ impl Complaint {
     /// What the text names, in its language.
     fn facts(&self, language: Language) -> Facts {
         let pairs = match self {
-            Self::Refused(refusal) => return reason::metadata(refusal),
+            Self::Refused(refusal) | Self::RefusedAt(refusal, _) => {
+                return reason::metadata(refusal);
+            }
             Self::Edge { facts, .. } => return facts.clone(),
             Self::Membership { problem, .. } => {
                 vec![("problem", problem.clone().into_language(language))]

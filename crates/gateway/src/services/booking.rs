@@ -7,12 +7,13 @@ use crate::complaint::Complaint;
 use crate::edge::{Changed, Edge};
 use crate::streams;
 use crate::streams::bookings::{self, Answers};
+use calendar::Zone;
 use ledger::acts::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, NoShow,
     Release, ShredEnvelope,
 };
 use ledger::words::{CommitmentId, Moment, Place, RequestId, Revision, Status as Stands};
-use ledger::{Act, Done, Granted, View};
+use ledger::{Act, Done, Granted, Refusal, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
@@ -350,7 +351,23 @@ impl Booking {
             let commitment = names::commitment("name", name(asked))?;
             Ok(act(commitment, asked)?)
         };
-        call.answer(self.0.plain(&call, &asked, act).await)
+        let done = self.0.plain(&call, &asked, act).await;
+        call.answer(done.map_err(|complaint| self.at_facility(complaint, name(&asked))))
+    }
+
+    /// Has the time that a refusal of a booking names told by the clocks of its facility.
+    fn at_facility(&self, complaint: Complaint, booking: &str) -> Complaint {
+        let Complaint::Refused(
+            refusal @ (Refusal::TooEarly { .. } | Refusal::AwaitingDecision { .. }),
+        ) = complaint
+        else {
+            return complaint;
+        };
+        let zone = self.0.replica.look_up(|view| {
+            let place = view.commitment(names::commitment("name", booking).ok()?)?.place;
+            Zone::parse(&view.facility(view.service_of(place)?.1.facility)?.profile.zone).ok()
+        });
+        Complaint::RefusedAt(refusal, zone.unwrap_or(Zone::CAPITAL))
     }
 }
 
@@ -376,7 +393,7 @@ fn granted<'a>(
 fn grant(changed: &Changed) -> Result<&Granted, Complaint> {
     match &changed.done {
         Done::Granted(granted) => Ok(granted),
-        _ => Err(ledger::Refusal::Internal.into()),
+        _ => Err(Refusal::Internal.into()),
     }
 }
 

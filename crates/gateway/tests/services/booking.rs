@@ -216,3 +216,36 @@ async fn two_in_full_wards_change_places() {
         assert_eq!(found.commitment.expect("it was found").place, ward(clues));
     }
 }
+
+#[tokio::test]
+async fn who_comes_too_early_is_told_the_hour_by_the_clinics_clocks() {
+    let world = World::new(1).await;
+    world.newest_level().await;
+    let clinic = crate::world::hospital("OCIMB000010", 1);
+    world
+        .import(vec![v1::FacilityRecord { time_zone: "America/Hermosillo".into(), ..clinic }])
+        .await;
+    let today = std::time::UNIX_EPOCH.elapsed().expect("after 1970").as_secs() / 86_400;
+    let seconds = i64::try_from((today + 9) * 86_400 + 16 * 3_600).expect("a time");
+    let publish = v1::PublishAgendaRequest {
+        service: "facilities/OCIMB000010/services/room".into(),
+        shape: Some(v1::AgendaShape {
+            start_time: Some(prost_types::Timestamp { seconds, nanos: 0 }),
+            step_seconds: 3_600,
+            length_seconds: 3_600,
+            columns: 1,
+            row_seconds: 86_400,
+            rows: 1,
+            capacity: 1,
+        }),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let published = world.capacity().await.publish_agenda(publish).await.expect("it is new");
+    let slot = format!("facilities/OCIMB000010/slots/{}-0", published.into_inner().agenda);
+    let mut desk = world.booking().await;
+    let name = desk.book(book(&slot)).await.expect("it is free").into_inner().grants.remove(0).name;
+    let arrival = v1::RecordArrivalRequest { name, request_id: request_id(), ..Default::default() };
+    let refused = desk.record_arrival(arrival).await.expect_err("it is days ahead");
+    assert!(refused.message().contains("09:00 (America/Hermosillo)"), "{refused:?}");
+}
