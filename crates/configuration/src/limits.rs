@@ -23,3 +23,6 @@ pub const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How long it may take to say so: a server that is stopped, not dead, is left after both.
 pub const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Places of one login: all are looked at whenever it asks for more.
+pub const SHARE_PLACES_MAX: u64 = 16_384;

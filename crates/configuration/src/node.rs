@@ -65,6 +65,10 @@ pub struct Admission {
     pub caller_commands_per_second: u64,
     /// Commands per second of all callers of one institution.
     pub institution_commands_per_second: u64,
+    /// Places that a citizen may have held or booked by themself at a time.
+    pub citizen_places: u64,
+    /// Places that a desk or a facility may hold at a time.
+    pub caller_holds: u64,
     /// Addresses of proxies that are believed when they say who called them, by `x-forwarded-for`
     /// or `forwarded`.
     pub proxies: Vec<IpAddr>,
@@ -129,6 +133,8 @@ impl Default for Admission {
             commands_per_second: 1_000_000,
             caller_commands_per_second: 1_000_000,
             institution_commands_per_second: 1_000_000,
+            citizen_places: 16,
+            caller_holds: 1_000,
             proxies: Vec::new(),
             in_flight: 4_096,
         }
@@ -272,6 +278,9 @@ impl Node {
         bounded(caller, caller_commands_per_second, 1, commands_per_second, "1/s")?;
         let (institution, most) = (self.admission.institution_commands_per_second, u32::MAX.into());
         bounded("admission.institution_commands_per_second", institution, 1, most, "1/s")?;
+        let Admission { citizen_places, caller_holds, .. } = self.admission;
+        bounded("admission.citizen_places", citizen_places, 1, limits::SHARE_PLACES_MAX, "")?;
+        bounded("admission.caller_holds", caller_holds, 1, limits::SHARE_PLACES_MAX, "")?;
         bounded("admission.in_flight", in_flight, 1, limits::IN_FLIGHT_MAX, "")?;
         bounded("checkpoints.log_mebibytes", self.checkpoints.log_mebibytes, 8, 65_536, "MiB")
     }

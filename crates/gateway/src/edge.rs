@@ -1,6 +1,6 @@
 //! What all services share: the way of one request down to agreement and back.
 
-use crate::admission::{Admission, Call, Who};
+use crate::admission::{Admission, Call, Shares, Waited, Who};
 use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::map::Map;
@@ -49,7 +49,8 @@ pub(crate) struct Changed {
 impl Edge {
     /// Takes a request in: what is known of the call, and what is asked.
     pub fn begin<T>(&self, request: Request<T>) -> Result<(Call, T), Status> {
-        let call = Call::begin(request.metadata(), &self.settings, self.clock.as_ref())?;
+        let waited = request.extensions().get::<Waited>().copied().unwrap_or_default();
+        let call = Call::begin(request.metadata(), waited, &self.settings, self.clock.as_ref())?;
         let who = Who::read(&request).and_then(|who| self.holds(&who).map(|()| who));
         let who = who.map_err(|complaint| complaint.status(call.language))?;
         Ok((call.made_by(who), request.into_inner()))
@@ -83,9 +84,9 @@ impl Edge {
         })
     }
 
-    /// Has commands agreed on, apart from those that touch what is not their caller's: everything
-    /// that callers ask for comes through here. Whoever is refused is refused by a picture that is
-    /// certainly new enough.
+    /// Has commands agreed on, apart from those that touch what is not their caller's or go beyond
+    /// their share: everything that callers ask for comes through here. Whoever is refused is
+    /// refused by a picture that is certainly new enough.
     pub async fn propose(
         &self,
         who: &Who,
@@ -94,12 +95,23 @@ impl Edge {
     ) -> Result<Vec<Result<Applied, Complaint>>, Complaint> {
         let mut against = Vec::new();
         if who.own_only {
-            let judge = |view: &View| -> Vec<_> {
-                commands.iter().map(|command| objection(who, view, command)).collect()
+            let shares = &self.admission.shares;
+            let taker = who.author.filter(|_| commands.iter().any(|one| Shares::wanted(one) > 0));
+            if taker.is_some() {
+                shares.follow(&self.replica).await;
+            }
+            let judge = |view: &View| {
+                let mut against: Vec<_> =
+                    commands.iter().map(|command| objection(who, view, command)).collect();
+                if let Some(author) = taker {
+                    shares.judge(view, author, &commands, &mut against, until);
+                }
+                against
             };
             against = self.replica.look_up(judge);
             if against.iter().any(Option::is_some) {
-                against = judge(&*self.replica.read(Consistency::Linearizable, until).await?);
+                self.replica.read(Consistency::Linearizable, until).await?;
+                against = self.replica.look_up(judge);
             }
             let mut judged = against.iter();
             commands.retain(|_| judged.next().is_some_and(Option::is_none));

@@ -58,6 +58,18 @@ pub(crate) const MAP_AGE_MAX: Duration = Duration::from_secs(1);
 /// Callers whose budgets are kept apart. Beyond it new ones share one.
 pub(crate) const CALLERS_MAX: usize = 200_000;
 
+/// Calls of one citizen that are served or stand in line at once: a slow one, and one beside it.
+pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
+
+/// Other callers that it takes to fill the room for calls. So many times that room may wait.
+pub(crate) const LANES_MIN: usize = 4;
+
+/// Calls that every caller may have open, served or waiting: all that one screen asks for.
+pub(crate) const LANE_CALLS_MIN: usize = 32;
+
+/// New commitments that are counted for their authors at once, while the ledger waits.
+pub(crate) const SHARES_STEP: usize = 1_024;
+
 /// How often budgets of callers that have gone are forgotten.
 pub(crate) const CALLERS_TIDY_INTERVAL: Duration = Duration::from_secs(60);
 

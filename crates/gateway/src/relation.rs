@@ -4,6 +4,7 @@
 //! |---|---|---|---|
 //! | beds, hours, lists of a facility | never | at their own | at their own |
 //! | a place that is taken | any | at their own | any |
+//! | more than there is room for | never | with a reason | with a reason |
 //! | for whom | for themself | anybody | anybody |
 //! | what is kept of somebody | of themself | of their institution's people | the same |
 //! | an institution's list | never | of their own | of their own |
@@ -29,6 +30,8 @@ pub(crate) enum Touched {
     Facility(FacilityId),
     /// A place of a facility that somebody takes.
     Place(FacilityId),
+    /// More than there is room for.
+    Overcapacity,
     /// For whom something is asked.
     Patient(PersonId),
     /// What is kept of somebody.
@@ -103,9 +106,9 @@ fn is_asked_by_patient(known: &Referral) -> bool {
     known.author.role == Role::Citizen
 }
 
-/// That somebody would end another's logins.
-fn others_login(mine: Author) -> Complaint {
-    let facts: [(&str, &dyn Display); 2] = [("login", &mine), ("roles", &"operator")];
+/// That somebody would do what is for these roles.
+fn for_others(mine: Author, roles: &str) -> Complaint {
+    let facts: [(&str, &dyn Display); 2] = [("login", &mine), ("roles", &roles)];
     Complaint::with(ErrorReason::OtherRole, &facts)
 }
 
@@ -114,7 +117,7 @@ impl Who {
     pub fn judge(&self, view: &View, touched: &Touched) -> Result<(), Complaint> {
         let Some(author) = self.author else { return Self::stranger(touched) };
         if let Touched::Login(whose) = touched {
-            return if *whose == author { Ok(()) } else { Err(others_login(author)) };
+            return if *whose == author { Ok(()) } else { Err(for_others(author, "operator")) };
         }
         match author.role {
             Role::Citizen => self.judge_citizen(view, author, touched),
@@ -142,6 +145,7 @@ impl Who {
     ) -> Result<(), Complaint> {
         let is_theirs = match touched {
             Touched::Place(_) => true,
+            Touched::Overcapacity => return Err(for_others(author, "desk, facility, operator")),
             Touched::Patient(person) | Touched::Record(person) => self.is_for(view, *person),
             // Without a name it is whose who took it.
             Touched::Care(Care { person: None, author: taken, .. }) => {
@@ -158,7 +162,7 @@ impl Who {
 
     fn judge_staff(&self, view: &View, author: Author, touched: &Touched) -> Result<(), Complaint> {
         match touched {
-            Touched::Patient(_) => Ok(()),
+            Touched::Patient(_) | Touched::Overcapacity => Ok(()),
             Touched::Place(_) if author.role == Role::Desk => Ok(()),
             Touched::Place(facility) | Touched::Facility(facility) => {
                 if self.works_at(view, *facility) {

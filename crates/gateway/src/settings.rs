@@ -19,6 +19,10 @@ pub struct Settings {
     pub budget_per_caller: Budget,
     /// How many commands those of one institution may send together.
     pub budget_per_institution: Budget,
+    /// Places that a citizen may have held or booked by themself at a time.
+    pub citizen_places_max: usize,
+    /// Places that a desk or a facility may hold at a time.
+    pub caller_holds_max: usize,
     /// Whose tokens are taken; without it whoever calls from this machine is taken at their word.
     pub logins: Option<Arc<access::Logins>>,
     /// The proxies that are believed when they say from where a call comes.
@@ -101,6 +105,8 @@ impl Default for Settings {
             // On loopback every caller has the same address, so it may have nearly everything.
             budget_per_caller: Budget::per_second(MILLION),
             budget_per_institution: Budget::per_second(MILLION),
+            citizen_places_max: 16,
+            caller_holds_max: 1_000,
             logins: None,
             proxies: Vec::new(),
             dispatch: true,

@@ -42,6 +42,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
             let places = candidates.map(|place| read.place(*place).map(Touched::Place));
             let mut touched = places.collect::<Result<Vec<_>, _>>()?;
             touched.extend(act.person.map(Touched::Patient));
+            touched.extend(act.overcapacity.as_ref().map(|_| Touched::Overcapacity));
             touched
         }
         Act::RequestReferral(act) => {

@@ -134,6 +134,8 @@ fn edge_settings(read: &Configuration, signer: Signer) -> gateway::Settings {
         budget: budget(admission.commands_per_second),
         budget_per_caller: budget(admission.caller_commands_per_second),
         budget_per_institution: budget(admission.institution_commands_per_second),
+        citizen_places_max: usize::try_from(admission.citizen_places).unwrap_or(usize::MAX),
+        caller_holds_max: usize::try_from(admission.caller_holds).unwrap_or(usize::MAX),
         proxies: admission.proxies.clone(),
         connections_max: descriptors::connections_max(),
         calls_max: usize::try_from(admission.in_flight).unwrap_or(usize::MAX),

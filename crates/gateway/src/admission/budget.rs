@@ -22,12 +22,13 @@ use wire::v1::ErrorReason;
 /// Who pays for what is asked: whoever proved who they are, and everybody else by their address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Payer {
-    who: Counted,
+    pub(super) who: Counted,
     institution: Option<InstitutionCode>,
 }
 
+/// What tells one caller from another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Counted {
+pub(super) enum Counted {
     Caller(Author),
     Address(IpAddr),
 }

@@ -30,10 +30,15 @@ pub(crate) struct Call {
     pub who: Who,
 }
 
+/// How long admission took: that much of a call's deadline is gone.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Waited(pub Duration);
+
 impl Call {
     /// Reads a call's metadata.
     pub fn begin(
         metadata: &MetadataMap,
+        Waited(waited): Waited,
         settings: &Settings,
         clock: &dyn Clock,
     ) -> Result<Self, Status> {
@@ -52,7 +57,7 @@ impl Call {
             }
             Some(length) => length,
         };
-        let length = length.saturating_sub(WAY_BACK_MAX.min(length / WAY_BACK_SHARE));
+        let length = length.saturating_sub(waited + WAY_BACK_MAX.min(length / WAY_BACK_SHARE));
         let micros = u64::try_from(length.as_micros()).unwrap_or(u64::MAX);
         let not_after = clock.now().micros().saturating_add(micros);
         Ok(Self {
@@ -112,6 +117,14 @@ pub(crate) fn timeout(text: &str) -> Option<Duration> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn waiting_in_line_does_not_put_a_deadline_off() {
+        let (settings, clock) = (Settings::default(), replica::SystemClock::default());
+        let waited = Waited(settings.deadline_default - Duration::from_secs(1));
+        let call = Call::begin(&MetadataMap::new(), waited, &settings, &clock).expect("it is good");
+        assert!(call.not_after <= clock.now().plus_seconds(1));
+    }
 
     #[test]
     fn timeouts_are_read_as_grpc_writes_them() {

@@ -1,18 +1,20 @@
 //! The layer over all services.
 
-use super::Proof;
 use super::budget::{Budgets, Payer};
+use super::line::{Line, Turn};
 use super::origin::Origin;
+use super::{Proof, Shares, Waited, timeout};
 use crate::complaint::Complaint;
 use crate::connections::Visitor;
 use crate::language;
 use crate::rights::Right;
 use crate::settings::Settings;
-use replica::Clock;
+use replica::{Clock, Instant};
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
+use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tonic::Code;
 use tonic::body::Body;
@@ -24,7 +26,9 @@ use wire::v1::ErrorReason;
 pub(crate) struct Admission {
     /// The budgets of everybody.
     pub budgets: Budgets,
-    calls: Arc<Semaphore>,
+    /// The places that each login has.
+    pub shares: Shares,
+    line: Line,
     streams: Arc<Semaphore>,
     settings: Settings,
     clock: Arc<dyn Clock>,
@@ -33,12 +37,11 @@ pub(crate) struct Admission {
 impl Admission {
     /// Admission by these settings.
     pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
-        let bounded =
-            |permits: usize| Arc::new(Semaphore::new(permits.min(Semaphore::MAX_PERMITS)));
         Self {
             budgets: Budgets::new(settings),
-            calls: bounded(settings.calls_max),
-            streams: bounded(settings.streams_max),
+            shares: Shares::new(settings),
+            line: Line::new(settings.calls_max),
+            streams: Arc::new(Semaphore::new(settings.streams_max.min(Semaphore::MAX_PERMITS))),
             settings: settings.clone(),
             clock,
         }
@@ -53,7 +56,8 @@ impl Admission {
 
     /// Lets a call in, once it is known who makes it, or refuses it before it is read. What was
     /// found out goes with the request.
-    async fn call<B>(&self, request: &mut Request<B>) -> Result<OwnedSemaphorePermit, Complaint> {
+    async fn call<B>(&self, request: &mut Request<B>) -> Result<Turn<'_>, Complaint> {
+        let came = Instant::now();
         let visitor = request.extensions().get::<Visitor>();
         if visitor.is_some_and(|visitor| !visitor.seated) {
             return Err(ErrorReason::TooManyConnections.into());
@@ -65,6 +69,9 @@ impl Admission {
         let payer = Payer::of(proof.as_ref().unwrap_or(&Proof::Nothing), &origin);
         self.budgets.take(payer, 1)?;
         let proof = proof?;
+        let given = headers.get("grpc-timeout").and_then(|value| timeout(value.to_str().ok()?));
+        // The other half is for the work.
+        let patience = given.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
         let right = Right::of(request.uri().path());
         if let Some(right) = right {
             if proof != Proof::Word {
@@ -74,8 +81,9 @@ impl Admission {
         }
         request.extensions_mut().insert(proof);
         request.extensions_mut().insert(payer);
-        let room = Arc::clone(&self.calls).try_acquire_owned();
-        room.map_err(|_| ErrorReason::Overloaded.into())
+        let turn = self.line.turn((proof != Proof::Word).then_some(payer.who), patience).await?;
+        request.extensions_mut().insert(Waited(came.elapsed()));
+        Ok(turn)
     }
 }
 

@@ -19,6 +19,7 @@ mod retention;
 mod review;
 mod rights;
 mod serving;
+mod shares;
 mod stranded;
 mod tokens;
 mod triage;

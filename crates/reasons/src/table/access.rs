@@ -50,6 +50,11 @@ rows! {
             | "your account is not verified, and to permit something it must be",
         "verifica tu cuenta de Llave MX, o da el permiso en un mostrador"
             | "verify your Llave MX account, or give the permission at a counter";
+    260 TOO_MANY_PLACES: FailedPrecondition, Conflict,
+        "como {login} puedes tener {max} lugares a la vez, y serían más"
+            | "as {login} you may have {max} places at a time, and these would be more",
+        "cancela o libera alguno que no necesites; un mostrador puede reservar más"
+            | "cancel or release one that you do not need; a desk can book more";
 }
 
 words! {

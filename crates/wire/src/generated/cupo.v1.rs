@@ -950,6 +950,7 @@ pub enum ErrorReason {
     SignInNotOffered = 257,
     SignInSilent = 258,
     AccountUnverified = 259,
+    TooManyPlaces = 260,
 }
 impl ErrorReason {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1101,6 +1102,7 @@ impl ErrorReason {
             Self::SignInNotOffered => "ERROR_REASON_SIGN_IN_NOT_OFFERED",
             Self::SignInSilent => "ERROR_REASON_SIGN_IN_SILENT",
             Self::AccountUnverified => "ERROR_REASON_ACCOUNT_UNVERIFIED",
+            Self::TooManyPlaces => "ERROR_REASON_TOO_MANY_PLACES",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1249,6 +1251,7 @@ impl ErrorReason {
             "ERROR_REASON_SIGN_IN_NOT_OFFERED" => Some(Self::SignInNotOffered),
             "ERROR_REASON_SIGN_IN_SILENT" => Some(Self::SignInSilent),
             "ERROR_REASON_ACCOUNT_UNVERIFIED" => Some(Self::AccountUnverified),
+            "ERROR_REASON_TOO_MANY_PLACES" => Some(Self::TooManyPlaces),
             _ => None,
         }
     }

@@ -1,0 +1,175 @@
+//! How many places one login has at a time, so that no app empties the calendars.
+//!
+//! Of a citizen, holds and bookings count; of staff, who book for others all day, holds alone. They
+//! are counted in the ledger, so that neither another node nor a restart gives a new share. Only
+//! what is on its way through other nodes at this moment is not seen.
+
+use crate::complaint::Complaint;
+use crate::limits::{CALLERS_TIDY_INTERVAL, SHARES_STEP};
+use crate::settings::Settings;
+use ledger::acts::Terms;
+use ledger::words::{Author, Commitment, CommitmentId, RequestId, Role, Status};
+use ledger::{Act, Command, View};
+use replica::{Instant, Replica};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+use std::ops::Bound;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use wire::v1::ErrorReason;
+
+/// What each login has taken.
+pub(crate) struct Shares {
+    citizen_places_max: usize,
+    caller_holds_max: usize,
+    known: Mutex<Known>,
+}
+
+struct Known {
+    /// The first commitment that was not looked at: their numbers only grow.
+    next: CommitmentId,
+    /// All that count, and some that no longer do.
+    taken: BTreeSet<(Author, CommitmentId)>,
+    /// Where the round through `taken` stands that forgets those.
+    swept: Bound<(Author, CommitmentId)>,
+    asked: BTreeMap<Author, Vec<Asked>>,
+    tidied: Instant,
+}
+
+/// Places that were asked for. They count until the ledger has the answer, or will never have it:
+/// hanging up frees nothing.
+struct Asked {
+    request: RequestId,
+    places: usize,
+    until: Instant,
+}
+
+impl Shares {
+    /// Shares as large as the settings say.
+    pub fn new(settings: &Settings) -> Self {
+        let known = Known {
+            next: CommitmentId(0),
+            taken: BTreeSet::new(),
+            swept: Bound::Unbounded,
+            asked: BTreeMap::new(),
+            tidied: Instant::now(),
+        };
+        let Settings { citizen_places_max, caller_holds_max, .. } = *settings;
+        Self { citizen_places_max, caller_holds_max, known: Mutex::new(known) }
+    }
+
+    /// How many places of its author's share a command asks for.
+    pub fn wanted(command: &Command) -> usize {
+        let is_citizen = command.author.is_some_and(|author| author.role == Role::Citizen);
+        match &command.act {
+            Act::Hold(hold) if is_citizen || hold.terms != Terms::Book => hold.legs.len(),
+            _ => 0,
+        }
+    }
+
+    /// Catches up with the ledger, in steps that keep nobody else waiting.
+    pub async fn follow(&self, replica: &Replica) {
+        while !replica.look_up(|view| self.known().follow(view)) {
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// Objects to those commands of an author that go beyond their share, and counts the others.
+    /// The view is the node's newest. A repeated request counts once.
+    pub fn judge(
+        &self,
+        view: &View,
+        author: Author,
+        commands: &[Command],
+        against: &mut [Option<Complaint>],
+        until: Instant,
+    ) {
+        let max = match author.role {
+            Role::Citizen => self.citizen_places_max,
+            _ => self.caller_holds_max,
+        };
+        let mut known = self.known();
+        while !known.follow(view) {}
+        let taken = known.count(view, author);
+        let asked = known.asked(view, author);
+        let mut has = taken + asked.iter().map(|one| one.places).sum::<usize>();
+        for (command, against) in commands.iter().zip(against) {
+            let (request, wanted) = (command.request, Self::wanted(command));
+            if wanted == 0 || against.is_some() || view.receipt(&request).is_some() {
+                continue;
+            }
+            let mut places = wanted;
+            for before in asked.iter_mut().filter(|one| one.request == request) {
+                places = places.saturating_sub(before.places);
+                before.until = before.until.max(until);
+            }
+            if places > 0 && has + places > max {
+                let facts: [(&str, &dyn Display); 2] = [("login", &author), ("max", &max)];
+                *against = Some(Complaint::with(ErrorReason::TooManyPlaces, &facts));
+            } else if places > 0 {
+                has += places;
+                asked.push(Asked { request, places, until });
+            }
+        }
+    }
+
+    fn known(&self) -> MutexGuard<'_, Known> {
+        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Known {
+    /// Takes some new commitments in, and says whether those were all.
+    fn follow(&mut self, view: &View) -> bool {
+        let mut seen = 0;
+        for (id, commitment) in view.commitments_from(self.next).take(SHARES_STEP) {
+            (self.next, seen) = (CommitmentId(id.0 + 1), seen + 1);
+            if let Some(author) = counted_for(commitment) {
+                self.taken.insert((author, id));
+                // Two for one, so that forgetting keeps up.
+                self.sweep(view);
+                self.sweep(view);
+            }
+        }
+        seen < SHARES_STEP
+    }
+
+    fn sweep(&mut self, view: &View) {
+        let next = self.taken.range((self.swept, Bound::Unbounded)).next().copied();
+        self.swept = next.map_or(Bound::Unbounded, Bound::Excluded);
+        if let Some(over) = next.filter(|(_, id)| !counts(view, *id)) {
+            self.taken.remove(&over);
+        }
+    }
+
+    fn count(&mut self, view: &View, author: Author) -> usize {
+        let theirs = (author, CommitmentId(0))..=(author, CommitmentId(u64::MAX));
+        self.taken.extract_if(theirs.clone(), |(_, id)| !counts(view, *id)).for_each(drop);
+        self.taken.range(theirs).count()
+    }
+
+    /// What an author has on its way.
+    fn asked(&mut self, view: &View, author: Author) -> &mut Vec<Asked> {
+        let now = Instant::now();
+        if now >= self.tidied + CALLERS_TIDY_INTERVAL {
+            self.tidied = now;
+            self.asked.retain(|_, asked| asked.iter().any(|one| now < one.until));
+        }
+        let asked = self.asked.entry(author).or_default();
+        asked.retain(|one| now < one.until && view.receipt(&one.request).is_none());
+        asked
+    }
+}
+
+fn counts(view: &View, id: CommitmentId) -> bool {
+    view.commitment(id).and_then(counted_for).is_some()
+}
+
+/// Of whose share a commitment is. Referrals have a bound of their own.
+fn counted_for(commitment: &Commitment) -> Option<Author> {
+    let author = commitment.author.filter(|_| commitment.referral().is_none())?;
+    match commitment.status {
+        Status::Held => Some(author),
+        Status::Booked if author.role == Role::Citizen => Some(author),
+        _ => None,
+    }
+}
