@@ -1,16 +1,23 @@
 //! A cluster under bookings moves to TLS, all its certificates are renewed, and some are revoked:
 //! nobody is refused but the revoked.
 
+use crate::network::{among_namespaces, machines};
 use crate::support::client::within;
+use crate::support::desk::{booking, legs};
+use crate::support::nation::somebody;
+use crate::support::node::Node;
 use crate::support::page::{Section, Terminal};
 use crate::support::program::{cupo, root, run};
-use crate::support::{Client, Cluster, Desk, Load, Nation, verdict};
+use crate::support::{Client, Cluster, Desk, Load, Nation, reason_of, verdict};
 use access::Outgoing;
 use std::fs;
+use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
-use wire::v1::GetStatusRequest;
+use tonic::{Request, Status};
+use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::{ErrorReason, GetStatusRequest};
 
 /// Within this every request has its answer.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -33,8 +40,20 @@ impl Certificates {
 
     fn nodes(&self, days: u16) {
         for node in 1..=3 {
-            self.make(&format!("node {node} --address 127.0.0.1 --days {days}"));
+            self.make(&format!("node {node} --address {} --days {days}", machine(node - 1)));
         }
+    }
+
+    /// Names its files in the settings of a node.
+    fn secure(&self, node: &Node) {
+        let (files, config, node) = (self.0.display(), &node.config, node.number);
+        let text = fs::read_to_string(config).expect("it was written");
+        let tls = format!(
+            "{text}\n[tls]\ncertificate = \"{files}/node-{node}.pem\"\n\
+             key = \"{files}/node-{node}.key\"\nauthorities = \"{files}/authority.pem\"\n\
+             revoked = \"{files}/revoked.pem\"\n"
+        );
+        fs::write(config, tls).expect("it can be written");
     }
 
     /// How somebody calls who presents the certificate of this name.
@@ -43,6 +62,11 @@ impl Certificates {
         let authority = self.0.join("authority.pem");
         Outgoing::new(Some(&authority), Some((&own, &key))).expect("the files are good")
     }
+}
+
+/// A node's address among namespaces. Its certificate is good for loopback as well.
+fn machine(nth: usize) -> Ipv4Addr {
+    Ipv4Addr::new(10, 77, 0, nth as u8 + 1)
 }
 
 fn caller(cluster: &Cluster, tls: &Outgoing) -> Client {
@@ -76,16 +100,8 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
     certificates.make("facility OCIMB000011");
 
     // Node by node, as it is on one machine: the others still speak plainly.
-    let files = certificates.0.display();
     for at in 0..3 {
-        let (node, config) = (at + 1, cluster.nodes[at].config.clone());
-        let text = fs::read_to_string(&config).expect("it was written");
-        let tls = format!(
-            "{text}\n[tls]\ncertificate = \"{files}/node-{node}.pem\"\n\
-             key = \"{files}/node-{node}.key\"\nauthorities = \"{files}/authority.pem\"\n\
-             revoked = \"{files}/revoked.pem\"\n"
-        );
-        fs::write(&config, tls).expect("it can be written");
+        certificates.secure(&cluster.nodes[at]);
         cluster.nodes[at].stop().await;
         cluster.nodes[at].start();
         cluster.ready().await;
@@ -138,4 +154,87 @@ async fn three_machines_are_set_up_as_the_page_says() {
     terminal.follows(&Section::of_cluster_page("### Renew and revoke certificates"));
     let shown = terminal.types("cupo certificate show -o csv").done();
     assert!(shown.contains("facility/OCIMB000011") && shown.contains(",revoked,"), "{shown}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn between_machines_keys_change_under_bookings_and_nobody_is_refused() {
+    let test = "certificates::between_machines_keys_change_under_bookings_and_nobody_is_refused";
+    among_namespaces(test, change_keys()).await;
+}
+
+async fn change_keys() {
+    let mut cluster = machines(machine).await;
+    let folder = cluster.directory().to_owned();
+    let certificates = Certificates(folder.join("certificates"));
+    certificates.make("authority three");
+    certificates.nodes(30);
+    certificates.make("author operator:1");
+    let token = |words: &str| {
+        let mut command = cupo(&["token"]);
+        command.args(words.split(' ')).current_dir(&folder);
+        run(command).done()
+    };
+    let (keys, callers) = (folder.join("keys.json"), folder.join("callers.toml"));
+    let publish_and_issue = || {
+        fs::write(&keys, token("keys publish issuer.toml")).expect("it can be written");
+        token("issue --keys issuer.toml --for desk:17")
+    };
+    token("keys new three --to issuer.toml");
+    let mut tokens = vec![publish_and_issue()];
+    let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
+    fs::write(&callers, issuer).expect("it can be written");
+    for node in &cluster.nodes {
+        let text = fs::read_to_string(&node.config).expect("it was written");
+        fs::write(&node.config, format!("callers = {callers:?}\n{text}")).expect("it is ours");
+        certificates.secure(node);
+    }
+    let plain = cluster.client();
+    cluster.tls = Some(certificates.outgoing("operator-1"));
+    cluster.begin().await;
+    assert!(!is_answered(&plain, 0).await, "nothing plain is taken from another machine");
+
+    // One ward is kept apart for whoever has a token: there every booking must succeed.
+    let mut nation = Nation::found(&cluster.client(), 12, 4).await;
+    let ward = nation.ward().clone();
+    nation.room.remove(&ward);
+    nation.facilities.retain(|facility| !ward.starts_with(facility));
+    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    let load = Load::start(&desk, 2, 5);
+    for node in &cluster.nodes {
+        let (number, given) = (node.number, desk.notes.given());
+        fs::remove_file(certificates.0.join(format!("node-{number}.key"))).expect("it had one");
+        certificates.make(&format!("node {number} --address {}", machine(number as usize - 1)));
+        token("keys rotate issuer.toml");
+        tokens.push(publish_and_issue());
+        let has_seen = async || node.words().contains("the files of TLS have changed");
+        comes("the node has its new key", has_seen).await;
+        for token in &tokens {
+            book_at_each(&cluster, &certificates, token, &ward).await;
+        }
+        comes("desks go on booking", async || desk.notes.given() > given).await;
+    }
+    // Nodes that meet anew know each other by their new keys.
+    cluster.nodes[0].stop().await;
+    cluster.nodes[0].start();
+    verdict(&mut cluster, &desk, load, "keys changed between machines").await;
+}
+
+/// Books with a token at each node, over a new connection.
+async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &str, ward: &String) {
+    let tls = Outgoing::new(Some(&certificates.0.join("authority.pem")), None).expect("it is good");
+    let book = |channel, mut request: Request<_>| async move {
+        let bearer = format!("Bearer {}", token.trim()).parse().expect("plain text");
+        request.metadata_mut().insert("authorization", bearer);
+        BookingServiceClient::new(channel).book(request).await
+    };
+    // A slow machine may hold an election meanwhile: that is no refusal of anybody.
+    let passing = |status: &Status| {
+        assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
+        assert_eq!(access::Unsecured::behind(status), None);
+    };
+    for node in &cluster.nodes {
+        let client = Client::secured([node.address.as_str()].into_iter(), &tls);
+        let booked = client.insist(booking(legs([ward]), &somebody()), PATIENCE, passing, book);
+        booked.await.expect("old and new tokens are taken");
+    }
 }

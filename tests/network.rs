@@ -40,13 +40,22 @@ const KINDS: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn whatever_befalls_the_wires_what_was_acknowledged_is_there_once() {
+    among_namespaces(
+        "network::whatever_befalls_the_wires_what_was_acknowledged_is_there_once",
+        tell(),
+    )
+    .await;
+}
+
+/// Has `check.sh` run the test of this name again, among namespaces; there it tells its story.
+pub async fn among_namespaces(test: &'static str, story: impl Future<Output = ()>) {
     if std::env::var_os("CUPO_NETWORK").is_some() {
-        return tell().await;
+        return story.await;
     }
     let _turn = turn().await;
     let own = std::env::current_exe().expect("a test knows where it is");
     let script = root().join("tests/network/check.sh");
-    let run = move || Command::new(script).env("CUPO_TESTS", own).output();
+    let run = move || Command::new(script).arg(test).env("CUPO_TESTS", own).output();
     let output = tokio::task::spawn_blocking(run).await.expect("it does not panic");
     let output = output.expect("the script can be run");
     let told = String::from_utf8_lossy(&output.stderr);
@@ -57,16 +66,23 @@ async fn whatever_befalls_the_wires_what_was_acknowledged_is_there_once() {
     let (status, out) = (output.status, String::from_utf8_lossy(&output.stdout));
     eprintln!("{told}");
     assert!(status.success(), "tests/network/check.sh ended with {status}\n{out}");
+    assert!(out.contains(" 1 passed"), "there is no test {test}\n{out}");
+}
+
+/// The files of three servers at these addresses, each of which runs in its namespace.
+pub async fn machines(host: fn(usize) -> Ipv4Addr) -> Cluster {
+    let mut cluster = Cluster::files_on(host).await;
+    for (nth, node) in cluster.nodes.iter_mut().enumerate() {
+        let name = format!("node{}", nth + 1);
+        node.run_by = ["ip", "netns", "exec", &name].map(str::to_owned).into();
+    }
+    cluster
 }
 
 /// The story itself, among namespaces.
 async fn tell() {
     let story = Story::drawn(SECONDS, "tests/network/check.sh");
-    let mut cluster = Cluster::files_on(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
-    for (nth, node) in cluster.nodes.iter_mut().enumerate() {
-        let name = format!("node{}", nth + 1);
-        node.run_by = ["ip", "netns", "exec", &name].map(str::to_owned).into();
-    }
+    let mut cluster = machines(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
     cluster.begin().await;
     let befall = async |kind, chance: &mut StdRng| {
         let fault = Fault::drawn(kind, chance);

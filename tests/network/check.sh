@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Three nodes in three network namespaces whose links are cut and rate-limited under load, and an
-# outside checker: `tests/network.rs`, which runs this and is run by it.
+# outside checker: `tests/network.rs`, which runs this and is run by it. `check.sh TEST` runs another
+# test among them.
 #
 # Needs Linux with user and network namespaces that may be made here, bridges and tbf in its kernel,
 # and iproute2. Where that is not so it says what is missing and ends with 77: nothing was checked.
@@ -24,15 +25,16 @@ if [ "${1:-}" != inside ]; then
         cargo build -p cupo
         tests=$(cargo test -p tests --no-run 2>&1 | sed -n 's/.*(\(.*\/tests-[^)]*\)).*/\1/p')
     fi
-    exec unshare -Urnm --kill-child --fork bash "$0" inside "$(realpath "$tests")"
+    test=${1:-network::whatever_befalls_the_wires_what_was_acknowledged_is_there_once}
+    exec unshare -Urnm --kill-child --fork bash "$0" inside "$(realpath "$tests")" "$test"
 fi
 
 # Names of namespaces are files here, and gone with this process.
 said=$(mount -t tmpfs tmpfs /run 2>&1) || not_here "no mounts: $said"
 mkdir -p /run/netns
 
-# Servers listen on loopback addresses only. These lie on wires all the same: the kernel is told to
-# route them, and that only 127.0.0.1 is this machine's own.
+# Servers without TLS listen on loopback addresses only. These lie on wires all the same: the kernel is
+# told to route them, and that only 127.0.0.1 is this machine's own.
 own_loopback() {
     ip link set lo up
     ip address del 127.0.0.1/8 dev lo
@@ -45,6 +47,7 @@ own_loopback
 said=$(ip link add bridge type bridge 2>&1) || not_here "no bridges: $said"
 ip link set bridge up
 ip address add 127.77.0.254/24 dev bridge scope global
+ip address add 10.77.0.254/24 dev bridge
 for node in 1 2 3; do
     said=$(ip netns add "node$node" 2>&1) || not_here "no named namespaces: $said"
     ip link add "to$node" type veth peer name wire netns "node$node"
@@ -52,10 +55,10 @@ for node in 1 2 3; do
     ip netns exec "node$node" bash -c own_loopback
     ip -n "node$node" link set wire up
     ip -n "node$node" address add "127.77.0.$node/24" dev wire scope global
+    ip -n "node$node" address add "10.77.0.$node/24" dev wire
 done
 said=$(tc qdisc add dev to1 root tbf rate 1mbit burst 16kb latency 400ms 2>&1) ||
     not_here "no tbf: $said"
 tc qdisc del dev to1 root
 
-CUPO_NETWORK=inside exec "$2" --exact --nocapture \
-    network::whatever_befalls_the_wires_what_was_acknowledged_is_there_once
+CUPO_NETWORK=inside exec "$2" --exact --nocapture "$3"

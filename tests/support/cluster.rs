@@ -4,6 +4,7 @@ use super::client::Client;
 use super::node::Node;
 use super::program::{Said, cupo, root, run};
 use super::proxy::Proxy;
+use access::Outgoing;
 use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 use std::os::unix::fs::PermissionsExt;
@@ -41,6 +42,8 @@ pub async fn turn() -> MutexGuard<'static, ()> {
 pub struct Cluster {
     /// Its nodes; the first has number 1.
     pub nodes: Vec<Node>,
+    /// How its clients call, where they do so under TLS.
+    pub tls: Option<Outgoing>,
     directory: TempDir,
     port: u16,
     host: fn(usize) -> Ipv4Addr,
@@ -85,7 +88,7 @@ impl Cluster {
         let turn = turn().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (nodes, port) = (Vec::new(), free_ports());
-        let mut cluster = Self { nodes, directory, port, host, _turn: turn };
+        let mut cluster = Self { nodes, tls: None, directory, port, host, _turn: turn };
         let text = fs::read_to_string(root().join("cluster/three/cluster.toml"));
         let text = cluster.with_ports(&text.expect("cluster/three is there"));
         fs::write(cluster.file(), text).expect("the directory can be written");
@@ -167,7 +170,11 @@ impl Cluster {
 
     /// Somebody who asks all of its nodes.
     pub fn client(&self) -> Client {
-        Client::new(self.nodes.iter().map(|node| node.address.as_str()))
+        let addresses = self.nodes.iter().map(|node| node.address.as_str());
+        match &self.tls {
+            Some(tls) => Client::secured(addresses, tls),
+            None => Client::new(addresses),
+        }
     }
 
     /// The file that all nodes have.
