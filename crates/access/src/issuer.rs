@@ -90,6 +90,35 @@ pub enum IssuerError {
     NoRandomness,
 }
 
+impl IssuerError {
+    /// In Spanish and in English.
+    #[must_use]
+    pub fn texts(&self) -> [String; 2] {
+        let es = match self {
+            Self::Malformed { line } => format!(
+                "no se entiende la línea {line}; el archivo del emisor lleva `cluster` y, por \
+                 cada llave, `[[key]]` con `version` y `secret`"
+            ),
+            Self::Keys => format!(
+                "un emisor tiene de 1 a {OWN_KEYS_MAX} llaves, cada una con su versión de 1 a 255 \
+                 y 32 bytes al azar en base64 (`openssl rand -base64 32`)"
+            ),
+            Self::Versions => "la versión 255 fue la última; crea otro emisor".into(),
+            Self::Cluster => {
+                "el nombre de un clúster tiene de 1 a 64 letras, dígitos y guiones".into()
+            }
+            Self::Life => {
+                format!("un token vale de un segundo a {} horas", TOKEN_SECONDS_MAX / 3600)
+            }
+            Self::Number => {
+                format!("los números de las personas son menores que {NAMED_ELSEWHERE}")
+            }
+            Self::NoRandomness => "el sistema no da bytes al azar".into(),
+        };
+        [es, self.to_string()]
+    }
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {

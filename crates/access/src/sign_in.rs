@@ -73,6 +73,22 @@ pub enum SignInError {
     Expired,
 }
 
+impl SignInError {
+    /// In Spanish and in English.
+    #[must_use]
+    pub fn texts(&self) -> [String; 2] {
+        let es = match self {
+            Self::Unanswered(detail) => format!("no se pudo consultar al proveedor ({detail})"),
+            Self::NoCodes { issuer } => {
+                format!("{issuer} no permite entrar con un código (RFC 8628)")
+            }
+            Self::Refused { issuer, error } => format!("{issuer} responde {error}"),
+            Self::Expired => "el código no se confirmó a tiempo".into(),
+        };
+        [es, self.to_string()]
+    }
+}
+
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Answer<T> {

@@ -122,8 +122,11 @@ impl Contexts {
     pub fn change<T, E: From<PeopleError>>(
         change: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
-        let file = file().ok_or_else(|| PeopleError::Impossible {
-            problem: "there is no place for contexts: set HOME or XDG_CONFIG_HOME".to_owned(),
+        let file = file().ok_or_else(|| {
+            PeopleError::impossible([
+                "no hay dónde guardar contextos: define HOME o XDG_CONFIG_HOME".to_owned(),
+                "there is no place for contexts: set HOME or XDG_CONFIG_HOME".to_owned(),
+            ])
         })?;
         let unwritable =
             |error| PeopleError::Unwritable { file: file.display().to_string(), error };
@@ -239,8 +242,12 @@ fn read<T, E: ToString>(
     text: Option<&str>,
     read: impl Fn(&str) -> Result<T, E>,
 ) -> Result<Option<T>, PeopleError> {
-    let wrong = |error: E| PeopleError::Impossible {
-        problem: format!("{key} of the context: {}", error.to_string()),
+    let wrong = |error: E| {
+        let error = error.to_string();
+        PeopleError::impossible([
+            format!("{key} del contexto: {error}"),
+            format!("{key} of the context: {error}"),
+        ])
     };
     text.map(read).transpose().map_err(wrong)
 }

@@ -3,7 +3,7 @@
 
 use crate::complaint::Complaint;
 use identity::{
-    Curp, CurpError, Identifier, Keys, Temporary, TemporaryError, TemporaryKind, Token,
+    Curp, CurpError, Identifier, Keys, Spanish, Temporary, TemporaryError, TemporaryKind, Token,
 };
 use ledger::words::{Clues, Link, PersonId, Standing};
 use ledger::{Refusal, View};

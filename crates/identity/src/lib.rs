@@ -29,7 +29,7 @@ mod temporary;
 mod token;
 
 pub use credential::{
-    Credential, Issuer, KeyId, Presented, PublishedKey, PublishedKeys, RevocationsKnown,
+    Credential, Issuer, KeyId, Midnight, Presented, PublishedKey, PublishedKeys, RevocationsKnown,
     SignedCredential, Verified, Verifier,
 };
 pub use curp::{Curp, Sex};
@@ -39,8 +39,8 @@ pub use envelope::{
 };
 pub use error::{
     CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, ListError, NssError,
-    OpenError, PictureError, PublishedKeysError, SealError, SigningKeyError, TemporaryError,
-    VerifyError,
+    OpenError, PictureError, PublishedKeysError, SealError, SigningKeyError, Spanish,
+    TemporaryError, VerifyError,
 };
 pub use fresh::Fresh;
 pub use identifier::Identifier;

@@ -45,12 +45,12 @@ pub enum StartError {
     #[error(transparent)]
     Replica(#[from] replica::StartError),
     /// The keys of identifiers are not to be had.
-    #[error("identity_keys {file}: {problem}")]
+    #[error("identity_keys {file}: {}", problem[1])]
     IdentityKeys {
         /// Their file.
         file: String,
         /// What is wrong with it.
-        problem: String,
+        problem: [String; 2],
     },
     /// Whose tokens are taken is not to be had.
     #[error("callers {file}: {problem}")]
@@ -116,7 +116,7 @@ impl Explain for StartError {
                     format!("no puedo usar las llaves de {file}"),
                     format!("cannot use the keys of {file}"),
                 ],
-                [problem.clone(), problem.clone()],
+                problem.clone(),
                 [
                     "corrige el archivo y deja que solo lo lea su dueño (chmod 600)",
                     "correct the file and let only its owner read it (chmod 600)",

@@ -3,7 +3,7 @@
 use super::error::StartError;
 use access::{Logins, secret_text};
 use configuration::Configuration;
-use identity::Keys;
+use identity::{Keys, Spanish};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -17,8 +17,8 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
     }
     let name = file.display().to_string();
     let wrong = |problem| StartError::IdentityKeys { file: name.clone(), problem };
-    let text = secret_text(file).map_err(|error| wrong(error.problem.texts()[1].clone()))?;
-    let keys = Keys::parse(&text).map_err(|error| wrong(error.to_string()))?;
+    let text = secret_text(file).map_err(|error| wrong(error.problem.texts()))?;
+    let keys = Keys::parse(&text).map_err(|error| wrong(error.texts()))?;
     Ok(Some(Arc::new(keys)))
 }
 

@@ -6,7 +6,7 @@ use crate::{date, state};
 use audit::Jurisdiction;
 use calendar::{LocalDate, Zone};
 use client::records::{self, words};
-use identity::Curp;
+use identity::{Curp, Spanish};
 use ledger::words::Clues;
 use nation::STATES;
 use std::borrow::Cow;

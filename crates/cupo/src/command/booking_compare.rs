@@ -8,7 +8,7 @@ use client::records;
 use client::{Asked, ClientError, reason_of};
 use serde_json::Value;
 use std::path::Path;
-use terminal::language::{self, Texts};
+use terminal::language::Texts;
 use terminal::output::{Cell, Row};
 use terminal::{Exit, Explain, sheet};
 use wire::v1::booking_service_client::BookingServiceClient;
@@ -135,7 +135,7 @@ const OTHERWISE: Cell =
     Cell::Word { code: "otherwise", names: Texts { es: "está distinta", en: "stands otherwise" } };
 
 /// The bookings of a list in JSON, a record a line, or a table with a line of keys.
-fn read(bytes: &[u8]) -> Result<Vec<Listed>, String> {
+fn read(bytes: &[u8]) -> Result<Vec<Listed>, [String; 2]> {
     let begins = bytes.trim_ascii_start().first();
     let records = match begins {
         Some(b'[' | b'{') => json(&written::text::text(bytes))?,
@@ -151,16 +151,22 @@ fn read(bytes: &[u8]) -> Result<Vec<Listed>, String> {
         let number = match &name {
             Some(name) => {
                 let digits = name.rsplit('/').next().unwrap_or(name);
-                let number = digits
-                    .parse()
-                    .map_err(|_| format!("record {at}: {name:?} is no booking: bookings/N or N"))?;
+                let number = digits.parse().map_err(|_| {
+                    [
+                        format!("registro {at}: {name:?} no es una reserva: bookings/N o N"),
+                        format!("record {at}: {name:?} is no booking: bookings/N or N"),
+                    ]
+                })?;
                 Some(number)
             }
             None => None,
         };
         let (request, status, place) = (field("request_id"), field("status"), field("place"));
         if number.is_none() && request.is_empty() {
-            return Err(format!("record {at} has none of the fields name, id and request_id"));
+            return Err([
+                format!("el registro {at} no tiene name, id ni request_id"),
+                format!("record {at} has none of the fields name, id and request_id"),
+            ]);
         }
         listed.push(Listed { number, request, status, place });
     }
@@ -170,10 +176,16 @@ fn read(bytes: &[u8]) -> Result<Vec<Listed>, String> {
 /// Keys with their values.
 type Record = Vec<(String, String)>;
 
-fn json(text: &str) -> Result<Vec<Record>, String> {
+fn json(text: &str) -> Result<Vec<Record>, [String; 2]> {
+    let broken = |error: serde_json::Error| {
+        [
+            format!("el JSON está mal en la línea {}, columna {}", error.line(), error.column()),
+            error.to_string(),
+        ]
+    };
     let mut records = Vec::new();
     for value in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
-        match value.map_err(|error| error.to_string())? {
+        match value.map_err(broken)? {
             Value::Array(values) => records.extend(values),
             value => records.push(value),
         }
@@ -190,7 +202,7 @@ fn json(text: &str) -> Result<Vec<Record>, String> {
                 (key, text)
             })
             .collect()),
-        other => Err(format!("{other} is no record")),
+        other => Err([format!("{other} no es un registro"), format!("{other} is no record")]),
     });
     fields.collect()
 }
@@ -210,7 +222,7 @@ impl table::Column for Key {
     const NEEDED: &'static [&'static [Self]] = &[&[Self("name"), Self("id"), Self("request_id")]];
 }
 
-fn rows(bytes: &[u8]) -> Result<Vec<Record>, String> {
+fn rows(bytes: &[u8]) -> Result<Vec<Record>, [String; 2]> {
     let (mut records, mut faults) = (Vec::new(), Faults::default());
     let read = table::read::<Key>(bytes, |line, row| match row {
         Ok(row) => records.push(
@@ -224,7 +236,10 @@ fn rows(bytes: &[u8]) -> Result<Vec<Record>, String> {
     match read.and_then(|()| faults.unless(records)) {
         // Whoever booked nothing has an empty list.
         Err(TableError::Empty) => Ok(Vec::new()),
-        read => read.map_err(|error| error.explain().why.into_language(language::spoken())),
+        read => read.map_err(|error| {
+            let Texts { es, en } = error.explain().why;
+            [es, en]
+        }),
     }
 }
 
@@ -263,7 +278,7 @@ mod tests {
     #[test]
     fn what_is_no_list_is_said_by_record_and_field() {
         let rows = [
-            ("place\nhere\n", "«name»"),
+            ("place\nhere\n", "no column `name`"),
             ("name,id\n,\nbed,\n", "\"bed\" is no booking"),
             ("{\"place\":1}", "record 1 has none of the fields name, id and request_id"),
             ("name\nbookings/1\nbed\n", "record 2: \"bed\" is no booking"),
@@ -271,7 +286,8 @@ mod tests {
             ("{\"id\":", "EOF"),
         ];
         for (text, expected) in rows {
-            let problem = read(text.as_bytes()).expect_err("it is no list");
+            let [spanish, problem] = read(text.as_bytes()).expect_err("it is no list");
+            assert_ne!(spanish, problem);
             assert!(problem.contains(expected), "{problem}");
         }
     }

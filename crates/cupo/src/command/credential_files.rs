@@ -10,8 +10,9 @@ use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Credential, Day, Fresh, Issuer, Picture, Presented, PublishedKey, PublishedKeys,
-    RevocationList, RevocationsKnown, SignedCredential, Verified, Verifier,
+    Credential, Day, Fresh, Issuer, Midnight, Picture, PictureError, Presented, PublishedKey,
+    PublishedKeys, PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish,
+    Verified, Verifier,
 };
 use ledger::words::PersonId;
 use std::io::Write;
@@ -70,6 +71,11 @@ pub struct CredentialSign {
             "The first day it is valid [default: today]",
         ]))]
     pub from: Option<LocalDate>,
+    #[arg(long, help = say([
+        "Para verificadores ajenos a cupo: vence cuando su último día termina en todo México",
+        "For verifiers other than cupo: it expires when its last day is over in all of Mexico",
+    ]))]
+    pub for_others: bool,
 }
 
 /// A credential to draw.
@@ -181,7 +187,7 @@ pub(super) fn key(about: &CredentialKey) -> Result<Exit, Failure> {
                 Some(file) => published(file)?.iter().cloned().collect(),
                 None => Vec::new(),
             };
-            let wrong = |error| files::wrong(key, error);
+            let wrong = |error: PublishedKeysError| files::wrong(key, error.texts());
             let (from, until, honoured) =
                 (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
             keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(wrong)?);
@@ -215,8 +221,9 @@ pub(super) async fn sign(context: &Context, wanted: &CredentialSign) -> Result<E
         issued: day_or_today(wanted.from)?,
         expires: expires.ok_or(PeopleError::NoCredential)?,
     };
-    let signed = issuer.issue(credential);
-    let signed = signed.map_err(|error| PeopleError::Impossible { problem: error.to_string() })?;
+    let ends = if wanted.for_others { Midnight::Mexico } else { Midnight::Utc };
+    let signed = issuer.issue_until(credential, ends);
+    let signed = signed.map_err(|error| PeopleError::impossible(error.texts()))?;
     writeln!(std::io::stdout(), "{}", signed.to_text())?;
     Ok(Exit::Done)
 }
@@ -231,7 +238,11 @@ fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
         let number = Bytes::copy_from_slice(number.as_bytes());
         Some((number, generation, said["until_date"].as_str()?.to_owned()))
     };
-    parsed().ok_or_else(|| files::wrong(file, "give what `cupo credential issue -o json` said"))
+    let problem = [
+        "da la salida de `cupo credential issue -o json`",
+        "give what `cupo credential issue -o json` said",
+    ];
+    parsed().ok_or_else(|| files::wrong(file, problem.map(String::from)))
 }
 
 /// Verifies a credential with files alone.
@@ -239,12 +250,12 @@ pub(super) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit
     let mut verifier = Verifier::new(published(&shown.keys)?);
     if let Some(file) = &shown.list {
         let bytes = files::bytes(file, REVOCATION_LIST_BYTES_MAX)?;
-        verifier.take_list(&bytes).map_err(|error| files::wrong(file, error))?;
+        verifier.take_list(&bytes).map_err(|error| files::wrong(file, error.texts()))?;
     }
     let at_seconds = client::records::now().seconds();
     let presented = Presented { day: day_or_today(shown.on)?, at_seconds };
     let held = verifier.verify(&signed(&shown.text)?, presented);
-    let held = held.map_err(|error| PeopleError::NotGood { problem: error.to_string() })?;
+    let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts().into() })?;
     context.thing(&HOLDS, &holds(&held))?;
     match held.revocations {
         RevocationsKnown::Nothing => Notice::NoRevocations.tell(context.language),
@@ -260,7 +271,7 @@ pub(super) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit
 /// Draws a credential.
 pub(super) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
     let signed = signed(&wanted.text)?;
-    let wrong = |error| files::wrong(&wanted.text, error);
+    let wrong = |error: PictureError| files::wrong(&wanted.text, error.texts());
     if let Some(file) = &wanted.to.svg {
         files::write(file, identity::card(&signed).map_err(wrong)?.svg().as_bytes())?;
     }
@@ -297,7 +308,7 @@ pub(super) async fn list(
     let now = client::records::now().seconds();
     let count = void.len();
     let list = RevocationList::new(now, now + next.as_secs().max(1), void);
-    let list = list.map_err(|error| PeopleError::Impossible { problem: error.to_string() })?;
+    let list = list.map_err(|error| PeopleError::impossible(error.texts()))?;
     let signed = list.sign(&issuer);
     files::write(to, &signed)?;
     context.thing(&SIGNED_LIST, &signed_list(count, signed.len()))?;
@@ -315,17 +326,17 @@ fn person(number: &[u8]) -> Option<PersonId> {
 
 fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
     let text = zeroize::Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
-    Issuer::parse(&text).map_err(|error| files::wrong(file, error))
+    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
 }
 
 fn published(file: &Path) -> Result<PublishedKeys, PeopleError> {
     let text = files::text(file, KEY_FILE_BYTES_MAX)?;
-    PublishedKeys::parse(&text).map_err(|error| files::wrong(file, error))
+    PublishedKeys::parse(&text).map_err(|error| files::wrong(file, error.texts()))
 }
 
 fn signed(file: &Path) -> Result<SignedCredential, PeopleError> {
     let text = files::text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
-    SignedCredential::from_text(text.trim()).map_err(|error| files::wrong(file, error))
+    SignedCredential::from_text(text.trim()).map_err(|error| files::wrong(file, error.texts()))
 }
 
 /// The day of central Mexico, by this machine's clock.
@@ -336,8 +347,12 @@ fn today() -> Day {
 }
 
 fn day(date: LocalDate) -> Result<Day, PeopleError> {
-    let beyond =
-        || PeopleError::Impossible { problem: format!("{date} is beyond the years 0-9999") };
+    let beyond = || {
+        PeopleError::impossible([
+            format!("{date} está fuera de los años 0-9999"),
+            format!("{date} is beyond the years 0-9999"),
+        ])
+    };
     Day::parse(&date.to_string()).ok_or_else(beyond)
 }
 

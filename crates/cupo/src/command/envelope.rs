@@ -10,7 +10,7 @@ use client::ClientError;
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
-use identity::{Destination, FacilityKey, FacilityPublicKey};
+use identity::{Destination, FacilityKey, FacilityPublicKey, OpenError, Spanish};
 use ledger::words::{Clues, CommitmentId, PersonId};
 use std::io::Write;
 use std::num::NonZeroU128;
@@ -227,7 +227,9 @@ async fn public_key(
 ) -> Result<FacilityPublicKey, Failure> {
     if let Some(file) = file {
         let text = files::text(file, KEY_FILE_BYTES_MAX)?;
-        return Ok(FacilityPublicKey::parse(&text).map_err(|error| files::wrong(file, error))?);
+        return Ok(
+            FacilityPublicKey::parse(&text).map_err(|error| files::wrong(file, error.texts()))?
+        );
     }
     let booked = context.commitment(&name_of(of.booking), None).await?;
     if booked.person[..] != of.person.as_bytes()[..] {
@@ -256,7 +258,7 @@ fn seal(
 ) -> Result<Exit, Failure> {
     let destination = destination(of, public.facility())?;
     let sealed = identity::seal(plaintext, public, &destination, fresh()?);
-    let sealed = sealed.map_err(|error| PeopleError::Impossible { problem: error.to_string() })?;
+    let sealed = sealed.map_err(|error| PeopleError::impossible(error.texts()))?;
     files::write(to, &sealed.to_bytes())?;
     context.thing(&SEALED, &written(&name_of(of.booking), &sealed.hash(), None))?;
     Ok(Exit::Done)
@@ -265,7 +267,7 @@ fn seal(
 fn open(file: &Path, key: &Path, of: &EnvelopeOf) -> Result<Exit, Failure> {
     let key = secret(key)?;
     let bytes = files::bytes(file, ENVELOPE_BYTES_MAX)?;
-    let wrong = |error| files::wrong(file, error);
+    let wrong = |error: OpenError| files::wrong(file, error.texts());
     let envelope = identity::Envelope::from_bytes(&bytes).map_err(wrong)?;
     let destination = destination(of, key.public().facility())?;
     let plaintext = identity::open(&envelope, &key, &destination).map_err(wrong)?;
@@ -299,11 +301,15 @@ async fn release(context: &Context, booking: u64, to: &Path) -> Result<Exit, Fai
 
 fn secret(file: &Path) -> Result<FacilityKey, PeopleError> {
     let text = Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
-    FacilityKey::parse(&text).map_err(|error| files::wrong(file, error))
+    FacilityKey::parse(&text).map_err(|error| files::wrong(file, error.texts()))
 }
 
 fn destination(of: &EnvelopeOf, facility: Clues) -> Result<Destination, PeopleError> {
-    let nobody = || PeopleError::Impossible { problem: "nobody has the number zero".to_owned() };
+    let nobody = || {
+        PeopleError::impossible(
+            ["nadie tiene el número cero", "nobody has the number zero"].map(String::from),
+        )
+    };
     let person = NonZeroU128::new(of.person.as_u128()).ok_or_else(nobody)?;
     let (commitment, person) = (CommitmentId(of.booking), PersonId(person));
     Ok(Destination { commitment, facility, person })

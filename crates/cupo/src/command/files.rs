@@ -106,13 +106,12 @@ pub(super) fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError>
     written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
 }
 
-/// That a file is not what it is given as.
-pub(in crate::command) fn wrong(file: &Path, problem: impl ToString) -> PeopleError {
-    let said = problem.to_string();
-    ill(file, Texts { es: said.clone(), en: said })
+/// That a file is not what it is given as, in Spanish and in English.
+pub(in crate::command) fn wrong(file: &Path, problem: [String; 2]) -> PeopleError {
+    ill(file, problem.into())
 }
 
-/// The same in both languages.
+/// The same, of texts that name their languages.
 pub(in crate::command) fn ill(file: &Path, problem: Texts<String>) -> PeopleError {
     PeopleError::Wrong { file: name(file), problem }
 }

@@ -178,7 +178,7 @@ fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError
 
 /// The tokens of whoever confirms the provider's code in a browser.
 fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
-    let refused = |error: access::SignInError| PeopleError::NotSignedIn(error.to_string());
+    let refused = |error: access::SignInError| PeopleError::NotSignedIn(error.texts().into());
     let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
     let invitation = provider.invite(&wanted.scope, wanted.resource.as_deref()).map_err(refused)?;
     let (address, code) = (invitation.address(), invitation.code());

@@ -43,10 +43,10 @@ pub enum PeopleError {
         problem: Texts<String>,
     },
     /// A credential does not hold.
-    #[error("the credential does not hold: {problem}")]
+    #[error("the credential does not hold: {}", problem.en)]
     NotGood {
         /// Why.
-        problem: String,
+        problem: Texts<String>,
     },
     /// Somebody has no credential that could be signed.
     #[error("there is no credential to sign")]
@@ -64,10 +64,10 @@ pub enum PeopleError {
         booking: u64,
     },
     /// What was asked for cannot be made.
-    #[error("{problem}")]
+    #[error("{}", problem.en)]
     Impossible {
         /// Why, and what to do.
-        problem: String,
+        problem: Texts<String>,
     },
     /// Nobody answers for the policy that a cluster is founded with.
     #[error("a cluster is founded with a policy, and an operator answers for it")]
@@ -84,8 +84,8 @@ pub enum PeopleError {
     #[error("nobody signed in here yet")]
     NoProvider,
     /// Signing in came to nothing.
-    #[error("not signed in: {0}")]
-    NotSignedIn(String),
+    #[error("not signed in: {}", .0.en)]
+    NotSignedIn(Texts<String>),
     /// The machine has no randomness.
     #[error("the system gives no random bytes: {0}")]
     NoRandomness(String),
@@ -119,6 +119,11 @@ impl Explain for PeopleError {
 }
 
 impl PeopleError {
+    /// That what was asked for cannot be made, and why, in both languages.
+    pub fn impossible(problem: impl Into<Texts<String>>) -> Self {
+        Self::Impossible { problem: problem.into() }
+    }
+
     fn what(&self) -> [String; 2] {
         let es = match self {
             Self::Unreadable { file, .. } => format!("no se puede leer {file}"),
@@ -157,7 +162,6 @@ impl PeopleError {
         [es, en]
     }
 
-    /// The words of the system and of the rooms below, which speak English.
     fn why(&self) -> [String; 2] {
         if matches!(self, Self::NoOperator) {
             return [
@@ -169,18 +173,16 @@ impl PeopleError {
                     .to_owned(),
             ];
         }
-        if let Self::Wrong { problem, .. } = self {
-            return [problem.es.clone(), problem.en.clone()];
-        }
         let said = match self {
-            Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => error.to_string(),
+            Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => {
+                return of_system(error);
+            }
             Self::NotGood { problem }
             | Self::Impossible { problem }
             | Self::NotSignedIn(problem)
-            | Self::NoContext { known: problem, .. }
-            | Self::NoRandomness(problem) => problem.clone(),
+            | Self::Wrong { problem, .. } => return [problem.es.clone(), problem.en.clone()],
+            Self::NoContext { known: problem, .. } | Self::NoRandomness(problem) => problem.clone(),
             Self::TooLong { .. }
-            | Self::Wrong { .. }
             | Self::NoCredential
             | Self::NoFacilityKey { .. }
             | Self::OtherPatient { .. }
@@ -239,6 +241,19 @@ impl PeopleError {
     }
 }
 
+/// What the system says of a file. It speaks English: what people meet often is translated.
+fn of_system(error: &io::Error) -> [String; 2] {
+    let es = match error.kind() {
+        io::ErrorKind::NotFound => "no existe el archivo o el directorio",
+        io::ErrorKind::PermissionDenied => "no tienes permiso",
+        io::ErrorKind::AlreadyExists => "ya existe",
+        io::ErrorKind::IsADirectory => "es un directorio",
+        io::ErrorKind::StorageFull => "el disco está lleno",
+        _ => return [format!("el sistema responde «{error}»"), error.to_string()],
+    };
+    [es.to_owned(), error.to_string()]
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -256,15 +271,15 @@ mod tests {
             (PeopleError::Unwritable { file: file(), error: gone() }, Exit::Other),
             (PeopleError::TooLong { file: file(), bytes_max: 7 }, Exit::Usage),
             (PeopleError::Wrong { file: file(), problem: both(problem()) }, Exit::Usage),
-            (PeopleError::NotGood { problem: problem() }, Exit::Denied),
+            (PeopleError::NotGood { problem: both(problem()) }, Exit::Denied),
             (PeopleError::NoCredential, Exit::NotFound),
             (PeopleError::NoFacilityKey { facility: file() }, Exit::NotFound),
             (PeopleError::OtherPatient { booking: 31 }, Exit::Denied),
-            (PeopleError::Impossible { problem: problem() }, Exit::Usage),
+            (PeopleError::Impossible { problem: both(problem()) }, Exit::Usage),
             (PeopleError::NoOperator, Exit::Denied),
             (PeopleError::NoContext { name: file(), known: problem() }, Exit::NotFound),
             (PeopleError::NoProvider, Exit::Usage),
-            (PeopleError::NotSignedIn(problem()), Exit::Denied),
+            (PeopleError::NotSignedIn(both(problem())), Exit::Denied),
             (PeopleError::NoRandomness(problem()), Exit::Other),
         ] {
             let told = error.explain();

@@ -85,9 +85,9 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
     if let Some(day) = wanted.day {
         let zone = Zone::parse(&context.facility(clues).await?.time_zone).unwrap_or(Zone::CAPITAL);
         let midnight = |day: Option<LocalDate>| {
-            day.map(|day| Time::Day(day).at(zone)).transpose().map_err(|error| {
-                Failure::from(PeopleError::Impossible { problem: error.to_string() })
-            })
+            day.map(|day| Time::Day(day).at(zone))
+                .transpose()
+                .map_err(|error| Failure::from(PeopleError::impossible(error.texts())))
         };
         request.earliest_time = midnight(Some(day))?.max(Some(records::now())).and_then(stamp);
         request.latest_time = midnight(day.plus_days(1))?.and_then(stamp);

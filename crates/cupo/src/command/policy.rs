@@ -133,8 +133,12 @@ async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
         Notice::NothingFound.tell(context.language);
         return Ok(Exit::NotFound);
     };
-    let unwritable =
-        |error: toml::ser::Error| PeopleError::Impossible { problem: error.to_string() };
+    let unwritable = |error: toml::ser::Error| {
+        PeopleError::impossible([
+            format!("no se puede escribir como TOML ({error})"),
+            error.to_string(),
+        ])
+    };
     let text = policy::text(policy).map_err(unwritable)?;
     if context.format == Format::Table {
         write!(std::io::stdout(), "# version {}\n{text}", answer.version)?;

@@ -370,7 +370,7 @@ async fn there(context: &Context, id: u64, time: Option<Time>) -> Result<Option<
         false => Zone::parse(&context.commitment(&taken, None).await?.time_zone).ok(),
     };
     let moment = zone.map_or_else(|| time.near(None), |zone| time.at(zone));
-    Ok(Some(moment.map_err(|error| PeopleError::Impossible { problem: error.to_string() })?))
+    Ok(Some(moment.map_err(|error| PeopleError::impossible(error.texts()))?))
 }
 
 fn facility(clues: Option<Clues>) -> String {

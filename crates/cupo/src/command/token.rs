@@ -154,19 +154,22 @@ pub fn run(common: &Common, about: &Token) -> Result<Exit, Failure> {
 }
 
 fn impossible(error: IssuerError) -> PeopleError {
-    PeopleError::Impossible { problem: error.to_string() }
+    PeopleError::impossible(error.texts())
 }
 
 fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
     let text = files::text(file, ANSWER_BYTES_MAX)?;
-    Issuer::parse(&text).map_err(|error| files::wrong(file, error))
+    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
 }
 
 fn holder(wanted: &TokenIssue) -> Result<Login, Failure> {
     let author = wire::request::author(Some(&wanted.author)).ok().flatten();
     if wanted.author.role() == Role::Citizen && wanted.person.is_none() {
-        let problem = "a citizen's token names the person they are: --person UUID".to_owned();
-        return Err(PeopleError::Impossible { problem }.into());
+        let problem = [
+            "el token de un ciudadano dice qué persona es: --person UUID",
+            "a citizen's token names the person they are: --person UUID",
+        ];
+        return Err(PeopleError::impossible(problem.map(String::from)).into());
     }
     let bound_to = |file: &PathBuf| {
         let pem = files::bytes(file, ANSWER_BYTES_MAX)?;

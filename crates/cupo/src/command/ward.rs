@@ -184,7 +184,7 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
 async fn report(context: &Context, wanted: &WardReport) -> Result<Exit, Failure> {
     let counts = match &wanted.table {
         Some(file) => table(file, wanted.clues)?,
-        None => vec![one(wanted).map_err(|problem| impossible(context, problem))?],
+        None => vec![one(wanted).map_err(PeopleError::impossible)?],
     };
     let mut zones = BTreeMap::new();
     for clues in counts::clocks(&counts) {
@@ -253,10 +253,6 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
         false => counts::count(name, numbers)?,
     };
     Ok(Count { line: 0, clues, said, counted })
-}
-
-fn impossible(context: &Context, problem: Texts<String>) -> Failure {
-    PeopleError::Impossible { problem: problem.into_language(context.language) }.into()
 }
 
 const ACCEPTED: Cell =

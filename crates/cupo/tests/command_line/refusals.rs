@@ -171,3 +171,30 @@ fn damaged_data_are_refused() {
     std::fs::write(site.path("data").join(identity), "cupo identity\n").expect("written");
     site.refuses(&[], 1, "STORE_DAMAGED");
 }
+
+#[test]
+fn what_is_wrong_with_keys_and_credentials_is_told_in_spanish() {
+    let folder = tempfile::tempdir().expect("there is room for a folder");
+    std::fs::write(folder.path().join("otro"), "{otra cosa").expect("it can be written");
+    let run = |words: &str| {
+        let mut command = cupo();
+        command.current_dir(folder.path()).args(["--lang", "es"]).args(words.split(' '));
+        text(&command.output().expect("the binary runs").stderr)
+    };
+    assert_eq!(run("token keys new three --to emisor"), "");
+    for (words, expected) in [
+        ("token issue --keys emisor --for citizen:1", "dice qué persona es: --person"),
+        ("token keys new three --to emisor", "ya existe"),
+        ("token keys new a/b --to nuevo", "de 1 a 64 letras"),
+        ("token keys publish otro", "no se entiende la línea 1"),
+        ("token keys publish nada", "no existe el archivo"),
+        ("credential sign otro --key otro", "el archivo de la llave lleva"),
+        ("credential verify otro --keys otro", "de las llaves públicas"),
+        ("credential picture otro --svg tarjeta", "comienza con CUPO1:"),
+        ("envelope key publish otro", "una llave secreta lleva"),
+        ("booking compare otro", "el JSON está mal en la línea 1"),
+    ] {
+        let told = run(words);
+        assert!(told.contains(expected) && !told.contains(" the "), "{words}: {told}");
+    }
+}

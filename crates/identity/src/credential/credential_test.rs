@@ -61,6 +61,18 @@ fn signed() -> SignedCredential {
 }
 
 #[test]
+fn for_other_verifiers_it_holds_through_its_last_evening_in_tijuana() {
+    let card = Credential { expires: day("2027-01-15"), ..credential() };
+    let said = claims(&card.to_claims(Midnight::Mexico)).expect("they are claims");
+    // 2027-01-16T00:00:00-08:00.
+    assert_eq!(integer(&said[0].1), Some(1_800_086_400));
+    let signed = issuer(1).issue_until(card, Midnight::Mexico).expect("its days are in order");
+    let shown = |day| verifier().verify(&signed, on(day)).map(|held| held.credential);
+    assert_eq!(shown("2027-01-15"), Ok(card));
+    assert_eq!(shown("2027-01-16"), Err(VerifyError::Expired { on: card.expires }));
+}
+
+#[test]
 fn a_credential_is_these_bytes() {
     let signed = signed();
     assert_eq!(
@@ -326,7 +338,9 @@ proptest! {
         let person = PersonId(NonZeroU128::new(person).expect("it is not zero"));
         let (issued, expires) = (Day(from), Day(from + days));
         let credential = Credential { person, generation, issued, expires };
-        prop_assert_eq!(Credential::from_claims(&credential.to_claims()), Some(credential));
+        for ends in [Midnight::Utc, Midnight::Mexico] {
+            prop_assert_eq!(Credential::from_claims(&credential.to_claims(ends)), Some(credential));
+        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Who signs credentials and revocation lists.
 
-use super::{Content, Credential, KeyId, Signed, SignedCredential};
+use super::{Content, Credential, KeyId, Midnight, Signed, SignedCredential};
 use crate::error::{IssueError, SigningKeyError};
 use crate::fresh::Fresh;
 use crate::key_text::{SecretText, hexadecimal, line_of};
@@ -60,11 +60,23 @@ impl Issuer {
     /// # Errors
     /// When it would end before it begins, begin before 1970, or last more than ten years.
     pub fn issue(&self, credential: Credential) -> Result<SignedCredential, IssueError> {
+        self.issue_until(credential, Midnight::Utc)
+    }
+
+    /// A signed credential that ends at this midnight.
+    ///
+    /// # Errors
+    /// Those of [`Self::issue`].
+    pub fn issue_until(
+        &self,
+        credential: Credential,
+        ends: Midnight,
+    ) -> Result<SignedCredential, IssueError> {
         if !credential.days_fit() {
             let Credential { issued, expires, .. } = credential;
             return Err(IssueError::Days { issued, expires });
         }
-        let payload = credential.to_claims();
+        let payload = credential.to_claims(ends);
         Ok(SignedCredential::new(self.sign(Content::Credential, payload)))
     }
 

@@ -45,6 +45,25 @@ pub struct Credential {
     pub expires: Day,
 }
 
+/// Which midnight after its last day a credential names as its end (`exp`). cupo goes by the day
+/// where it is shown; other verifiers go by this moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Midnight {
+    /// That of UTC, when it is still afternoon or evening in Mexico. Every release reads it.
+    Utc,
+    /// The last one in Mexico: Tijuana's in winter. The first releases refuse it.
+    Mexico,
+}
+
+impl Midnight {
+    const fn seconds_after_utc(self) -> i64 {
+        match self {
+            Self::Utc => 0,
+            Self::Mexico => 8 * 3_600,
+        }
+    }
+}
+
 /// A key's short name: the first four bytes of SHA-256 of the public key. Two published keys never
 /// share it, because [`PublishedKeys`] refuses them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -138,13 +157,14 @@ impl Credential {
 
     /// As CWT claims: `exp` is the midnight after the last day, `iat` that before the first, and
     /// `cti`, which names a token, is the person with the generation.
-    pub(crate) fn to_claims(self) -> Vec<u8> {
-        let midnight = |day: i64| Value::from(day * DAY_SECONDS);
+    pub(crate) fn to_claims(self, ends: Midnight) -> Vec<u8> {
+        let midnight =
+            |day: i64, of: Midnight| Value::from(day * DAY_SECONDS + of.seconds_after_utc());
         let mut name = self.person.0.get().to_be_bytes().to_vec();
         name.extend(self.generation.to_be_bytes());
         let claims = [
-            (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1)),
-            (CwtClaimName::Iat, midnight(i64::from(self.issued.0))),
+            (CwtClaimName::Exp, midnight(i64::from(self.expires.0) + 1, ends)),
+            (CwtClaimName::Iat, midnight(i64::from(self.issued.0), Midnight::Utc)),
             (CwtClaimName::Cti, Value::Bytes(name)),
         ];
         let claims = claims.map(|(label, value)| (Value::from(label.to_i64()), value));
@@ -158,19 +178,20 @@ impl Credential {
         if [exp, iat, cti] != expected.map(|claim| claim.to_i64()) {
             return None;
         }
-        let day = |value: &Value| {
+        let day = |value: &Value, of: Midnight| {
             let seconds = integer(value)?;
-            let is_midnight = seconds % DAY_SECONDS == 0;
+            let is_midnight = seconds % DAY_SECONDS == of.seconds_after_utc();
             is_midnight.then_some(seconds / DAY_SECONDS)
         };
+        let ends = day(&last, Midnight::Utc).or_else(|| day(&last, Midnight::Mexico))?;
         let name: [u8; 18] = name.as_bytes()?.as_slice().try_into().ok()?;
         let (person, generation) = name.split_at(16);
         let person = u128::from_be_bytes(person.try_into().ok()?);
         Some(Self {
             person: PersonId(NonZeroU128::new(person)?),
             generation: u16::from_be_bytes(generation.try_into().ok()?),
-            issued: Day(i32::try_from(day(&first)?).ok()?),
-            expires: Day(i32::try_from(day(&last)?.checked_sub(1)?).ok()?),
+            issued: Day(i32::try_from(day(&first, Midnight::Utc)?).ok()?),
+            expires: Day(i32::try_from(ends.checked_sub(1)?).ok()?),
         })
     }
 }

@@ -1,5 +1,6 @@
 //! Why an identifier is not taken.
 
+use super::Spanish;
 use crate::limits::TEMPORARY_CHARACTERS_MAX;
 use thiserror::Error;
 
@@ -41,10 +42,8 @@ pub enum CurpError {
     CheckDigit,
 }
 
-impl CurpError {
-    /// The same in Spanish. It repeats nothing of the text either.
-    #[must_use]
-    pub fn in_spanish(&self) -> String {
+impl Spanish for CurpError {
+    fn in_spanish(&self) -> String {
         match self {
             Self::Length { characters } => {
                 format!(

@@ -4,8 +4,10 @@ mod credential;
 mod envelope;
 mod identifier;
 mod keys;
+mod spanish;
 
 pub use credential::{CredentialError, IssueError, ListError, PictureError, VerifyError};
 pub use envelope::{OpenError, SealError};
 pub use identifier::{CurpError, NssError, TemporaryError};
 pub use keys::{FacilityKeyError, KeysError, PublishedKeysError, SigningKeyError};
+pub use spanish::Spanish;
