@@ -25,6 +25,7 @@ mod quorum;
 mod referral;
 mod refusals;
 mod released;
+mod reminders;
 mod rolling;
 mod secrecy;
 mod settings;

@@ -28,6 +28,7 @@ mod testing;
 mod tls;
 mod trust;
 mod web;
+mod webhook;
 
 pub use authority::{Authority, Issued};
 pub use caller::{Caller, principal};
@@ -44,6 +45,7 @@ pub use shown::{Said, thumbprint};
 pub use sign_in::{Invitation, Provider, SignInError, Tokens};
 pub use stream::{Stream, Unsecured};
 pub use tls::Tls;
+pub use webhook::{Undelivered, Webhook};
 
 #[cfg(test)]
 mod tls_test;

@@ -56,3 +56,6 @@ pub const POLL_PAUSE: Duration = Duration::from_secs(5);
 pub const CODE_PATIENCE: Duration = Duration::from_secs(30 * 60);
 
 const _: () = assert!(KEYS_PATIENCE.as_secs() < ANSWER_PATIENCE.as_secs());
+
+/// Bytes of the secret of a webhook, as Standard Webhooks bounds them.
+pub const WEBHOOK_SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;

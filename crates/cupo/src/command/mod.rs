@@ -65,6 +65,7 @@ mod place_take;
 mod policy;
 mod referral;
 mod referral_sheet;
+mod remind;
 mod schedule;
 mod server;
 mod snapshot;
@@ -158,6 +159,11 @@ pub enum Command {
         "The certificates by which nodes, hospitals and programs prove who they are",
     ]))]
     Certificate(Certificates),
+    #[command(about = say([
+        "Recuerda a las personas sus citas",
+        "Remind people of their appointments",
+    ]))]
+    Remind(remind::Remind),
     #[command(about = say(["Muestra la versión", "Show the version"]))]
     Version,
     #[command(about = say([
@@ -304,6 +310,7 @@ pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<
         Command::Context(about) => login::contexts(common, &about),
         Command::Token(about) => token::run(common, &about),
         Command::Certificate(about) => certificate::run(common, about),
+        Command::Remind(wanted) => remind::run(common, &wanted),
         Command::Version => version::run(common),
         Command::Completions(wanted) => completions::run(wanted, grammar),
         // The reader of the command line answers it.

@@ -1,0 +1,79 @@
+//! Reminders reach a file and a webhook that fails at first: each at least once, and none of what
+//! was cancelled.
+
+use crate::support::desk::legs;
+use crate::support::nation::somebody;
+use crate::support::{Cluster, Desk, Nation};
+use serde_json::Value;
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpListener;
+use std::os::unix::fs::PermissionsExt;
+use std::sync::mpsc::{Receiver, channel};
+use std::time::Duration;
+
+/// A receiver that answers with these statuses in turn: its address, and the bookings it hears of.
+fn receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let address = format!("http://{}/", listener.local_addr().expect("it listens"));
+    let (hear, heard) = channel();
+    std::thread::spawn(move || {
+        for status in statuses {
+            let mut stream = BufReader::new(listener.accept().expect("somebody calls").0);
+            let lines = stream.by_ref().lines().map_while(Result::ok);
+            let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+            let header = |name| head.iter().find_map(|line| line.strip_prefix(name)).expect(name);
+            let length = header("content-length: ").parse().expect("a number");
+            let body: Value = serde_json::from_reader(stream.by_ref().take(length)).expect("JSON");
+            assert_eq!(body["id"], header("webhook-id: "));
+            hear.send(booking(&body)).expect("the test listens");
+            let answer = format!("HTTP/1.1 {status} -\r\nconnection: close\r\n\r\n");
+            stream.get_mut().write_all(answer.as_bytes()).expect("the caller waits");
+        }
+    });
+    (address, heard)
+}
+
+fn booking(reminder: &Value) -> String {
+    reminder["booking"].as_str().expect("it names its booking").to_owned()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_appointment_that_stands_is_recalled_at_least_once() {
+    let mut cluster = Cluster::start().await;
+    let nation = Nation::found(&cluster.client(), 1, 1).await;
+    let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
+    let mut names = Vec::new();
+    // Slots of later days, which do not begin while this runs.
+    let slot = |end| desk.nation.slots().find(|name| name.ends_with(end)).expect("it is open");
+    for place in [slot("-100"), slot("-101"), slot("-102"), desk.nation.ward()] {
+        let mut granted = desk.book(legs([place]), &somebody()).await.expect("there is room");
+        names.push(granted.grants.remove(0).name);
+    }
+    cluster.ask(&["booking", "cancel", &names[2]]).await.done();
+    cluster.agreed().await;
+    let path = |name: &str| cluster.directory().join(name).display().to_string();
+    let remind = async |outbox: &str, to: &[&str]| {
+        let words = "remind --author operator:1 --before 720 --quiet none -o json --outbox";
+        let (words, outbox): (Vec<_>, _) = (words.split(' ').collect(), path(outbox));
+        cluster.ask(&[&words[..], &[outbox.as_str()], to].concat()).await
+    };
+
+    let same = remind("one", &["--to", &path("one")]).await;
+    assert_eq!(same.code, Some(2), "the outbox would be written over its reminders");
+    for sent in [2, 0] {
+        assert_eq!(remind("one", &["--to", &path("lines")]).await.json()["sent"], sent);
+    }
+    let lines = fs::read_to_string(path("lines")).expect("it was written");
+    let read = |line| booking(&serde_json::from_str(line).expect("a line is JSON"));
+    assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..2]);
+
+    let ((address, heard), secret) = (receiver(&[503, 204, 204]), path("secret"));
+    fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("it can be written");
+    fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).expect("it is ours");
+    for (code, expected) in [(1, &names[..2]), (0, &names[..1]), (0, &names[..0])] {
+        let said = remind("other", &["--webhook", &address, "--secret", &secret]).await;
+        assert_eq!(said.code, Some(code), "{}", said.err);
+        assert_eq!(heard.try_iter().collect::<Vec<_>>(), expected);
+    }
+}
