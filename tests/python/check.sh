@@ -26,8 +26,11 @@ trap 'exit 1' INT TERM
 venv=${CUPO_PYTHON_ENVIRONMENT:-$work/venv}
 if [ ! -x "$venv/bin/python" ]; then
     python3 -m venv "$venv"
-    "$venv/bin/pip" install --quiet grpcio grpcio-reflection protobuf
+    "$venv/bin/pip" install --quiet grpcio grpcio-reflection protobuf \
+        mypy ruff types-grpcio types-grpcio-reflection types-protobuf
 fi
+"$venv/bin/ruff" check --quiet --no-cache --line-length 100 "$here/check.py"
+"$venv/bin/mypy" --strict --allow-untyped-calls --cache-dir "$work/types" "$here/check.py"
 
 # The demo founds a cluster and a nation, and keeps both going while it is asked.
 "$cupo" --lang en demo --facilities "$facilities" --rate 5 --for 120s --data "$work/demo" \

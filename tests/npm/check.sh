@@ -1,0 +1,28 @@
+#!/bin/sh
+# Programs from npm against a demo: buf lints the messages, a gRPC-Web client books in a browser,
+# oidc-provider signs a clerk in, and standardwebhooks checks the signatures of reminders.
+# Needs Node.js 20, a package index, chromium (or CHROMIUM), and the built program (cargo build).
+set -eu
+here=$(cd "$(dirname "$0")" && pwd)
+root=$(cd "$here/../.." && pwd)
+cupo=${CUPO_PROGRAM:-$root/target/debug/cupo}
+[ -x "$cupo" ] || { echo "there is no $cupo: cargo build" >&2; exit 1; }
+browser=${CHROMIUM:-$(command -v chromium)} || { echo 'there is no chromium' >&2; exit 1; }
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' INT TERM
+
+cp "$here"/*.ts "$here/package.json" "$work"
+cd "$work"
+if [ -n "${NODE_MODULES:-}" ]; then ln -s "$NODE_MODULES" node_modules; else npm install --silent; fi
+PATH=$work/node_modules/.bin:$PATH
+
+# What is stored is written from the code, with the comments that it has there.
+(cd "$root/proto" && buf lint --exclude-path cupo/internal/v1/stored.proto)
+buf generate "$root/proto" \
+    --template '{"version":"v2","plugins":[{"local":"protoc-gen-es","out":"made","opt":"target=ts"}]}'
+biome check --error-on-warnings --indent-style=space --line-width=100 ./*.ts
+tsc --noEmit --strict --skipLibCheck --target es2022 --module preserve ./*.ts
+esbuild --log-level=warning --bundle app.ts --global-name=app --outfile=app.js
+esbuild --log-level=warning check.ts --outfile=check.js
+node check.js "$cupo" "$browser"

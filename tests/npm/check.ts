@@ -1,0 +1,161 @@
+// Starts a demo and a browser, and has other people's programs call it. Run by check.sh.
+
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import type { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import { promisify } from "node:util";
+import Provider from "oidc-provider";
+import { chromium, type Page } from "playwright-core";
+import { Webhook } from "standardwebhooks";
+
+declare const app: typeof import("./app");
+
+const [program, executablePath] = process.argv.slice(2);
+const env = { XDG_CONFIG_HOME: process.cwd(), CUPO_LANG: "en", CUPO_CLUSTER: "demo/cluster.toml" };
+const cupo = (words: string) =>
+  promisify(execFile)(program, words.split(" "), { env, timeout: 120_000 });
+
+/** Has a server listen on a free port, and gives its address. */
+async function listen(server: Server): Promise<string> {
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+/** Waits until a program says something. */
+function says(output: Readable | null, wanted: RegExp): Promise<string> {
+  assert(output);
+  let said = "";
+  return new Promise((resolve, reject) => {
+    output.on("end", () => reject(new Error(`no ${wanted} in: ${said}`)));
+    output.on("data", (more) => {
+      said += more;
+      const found = wanted.exec(said);
+      if (found) resolve(found[0]);
+    });
+  });
+}
+
+async function bookByGrpcWeb(page: Page, site: string) {
+  const node = `http://${/127\.0\.0\.1:\d+/.exec(readFileSync(env.CUPO_CLUSTER, "utf8"))}`;
+  const token = readFileSync("demo/logins/citizen.token", "utf8");
+  const visit = async (from: string) => {
+    await page.goto(from);
+    await page.addScriptTag({ path: "app.js" });
+    return page.evaluate(([node, token]) => app.visit(node, token), [node, token]);
+  };
+  const { name, facility, ...seen } = await visit(site);
+  assert.match(name, /^bookings\/\d+$/);
+  assert.deepEqual(seen, { streamed: "current", refused: "PermissionDenied", hasDetails: true });
+  await assert.rejects(visit(await emptySite()), /Failed to fetch/);
+  console.log(`gRPC-Web: ${name}, a stream, a refusal; nothing from a site that is not named`);
+  return { name, clues: facility.replace("facilities/", "") };
+}
+
+function emptySite(): Promise<string> {
+  return listen(createServer((_, answer) => answer.end("<!doctype html>")));
+}
+
+/** A hospital's provider, whose staff all work in its wards. */
+function provider(issuer: string, clues: string): Provider {
+  return new Provider(issuer, {
+    clients: [
+      {
+        client_id: "cupo",
+        token_endpoint_auth_method: "none",
+        grant_types: ["urn:ietf:params:oauth:grant-type:device_code"],
+        response_types: [],
+      },
+    ],
+    extraTokenClaims: () => ({ puesto: "camas", clues }),
+    features: {
+      deviceFlow: { enabled: true },
+      resourceIndicators: {
+        useGrantedResource: () => true,
+        getResourceServerInfo: (_, resource) => ({
+          scope: "",
+          audience: resource.replace("urn:cupo:", ""),
+          accessTokenFormat: "jwt",
+        }),
+      },
+    },
+  });
+}
+
+async function signInAtASecondIssuer(page: Page, clues: string) {
+  const server = createServer();
+  const issuer = await listen(server);
+  server.on("request", provider(issuer, clues).callback());
+  appendFileSync(
+    "demo/logins/callers.toml",
+    `[[issuer]]
+issuer = "${issuer}"
+claims = { role = "puesto", facility = "clues" }
+roles = { camas = "facility" }
+`,
+  );
+  const signIn = async (cluster: string) => {
+    const login = cupo(`login --issuer ${issuer} --resource urn:cupo:${cluster}`);
+    await page.context().clearCookies();
+    await page.goto(await says(login.child.stderr, /http:\S+user_code=\w{4}-\w{4}/));
+    await page.getByRole("button", { name: "Continue" }).click();
+    await page.locator("[name=login]").fill("ana");
+    await page.locator("[name=password]").fill("any");
+    await page.getByRole("button", { name: "Sign-in" }).click();
+    await page.getByRole("button", { name: "Continue" }).click();
+    await login;
+  };
+  await signIn("another");
+  await assert.rejects(cupo("whoami"), /LOGIN_UNPROVEN/);
+  await signIn("three");
+  server.close().closeAllConnections();
+  assert.match((await cupo("whoami")).stdout, new RegExp(clues));
+  console.log("oidc-provider: a clerk is known, also while it is down; not for another audience");
+}
+
+async function remindByWebhook(booking: string, clues: string) {
+  const secret = randomBytes(32).toString("base64");
+  writeFileSync("secret", secret, { mode: 0o600 });
+  const heard: { booking: string; text_es: string }[] = [];
+  const address = await listen(
+    createServer(async (request, answer) => {
+      const body = await text(request);
+      new Webhook(secret).verify(body, request.headers as Record<string, string>);
+      heard.push(JSON.parse(body));
+      answer.end();
+    }),
+  );
+  const channel = `--webhook ${address} --secret secret`;
+  await cupo(`remind --facility ${clues} --outbox outbox --before 720 --quiet none ${channel}`);
+  const own = heard.filter((reminder) => reminder.booking === booking);
+  assert.equal(own.length, 1);
+  console.log(`standardwebhooks: ${own[0].text_es}`);
+}
+
+const site = await emptySite();
+const demo = spawn(program, "demo --facilities 64 --rate 1 --for 600s --data demo".split(" "), {
+  env: { CUPO_LANG: "en", CUPO_NODE_ORIGINS: site },
+  stdio: ["ignore", "pipe", "inherit"],
+});
+const ended = once(demo, "exit");
+process.on("exit", () => demo.kill());
+await says(demo.stdout, /kill -9/);
+// The provider's pages ask for fonts from elsewhere. Requests are not intercepted for that: the
+// browser would then skip its questions before a call to another site.
+const args = ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
+const browser = await chromium.launch({ executablePath, args });
+try {
+  const page = await browser.newPage();
+  const { name, clues } = await bookByGrpcWeb(page, site);
+  await signInAtASecondIssuer(page, clues);
+  await remindByWebhook(name, clues);
+} finally {
+  await browser.close();
+  demo.kill();
+  await ended;
+}
