@@ -1,7 +1,7 @@
 //! A facility's local hours and the UTC moments they name, for the twelve Mexican zones and any
 //! other IANA zone.
 //!
-//! Enter at [`Zone::parse`] and [`zone_of_municipality`]; [`WeeklyPattern::agendas`] turns opening
+//! Enter at [`Zone::parse`] and [`zone_of_municipality`]; [`schedule::lay_out`] turns opening
 //! hours into slots; [`rfc3339`] is how moments are written for programs.
 //!
 //! Invariants: a moment turned to local time and back is the same moment; slots of a pattern never
@@ -11,20 +11,25 @@
 //! Absent: the present (nothing here asks what time it is), threads, I/O.
 
 mod error;
+mod holidays;
 mod hours;
 pub mod limits;
 mod local;
 mod mexico;
 mod pattern;
 pub mod rfc3339;
+pub mod schedule;
 mod zone;
 
 #[cfg(test)]
 mod pattern_test;
 #[cfg(test)]
+mod schedule_test;
+#[cfg(test)]
 mod zone_test;
 
 pub use error::{DateError, LocalTimeError, PatternError, UnknownZone};
+pub use holidays::{Holiday, holiday};
 pub use hours::{DAY_MINUTES, Hours, Stretch};
 pub use local::{Local, LocalDate, LocalTime, Weekday, Weekdays};
 pub use mexico::{BORDER_MUNICIPALITIES, MEXICAN_ZONES, zone_of_municipality};

@@ -3,7 +3,11 @@
 use crate::error::DateError;
 use crate::limits::{DAY_SECONDS, YEAR_MAX, YEAR_MIN};
 use chrono::{Datelike, Days, NaiveDate, NaiveDateTime, NaiveTime, Timelike};
+use ledger::words::Day;
 use std::fmt;
+
+/// The day from which the ledger counts.
+const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("it is a date");
 
 /// A day of the calendar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -36,6 +40,23 @@ impl LocalDate {
     pub fn plus_days(self, days: u16) -> Option<Self> {
         let later = self.0.checked_add_days(Days::new(u64::from(days)))?;
         (later.year() <= YEAR_MAX).then_some(Self(later))
+    }
+
+    /// The date that the ledger keeps under this number.
+    #[must_use]
+    pub fn of(day: Day) -> Self {
+        Self(FIRST_DAY + Days::new(day.0.into()))
+    }
+
+    /// Its number in the ledger; the first or the last there is for a date beyond them.
+    #[must_use]
+    pub fn day(self) -> Day {
+        Day(u16::try_from((self.0 - FIRST_DAY).num_days().max(0)).unwrap_or(u16::MAX))
+    }
+
+    /// Its year, month and day of the month.
+    pub(crate) fn numbers(self) -> (i32, u32, u32) {
+        (self.0.year(), self.0.month(), self.0.day())
     }
 
     /// Its day of the week.

@@ -142,6 +142,7 @@ impl Stage<'_> {
             let (doors, figures) = (self.doors.clone(), Arc::clone(&figures));
             people.spawn(hospital.run(doors, turn, figures, stop.clone()));
         }
+        people.spawn(super::hours::publish(Arc::clone(&desk_session), nation, now, stop.clone()));
         let (rate, seed) = (self.demo.rate, self.demo.seed);
         let desks = Desks::new(desk_session, Arc::clone(&figures), Arc::clone(&notebook), rate);
         let booking_stop = stop.clone();

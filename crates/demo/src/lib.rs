@@ -16,6 +16,7 @@ pub mod feed;
 mod figures;
 pub mod founding;
 mod help;
+mod hours;
 mod layout;
 mod logins;
 pub mod notebook;

@@ -14,6 +14,7 @@
 
 mod admission;
 mod changing;
+mod clinics;
 mod complaint;
 mod connections;
 mod disclosure;

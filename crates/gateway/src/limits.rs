@@ -168,6 +168,17 @@ pub(crate) const REVIEWED_AT_ONCE: usize = 4_096;
 /// concerned: bookings wait behind them.
 pub(crate) const REVIEWS_AT_ONCE: usize = 256;
 
+/// How long the leader rests between two looks at clinics that found nothing to do.
+pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
+/// Services of one look: a nation's 310,000 take ten.
+pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
+/// Acts tried in one look. Bookings wait behind those that are proposed, and a year of slots for
+/// each of them fits into one call.
+pub(crate) const CLINIC_ACTS_AT_ONCE: usize = 64;
+
+/// Appointments that a change of hours names: what fits into the 4 MiB that clients take.
+pub(crate) const AFFECTED_MAX: usize = 10_000;
+
 /// How long a proposal may take to be agreed on before it is thought out anew.
 pub(crate) const PROPOSAL_TIMEOUT: Duration = Duration::from_secs(2);
 

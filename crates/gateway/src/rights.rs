@@ -103,6 +103,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (NAMED, &["WatchCapacity"]),
         (FACILITY, &["StreamCapacity", "ReportCapacity"]),
         (FACILITY, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
+        (FACILITY, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
+        (EVERYBODY, &["GetSchedules"]),
     ]),
     ("CatalogueService", &[
         (EVERYBODY, &["ListFacilities", "GetFacility", "ListInstitutions"]),

@@ -2,11 +2,20 @@
 
 use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
 use ledger::View;
-use ledger::words::{Agenda, AgendaId, Moment, Place, ServiceId, SlotId};
+use ledger::words::{Agenda, AgendaId, Moment, Place, Service, ServiceId, SlotId};
 use router::Suits;
 use router::limits::SLOTS_LOOKED_AT_MAX;
 use std::sync::{Mutex, PoisonError};
 use wire::{FieldError, Problem, names, time, v1};
+
+/// The zone of a service's facility.
+///
+/// # Errors
+/// When this program's zone data do not have it.
+pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
+    let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
+    zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
+}
 
 /// Which days and hours suit; all where nobody says.
 ///

@@ -25,6 +25,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
     let read = Reading(view);
     Ok(touched!(read, act, {
         service service: SetIntake ConfirmCapacity Report CountBeds Acknowledge PublishAgenda;
+        service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel Transfer Correct DecideBooking;
         booking commitment: AttachEnvelope ShredEnvelope;

@@ -40,6 +40,7 @@ impl Happening {
             | Self::AgendaPublished { .. }
             | Self::SlotsBlocked { .. }
             | Self::AgendaWithdrawn { .. }
+            | Self::Scheduled(_)
             | Self::Returned { .. }
             | Self::PersonRegistered { .. }
             | Self::PersonLinked { .. }
@@ -123,6 +124,7 @@ impl Happening {
             | Self::AgendaPublished { .. }
             | Self::SlotsBlocked { .. }
             | Self::AgendaWithdrawn { .. }
+            | Self::Scheduled(_)
             | Self::Extended { .. }
             | Self::Overdue { .. }
             | Self::Disputed { .. }

@@ -107,6 +107,8 @@ pub enum Bound {
     ReportSequence = 49,
     /// How many authors' tokens were ended within a day.
     LoginsEnded = 50,
+    /// How many shifts, exceptions or slots the hours of a service have, or their order.
+    Schedule = 51,
 }
 
 numbered!(Bound:
@@ -116,4 +118,4 @@ numbered!(Bound:
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
-    LoginsEnded);
+    LoginsEnded, Schedule);

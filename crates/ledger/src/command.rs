@@ -7,9 +7,10 @@ use crate::acts::{
     Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend, FeedAffiliations,
     Fulfil, GrantConsent, HandOut, Heartbeat, Hold, Justify, LinkPerson, MakeOffers, MergeFacility,
     MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution,
-    PutPolicy, RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
-    ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking, RevokeConsent,
-    SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral, UnlinkPerson, WithdrawAgenda,
+    PutPolicy, PutSchedule, RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope,
+    ReopenFacility, ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking,
+    RevokeConsent, RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral,
+    UnlinkPerson, WithdrawAgenda,
 };
 use crate::words::{Added, Author, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
 
@@ -195,4 +196,8 @@ pub enum Act {
     CloseReferral(CloseReferral) = 105,
     /// Return a referral's patient to the origin, or say why not.
     ReturnReferral(ReturnReferral) = 106,
+    /// Say the hours of a service.
+    PutSchedule(PutSchedule) = 110,
+    /// Open more days of them.
+    RollSchedule(RollSchedule) = 111,
 }

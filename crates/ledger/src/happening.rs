@@ -1,7 +1,5 @@
 //! Everything that can happen, for those who watch and for the journal.
-
-use crate::words::*;
-use crate::{event::Crossing, limits::REASON_BYTES_MAX, referred::Referred, refusal::Denial};
+use crate::{Crossing, Denial, Referred, Scheduled, limits::REASON_BYTES_MAX, words::*};
 
 /// What happened. Numbers are part of the journal's format and are never used again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -119,6 +117,8 @@ pub enum Happening {
         /// The key's short name.
         fingerprint: Fingerprint,
     } = 26,
+    /// Something happened at a service with appointments.
+    Scheduled(Scheduled) = 27,
     /// A place was taken.
     Granted {
         /// The commitment.

@@ -37,6 +37,7 @@ mod reading_referrals;
 mod redo;
 mod referred;
 mod refusal;
+mod scheduled;
 mod state;
 pub mod words;
 
@@ -53,6 +54,7 @@ pub use persistent_map::PersistentMap;
 pub use reading::{Answering, Crossroad, Seeker};
 pub use referred::Referred;
 pub use refusal::{Denial, Refusal};
+pub use scheduled::Scheduled;
 pub use state::{Feed, Journal, Meta, Receipt, RestoreError, Restorer, Stream};
 
 #[cfg(test)]

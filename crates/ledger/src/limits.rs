@@ -53,6 +53,19 @@ pub const RESTORED_AGENDAS_SKIPPED: u32 = 1 << 24;
 /// How far ahead an agenda may reach, in seconds: two years.
 pub const AGENDA_AHEAD_SECONDS_MAX: u64 = 2 * 366 * 86_400;
 
+/// Shifts of one service: three for each day of the week, in three seasons.
+pub const SHIFTS_MAX: usize = 64;
+
+/// Closures and extra sessions of one service that are not over.
+pub const EXCEPTIONS_PER_SCHEDULE_MAX: usize = 256;
+
+/// Slots that the hours of one service keep open: a year of 10-minute slots around the clock is
+/// 52,704.
+pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
+
+/// Changes of the clock within a horizon. A year has two.
+pub const OFFSETS_MAX: usize = 32;
+
 /// Places one command may take together.
 pub const LEGS_MAX: usize = 8;
 

@@ -4,9 +4,23 @@ use crate::ledger::Ledger;
 use crate::words::{
     Commitment, CommitmentId, Moment, Place, ServiceClass, ServiceId, Status, Vacancy,
 };
+use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
 
 impl Ledger {
+    /// What the ledger would be after an act that the cluster itself asks for at this moment.
+    ///
+    /// # Errors
+    /// The refusal that it would meet.
+    pub fn after(&self, act: Act, now: Moment) -> Result<Self, Refusal> {
+        let (mut trial, now) = (self.clone(), now.max(self.moment()));
+        let applied = trial.apply(now, &[Command::natural(act)], &mut Vec::new()).pop();
+        match applied.map(|applied| applied.outcome) {
+            Some(Outcome::Refused(refusal)) => Err(refusal),
+            _ => Ok(trial),
+        }
+    }
+
     /// The holds and bookings of the same person that are in the way of this one: another bed, or a
     /// visit at the same time. At most
     /// [`NAMED_COMMITMENTS_MAX`](crate::limits::NAMED_COMMITMENTS_MAX).

@@ -138,6 +138,7 @@ impl Step<'_> {
     fn redo(&mut self, event: &Event) -> bool {
         match &event.happening {
             Happening::Granted { .. } => self.grant_again(event),
+            Happening::Scheduled(what) => self.scheduled(what.clone()),
             Happening::AgendaPublished { service, agenda, shape } => {
                 self.publish_again(*agenda, &PublishAgenda { service: *service, shape: *shape })
             }
@@ -257,7 +258,10 @@ impl Step<'_> {
         let next = self.state.next_agenda;
         let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
-        fits && again.apply(self).is_ok()
+        // Overlaps were judged then: new hours lie over the slots that they dropped.
+        let facility = self.state.open_service(again.service).map(|service| service.facility);
+        let facility = facility.ok().filter(|_| fits && again.judge_shape(self.moment).is_ok());
+        facility.map(|facility| again.write(self, facility)).is_some()
     }
 
     fn change_again(&mut self, id: CommitmentId, happening: &Happening) -> bool {

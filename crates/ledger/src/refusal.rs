@@ -137,6 +137,17 @@ pub enum Refusal {
         /// With this agenda.
         1 one agenda: AgendaId,
     },
+    /// The hours of the service have changed since they were read.
+    67 ScheduleMoved,
+    /// People are booked at times that the new hours do not have.
+    68 WouldStrand {
+        /// How many holds and bookings.
+        1 one count: u32,
+        /// The first of them.
+        2 many named: CommitmentId,
+    },
+    /// The service has not said its hours.
+    69 NoSchedule,
 
     // Commitments.
     /// No such commitment was ever granted.

@@ -101,6 +101,7 @@ fn underived(agenda: &Agenda) -> Agenda {
         facility: agenda.facility,
         shape: agenda.shape,
         blocked: agenda.blocked.clone(),
+        dropped: agenda.dropped.clone(),
         taken: Derived::default(),
         live: Derived::default(),
     }

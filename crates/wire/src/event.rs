@@ -4,7 +4,7 @@ use crate::{
     agenda, commitment, names, person_change, referral, referral_change, request, time, v1,
 };
 use ledger::words::{CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status};
-use ledger::{Crossing, Event, Happening, View};
+use ledger::{Crossing, Event, Happening, Scheduled, View};
 use v1::event::Happening as Said;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
@@ -134,7 +134,16 @@ fn capacity(view: &View, happening: &Happening) -> Option<v1::CapacityChange> {
 fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
     use agenda_change::Kind;
     let of = |agenda| view.agenda(agenda).map(|found| names::service_name(view, found.service));
+    let at = |kind: Kind, service: &ServiceId| v1::AgendaChange {
+        kind: kind.into(),
+        service: names::service_name(view, *service),
+        ..Default::default()
+    };
     Some(match happening {
+        Happening::Scheduled(Scheduled::Put { service, .. }) => at(Kind::SchedulePut, service),
+        Happening::Scheduled(Scheduled::Rolled { service, .. }) => {
+            at(Kind::ScheduleRolled, service)
+        }
         Happening::AgendaPublished { service, agenda, shape } => v1::AgendaChange {
             kind: Kind::Published.into(),
             service: names::service_name(view, *service),
@@ -142,7 +151,13 @@ fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
             shape: Some(agenda::shape_message(shape)),
             ..Default::default()
         },
-        Happening::SlotsBlocked { agenda, first, count, blocked } => v1::AgendaChange {
+        Happening::SlotsBlocked { agenda, first, count, blocked }
+        | Happening::Scheduled(Scheduled::SlotsDropped {
+            agenda,
+            first,
+            count,
+            dropped: blocked,
+        }) => v1::AgendaChange {
             kind: if *blocked { Kind::Blocked } else { Kind::Unblocked }.into(),
             service: of(*agenda).unwrap_or_default(),
             agenda: agenda.0,

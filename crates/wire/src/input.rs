@@ -99,6 +99,13 @@ pub enum Problem {
         /// What it must be, in English.
         en: String,
     },
+    /// It does not fit with something else that is said or kept.
+    Unfit {
+        /// With what, and what to do, in Spanish.
+        es: String,
+        /// The same in English.
+        en: String,
+    },
     /// Something that an emergency may be no reason for: to be shown somebody's records.
     Emergency,
     /// A position that is not on the globe.
@@ -158,7 +165,9 @@ impl Problem {
             Self::Biometric => {
                 "holds biometric data, which serve no purpose here; leave it out".into()
             }
-            Self::Identifier { en, .. } | Self::Json { en, .. } => en.clone(),
+            Self::Identifier { en, .. } | Self::Json { en, .. } | Self::Unfit { en, .. } => {
+                en.clone()
+            }
             Self::Emergency => {
                 "holds disclose, and an emergency is a reason for care alone; leave it out".into()
             }
@@ -216,7 +225,9 @@ impl Problem {
             Self::Biometric => {
                 "contiene datos biométricos, que aquí no sirven para nada; omítelo".into()
             }
-            Self::Identifier { es, .. } | Self::Json { es, .. } => es.clone(),
+            Self::Identifier { es, .. } | Self::Json { es, .. } | Self::Unfit { es, .. } => {
+                es.clone()
+            }
             Self::Emergency => {
                 "incluye mostrar datos (disclose), y una urgencia solo justifica atender; quítalo"
                     .into()

@@ -45,6 +45,7 @@ mod referral_times;
 #[cfg(test)]
 mod released_test;
 pub mod request;
+pub mod schedule;
 pub mod service;
 pub mod time;
 

@@ -1,7 +1,7 @@
 //! Counts of beds as wards give them, in a command or in a table with one row a ward.
 
 use crate::plain::plain;
-use crate::table::{self, Broken, Column as _, Faults, TableError};
+use crate::table::{self, Broken, Faults, TableError};
 use crate::time::{self, Time};
 use crate::values::{self, ValueError, wrong};
 use calendar::Zone;
@@ -163,25 +163,7 @@ fn one(
     if cells.iter().all(|cell| cell.is_empty()) {
         return Ok(None);
     }
-    let clues = match (row.of(Column::Clues), facility) {
-        ("", Some(facility)) => facility,
-        ("", None) => {
-            let problem = wrong(
-                "falta; dala en esta columna, o una vez para todas en el comando",
-                "is missing; give it in this column, or once for all in the command",
-            );
-            return Err(at(Column::Clues, &problem));
-        }
-        (text, _) => values::clues(text).map_err(|error| at(Column::Clues, &error))?,
-    };
-    let code = ServiceCode::parse(row.of(Column::Service)).ok_or_else(|| {
-        let problem = wrong(
-            "debe ser la clave de un servicio, como en cupo facility get CLUES",
-            "must be a service's code, as in cupo facility get CLUES",
-        );
-        at(Column::Service, &problem)
-    })?;
-    let name = format!("facilities/{clues}/services/{}", code.as_str());
+    let (clues, name) = service(row, [Column::Clues, Column::Service], facility)?;
     let counted = match row.of(Column::Counted) {
         "" => None,
         text => Some(time::done(text).map_err(|error| at(Column::Counted, &error))?),
@@ -209,6 +191,34 @@ fn one(
         };
     }
     Ok(Some(Count { line, clues, said: count(name, numbers)?, counted }))
+}
+
+/// The facility and the name of the service that two columns of a row mean.
+pub(crate) fn service<C: table::Column>(
+    row: &table::Row<'_, C>,
+    [of_clues, of_code]: [C; 2],
+    facility: Option<Clues>,
+) -> Result<(Clues, String), Texts<String>> {
+    let clues = match (row.of(of_clues), facility) {
+        ("", Some(facility)) => facility,
+        ("", None) => {
+            let problem = wrong(
+                "falta; dala en esta columna, o una vez para todas en el comando",
+                "is missing; give it in this column, or once for all in the command",
+            );
+            return Err(at(of_clues, &problem));
+        }
+        (text, _) => values::clues(text).map_err(|error| at(of_clues, &error))?,
+    };
+    let code = ServiceCode::parse(row.of(of_code)).ok_or_else(|| {
+        let problem = wrong(
+            "debe ser la clave de un servicio, como en cupo facility get CLUES",
+            "must be a service's code, as in cupo facility get CLUES",
+        );
+        at(of_code, &problem)
+    })?;
+    let name = format!("facilities/{clues}/services/{}", code.as_str());
+    Ok((clues, name))
 }
 
 /// The facilities whose clocks say when something was counted.
@@ -241,7 +251,7 @@ pub fn timed(
 }
 
 /// What is wrong in which column.
-fn at(column: Column, problem: &ValueError) -> Texts<String> {
+pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
     let (column, Texts { es, en }) = (column.heading(), problem.texts());
     Texts { es: format!("{column}: {es}"), en: format!("{column}: {en}") }
 }

@@ -51,7 +51,7 @@ pub fn part(text: &str) -> Result<Part, ValueError> {
 }
 
 /// `8`, `8:30` or `08:30` in minutes since midnight; `24:00` is the next one.
-fn minute(text: &str) -> Result<u32, ValueError> {
+pub(crate) fn minute(text: &str) -> Result<u32, ValueError> {
     let text = text.trim();
     let (hour, minute) = text.split_once(':').unwrap_or((text, "00"));
     let time = LocalTime::parse(&format!("{hour:0>2}:{minute}"));

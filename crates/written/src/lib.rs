@@ -14,6 +14,7 @@ pub mod hours;
 pub mod import;
 mod plain;
 pub mod policy;
+pub mod shifts;
 mod state;
 pub mod table;
 pub mod text;

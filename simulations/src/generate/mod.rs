@@ -20,6 +20,7 @@ mod policies;
 mod referrals;
 mod requests;
 mod scenes;
+mod schedules;
 mod wards;
 
 pub use chance::Chance;
@@ -67,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 62] = [
+const ACTS: [(u32, Draw); 64] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -84,6 +85,8 @@ const ACTS: [(u32, Draw); 62] = [
     (45, |draft| draft.publish_agenda()),
     (24, |draft| draft.block_slots()),
     (12, |draft| draft.withdraw_agenda()),
+    (30, |draft| draft.scheduling(Draft::put_schedule)),
+    (16, |draft| draft.scheduling(Draft::roll_schedule)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),

@@ -7,7 +7,7 @@ use ledger::limits::{
     AGENDA_AHEAD_SECONDS_MAX, AGENDAS_PER_SERVICE_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
     UNREPORTED_AFTER_SECONDS,
 };
-use ledger::words::{AgendaId, AgendaShape, CommitmentId, Moment, Place};
+use ledger::words::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
 use ledger::{Bound, Done, Refusal};
 use std::collections::BTreeSet;
 
@@ -48,14 +48,22 @@ impl Model {
             return Err(Refusal::AgendaOverlaps { agenda: *agenda });
         }
 
-        let id = AgendaId(self.next_agenda);
-        self.next_agenda += 1;
-        let agenda = Agenda { service: act.service, shape: act.shape, blocked: BTreeSet::new() };
-        self.agendas.insert(id, agenda);
-        Ok(Done::Agenda(id))
+        Ok(Done::Agenda(self.add_agenda(act.service, act.shape, BTreeSet::new())))
     }
 
-    fn ill_shaped(&self, shape: &AgendaShape) -> Option<Bound> {
+    pub(super) fn add_agenda(
+        &mut self,
+        service: ServiceId,
+        shape: AgendaShape,
+        blocked: BTreeSet<u16>,
+    ) -> AgendaId {
+        let id = AgendaId(self.next_agenda);
+        self.next_agenda += 1;
+        self.agendas.insert(id, Agenda { service, shape, blocked, dropped: BTreeSet::new() });
+        id
+    }
+
+    pub(super) fn ill_shaped(&self, shape: &AgendaShape) -> Option<Bound> {
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = self.moment.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
         if !(1..=u64::from(SLOTS_PER_AGENDA_MAX)).contains(&slots(shape)) {
@@ -82,7 +90,7 @@ impl Model {
         for slot in (act.first..).take(usize::from(act.count)) {
             if act.blocked {
                 agenda.blocked.insert(slot);
-            } else {
+            } else if !agenda.dropped.contains(&slot) {
                 agenda.blocked.remove(&slot);
             }
         }

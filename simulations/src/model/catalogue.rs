@@ -56,6 +56,7 @@ impl Model {
     fn close(&mut self, id: ServiceId) {
         if let Some(service) = self.services.get_mut(&id) {
             service.open = false;
+            service.timetable = None;
             if let Some(ward) = &mut service.ward {
                 ward.heard = Moment::ZERO;
             }

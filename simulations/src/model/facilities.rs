@@ -127,6 +127,7 @@ impl Model {
             open: true,
             intake: Intake::default(),
             trust: Trust::default(),
+            timetable: None,
             ward: put.profile.kind.is_bed().then(Ward::default),
         });
         let (Some(ward), Some(beds)) = (&mut service.ward, put.beds) else { return };

@@ -31,6 +31,7 @@ mod policies;
 mod records;
 mod referrals;
 mod requests;
+mod schedules;
 mod searches;
 mod time;
 mod urgency;
@@ -131,6 +132,16 @@ pub struct Model {
     mistake: Option<Mistake>,
 }
 
+/// Makes the match: acts that are handed to a function as they are, and then the others.
+macro_rules! acts {
+    ($model:ident, $act:ident, { $($name:ident $how:ident,)* } $($others:tt)*) => {
+        match $act {
+            $(Act::$name(act) => $model.$how(act),)*
+            $($others)*
+        }
+    };
+}
+
 impl Model {
     /// A model of an empty ledger, which errs in one point if it is told to.
     #[must_use]
@@ -180,73 +191,37 @@ impl Model {
     }
 
     fn act(&mut self, act: &Act) -> Result<Done, Refusal> {
-        match act {
+        acts!(self, act, {
+            PutInstitution put_institution, PutFacility put_facility, CloseFacility close_facility,
+            MergeFacility merge_facility, CloseService close_service,
+            ReopenFacility reopen_facility, ReopenService reopen_service,
+            ConfirmCapacity confirm_capacity, Report report, Heartbeat heartbeat,
+            Acknowledge acknowledge, CountBeds count_beds, PublishAgenda publish_agenda,
+            BlockSlots block_slots, WithdrawAgenda withdraw_agenda, Hold hold, Confirm confirm,
+            Release release, Extend extend, Cancel cancel, Arrive arrive, Discharge discharge,
+            Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute, Correct correct,
+            RegisterPerson register_person, LinkPerson link_person, UnlinkPerson unlink_person,
+            MergePersons merge_persons, ErasePerson erase_person, RecordDeath record_death,
+            FeedAffiliations feed_affiliations, ChangeCredential change_credential,
+            GrantConsent grant_consent, RevokeConsent revoke_consent,
+            AnswerConsentRequest answer_request, DecideBooking decide_booking,
+            ReviewBooking review_booking, EnterOrder enter_order,
+            CountersignOrder countersign_order, EndOrder end_order, Justify justify,
+            PutPolicy put_policy, RaiseLevel raise_level, AttachEnvelope attach_envelope,
+            ReleaseEnvelope release_envelope, ShredEnvelope shred_envelope, Disclose disclose,
+            SetIntake set_intake, PublishEnvelopeKey publish_envelope_key,
+            RequestReferral request_referral, TriageReferral triage_referral,
+            MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
+            CloseReferral leave, ReturnReferral return_referral,
+            PutSchedule put_schedule, RollSchedule roll_schedule,
+        }
             Act::Tick => Ok(Done::Plain),
-            Act::PutInstitution(act) => self.put_institution(act),
-            Act::PutFacility(act) => self.put_facility(act),
-            Act::CloseFacility(act) => self.close_facility(act),
-            Act::MergeFacility(act) => self.merge_facility(act),
-            Act::CloseService(act) => self.close_service(act),
-            Act::ReopenFacility(act) => self.reopen_facility(act),
-            Act::ReopenService(act) => self.reopen_service(act),
-            Act::ConfirmCapacity(act) => self.confirm_capacity(act),
-            Act::Report(act) => self.report(act),
-            Act::Heartbeat(act) => self.heartbeat(act),
-            Act::Acknowledge(act) => self.acknowledge(act),
-            Act::CountBeds(act) => self.count_beds(act),
-            Act::PublishAgenda(act) => self.publish_agenda(act),
-            Act::BlockSlots(act) => self.block_slots(act),
-            Act::WithdrawAgenda(act) => self.withdraw_agenda(act),
-            Act::Hold(act) => self.hold(act),
-            Act::Confirm(act) => self.confirm(act),
-            Act::Release(act) => self.release(act),
-            Act::Extend(act) => self.extend(act),
-            Act::Cancel(act) => self.cancel(act),
-            Act::Arrive(act) => self.arrive(act),
-            Act::Discharge(act) => self.discharge(act),
-            Act::Fulfil(act) => self.fulfil(act),
-            Act::NoShow(act) => self.no_show(act),
-            Act::Transfer(act) => self.transfer(act),
-            Act::Dispute(act) => self.dispute(act),
-            Act::Correct(act) => self.correct(act),
             Act::Exchange(act) => self.exchange(*act),
-            Act::RegisterPerson(act) => self.register_person(act),
-            Act::LinkPerson(act) => self.link_person(act),
-            Act::UnlinkPerson(act) => self.unlink_person(act),
-            Act::MergePersons(act) => self.merge_persons(act),
-            Act::ErasePerson(act) => self.erase_person(act),
-            Act::RecordDeath(act) => self.record_death(act),
-            Act::FeedAffiliations(act) => self.feed_affiliations(act),
-            Act::ChangeCredential(act) => self.change_credential(act),
-            Act::GrantConsent(act) => self.grant_consent(act),
-            Act::RevokeConsent(act) => self.revoke_consent(act),
-            Act::AnswerConsentRequest(act) => self.answer_request(act),
-            Act::DecideBooking(act) => self.decide_booking(act),
-            Act::ReviewBooking(act) => self.review_booking(act),
-            Act::EnterOrder(act) => self.enter_order(act),
-            Act::CountersignOrder(act) => self.countersign_order(act),
-            Act::EndOrder(act) => self.end_order(act),
-            Act::Justify(act) => self.justify(act),
-            Act::PutPolicy(act) => self.put_policy(act),
-            Act::RaiseLevel(act) => self.raise_level(act),
             Act::EndLogins(act) => self.end_logins(act.author),
-            Act::AttachEnvelope(act) => self.attach_envelope(act),
-            Act::ReleaseEnvelope(act) => self.release_envelope(act),
-            Act::ShredEnvelope(act) => self.shred_envelope(act),
-            Act::Disclose(act) => self.disclose(act),
             // What is told and handed out changes nothing.
             Act::Tell(act) => self.who(act.person).map(|_| Done::Plain),
             Act::HandOut(act) => self.hand_out(act.extract),
-            Act::SetIntake(act) => self.set_intake(act),
-            Act::PublishEnvelopeKey(act) => self.publish_envelope_key(act),
-            Act::RequestReferral(act) => self.request_referral(act),
-            Act::TriageReferral(act) => self.triage_referral(act),
-            Act::MakeOffers(act) => self.make_offers(act),
-            Act::AnswerOffer(act) => self.answer_offer(act),
-            Act::AdvanceReferral(act) => self.advance_referral(act),
-            Act::CloseReferral(act) => self.leave(act),
-            Act::ReturnReferral(act) => self.return_referral(act),
-        }
+        )
     }
 
     fn hand_out(&self, extract: Extract) -> Result<Done, Refusal> {
@@ -285,6 +260,7 @@ const fn level_of(act: &Act) -> u16 {
         Act::CountBeds(_) => 3,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
+        Act::PutSchedule(_) | Act::RollSchedule(_) => 5,
         _ => 1,
     }
 }

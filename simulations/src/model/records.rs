@@ -3,7 +3,7 @@
 use ledger::words::{
     AgendaShape, Alias, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey, FacilityId,
     FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare, Registered,
-    Revision, ServiceCode, ServiceId, ServiceProfile, Status, Trust,
+    Revision, ServiceCode, ServiceId, ServiceProfile, Status, Timetable, Trust,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,6 +41,8 @@ pub struct Service {
     pub trust: Trust,
     /// Its beds, when its places are beds.
     pub ward: Option<Ward>,
+    /// Its hours.
+    pub timetable: Option<Timetable>,
 }
 
 /// The beds of a service.
@@ -94,6 +96,8 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// Those out of use.
     pub blocked: BTreeSet<u16>,
+    /// Those of them that its hours no longer have.
+    pub dropped: BTreeSet<u16>,
 }
 
 /// A hold or a booking, live or ended not long ago.

@@ -26,6 +26,11 @@ const ROOM_OF_OFFERS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnc
 /// What is said of a service that ought to take part.
 const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
+/// What is said of a service that ought to have appointments, and of acts that came with hours.
+const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
+/// What slots meet that are sent again when they are over, or to a service full of agendas.
+const LAID_OUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
+
 /// What is said of a referral.
 const REFERRAL: &str = "UnknownReferral Forgotten ReferralClosed";
 
@@ -38,7 +43,7 @@ const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBou
                      UnknownInstitution";
 
 /// Each act with its own outcomes; a bound stands after a colon.
-const ACTS: [(&str, &[&str]); 62] = [
+const ACTS: [(&str, &[&str]); 64] = [
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
@@ -90,6 +95,8 @@ const ACTS: [(&str, &[&str]); 62] = [
         ],
     ),
     ("BlockSlots", &["Plain UnknownAgenda UnknownSlot"]),
+    ("PutSchedule", &["Plain ScheduleMoved WouldStrand OutOfBounds:Schedule", CLINIC]),
+    ("RollSchedule", &["Plain ScheduleMoved NoSchedule OutOfBounds:Schedule", CLINIC]),
     ("WithdrawAgenda", &["Plain UnknownAgenda HasCommitments"]),
     (
         "Hold",
@@ -290,7 +297,7 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// are nobody's in particular move to another institution; and few places are kept by a right that
 /// no longer suffices while their person is not being asked, or are offered to who has one there.
 /// And few say that a visit is over which is days ahead.
-const SELDOM: [(&str, &str); 11] = [
+const SELDOM: [(&str, &str); 13] = [
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Correct", ROOM_OF_OFFERS),
@@ -314,6 +321,8 @@ const SELDOM: [(&str, &str); 11] = [
         "Blocked NotYetLawful PermissionTooShort PersonErased Reserved SlotTwice UnknownPerson \
          PersonDied",
     ),
+    ("PutSchedule", LAID_OUT),
+    ("RollSchedule", LAID_OUT),
     ("Transfer", "RoleMissing"),
 ];
 

@@ -64,7 +64,7 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
             ..Told::default()
         },
         Some(Happening::Agenda(change)) => Told {
-            kind: words::agenda_change(change.kind),
+            kind: super::schedules::agenda_change(change.kind),
             name: Cell::text(&change.service),
             ..Told::default()
         },

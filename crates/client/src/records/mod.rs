@@ -11,6 +11,7 @@ mod people;
 mod permissions;
 mod places;
 mod referrals;
+pub mod schedules;
 mod slots;
 mod times;
 mod wards;

@@ -213,15 +213,6 @@ words! {
         Returned: "returned", "cama devuelta" | "bed returned";
     }
 
-    /// How slots change.
-    agenda_change(v1::agenda_change::Kind) {
-        Unspecified: "agenda", "agenda" | "agenda";
-        Published: "agenda_published", "agenda publicada" | "agenda published";
-        Blocked: "slots_blocked", "citas bloqueadas" | "slots blocked";
-        Unblocked: "slots_unblocked", "citas desbloqueadas" | "slots unblocked";
-        Withdrawn: "agenda_withdrawn", "agenda retirada" | "agenda withdrawn";
-    }
-
     /// How a commitment changes.
     commitment_change(v1::commitment_change::Kind) {
         Unspecified: "commitment", "apartado o reserva" | "hold or booking";

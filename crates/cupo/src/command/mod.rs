@@ -66,6 +66,7 @@ mod policy;
 mod referral;
 mod referral_sheet;
 mod schedule;
+mod schedule_hours;
 mod server;
 mod snapshot;
 mod snapshot_copy;

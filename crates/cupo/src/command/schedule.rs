@@ -1,5 +1,6 @@
 //! `cupo schedule close` and `open`: slots out of use and back into it, by the clinic's own clock.
 
+use super::schedule_hours::{self, Standing};
 use super::{Context, Failure};
 use crate::messages::{Help, Notice};
 use calendar::{LocalDate, LocalTime, Zone};
@@ -15,6 +16,9 @@ use written::{time, values};
 /// The hours of a service with appointments.
 #[derive(Debug, Subcommand)]
 pub enum Schedule {
+    /// The hours from which slots are made.
+    #[command(flatten)]
+    Standing(Standing),
     #[command(about = say([
         "Cierra un día o unas horas, y muestra quién tiene cita ahí",
         "Close a day or some hours, and show who is booked there",
@@ -66,6 +70,7 @@ pub struct Hours {
 /// Why it was not done.
 pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let (hours, blocked, preview) = match about {
+        Schedule::Standing(about) => return schedule_hours::run(context, about).await,
         Schedule::Close { hours, preview } => (hours, true, *preview),
         Schedule::Open(hours) => (hours, false, false),
     };

@@ -2,6 +2,7 @@
 
 use super::catalogue::{next_page, read_institution};
 use super::counts;
+use super::schedules;
 use super::stranded;
 use crate::admission::Call;
 use crate::complaint::Complaint;
@@ -69,6 +70,38 @@ impl CapacityService for Capacity {
     ) -> Result<Response<v1::ListCapacitiesResponse>, Status> {
         let (call, asked) = self.0.begin(request)?;
         call.answer(list_capacities(&self.0, &call, asked).await)
+    }
+
+    async fn publish_schedule(
+        &self,
+        request: Request<v1::PublishScheduleRequest>,
+    ) -> Result<Response<v1::ScheduleResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(schedules::publish(&self.0, &call, &asked).await)
+    }
+
+    async fn except_schedule(
+        &self,
+        request: Request<v1::ExceptScheduleRequest>,
+    ) -> Result<Response<v1::ScheduleResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(schedules::except(&self.0, &call, &asked).await)
+    }
+
+    async fn recompute_schedule(
+        &self,
+        request: Request<v1::RecomputeScheduleRequest>,
+    ) -> Result<Response<v1::ScheduleResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(schedules::recompute(&self.0, &call, &asked).await)
+    }
+
+    async fn get_schedules(
+        &self,
+        request: Request<v1::GetSchedulesRequest>,
+    ) -> Result<Response<v1::GetSchedulesResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(schedules::of_facility(&self.0, &call, &asked).await)
     }
 
     async fn publish_agenda(

@@ -17,6 +17,7 @@ mod referral_history;
 mod referrals;
 mod referrals_list;
 mod renewal;
+mod schedules;
 mod sign_in;
 mod stranded;
 mod verify;

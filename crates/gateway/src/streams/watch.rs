@@ -126,6 +126,7 @@ fn beds_and_slots(view: &View, happened: &Event) -> Option<v1::Event> {
             | Happening::Returned { .. }
             | Happening::AgendaPublished { .. }
             | Happening::SlotsBlocked { .. }
+            | Happening::Scheduled(ledger::Scheduled::SlotsDropped { .. })
             | Happening::AgendaWithdrawn { .. }
             | Happening::ServiceClosed { .. }
             | Happening::Granted { .. }

@@ -18,6 +18,7 @@ mod refusals;
 mod retention;
 mod review;
 mod rights;
+mod schedules;
 mod serving;
 mod stranded;
 mod tokens;

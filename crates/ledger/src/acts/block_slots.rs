@@ -5,8 +5,11 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 use crate::words::AgendaId;
+use alloc::vec::Vec;
 
 /// Takes slots out of use, or back into it. What is committed there stays committed.
+///
+/// Slots that the hours of their service no longer have stay out of use.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BlockSlots {
     /// Of which agenda.
@@ -28,22 +31,41 @@ impl BlockSlots {
         if self.count == 0 || end > known.shape.slots() {
             return Err(Refusal::UnknownSlot);
         }
-        let service = known.service;
+        let meant = self.first..self.first + self.count;
+        let slots: Vec<u16> = meant.filter(|slot| !known.is_dropped(*slot)).collect();
 
-        step.state.agendas.update(agenda, |agenda| {
-            for slot in self.first..self.first + self.count {
-                if self.blocked {
-                    agenda.blocked.insert(slot);
+        step.block(self.agenda, &slots, self.blocked);
+        Ok(Done::Plain)
+    }
+}
+
+/// Rising numbers as runs: the first of each, and how many it has.
+pub(super) fn runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
+    slots.chunk_by(|one, next| one + 1 == *next).map(|run| (run[0], run.len() as u16))
+}
+
+impl Step<'_> {
+    /// Takes these slots of an agenda out of use, or back into it.
+    pub(super) fn block(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
+        if slots.is_empty() {
+            return;
+        }
+        let service = self.state.agendas.update(u64::from(agenda.0), |agenda| {
+            for slot in slots {
+                if blocked {
+                    agenda.blocked.insert(*slot);
                 } else {
-                    agenda.blocked.remove(&slot);
+                    agenda.blocked.remove(slot);
                 }
             }
+            agenda.service
         });
-        step.state.find_opening(service, step.moment);
+        let Some(service) = service else { unreachable!("only known slots are blocked") };
+        self.state.find_opening(service, self.moment);
         let facility =
-            step.state.services.get(u64::from(service.0)).map(|service| service.facility);
-        let Self { agenda, first, count, blocked } = *self;
-        step.happened(facility, Happening::SlotsBlocked { agenda, first, count, blocked });
-        Ok(Done::Plain)
+            self.state.services.get(u64::from(service.0)).map(|service| service.facility);
+        for (first, count) in runs(slots) {
+            self.happened(facility, Happening::SlotsBlocked { agenda, first, count, blocked });
+        }
     }
 }

@@ -23,6 +23,7 @@ impl Act {
             Self::EndLogins(_) => FeatureLevel::ENDING_LOGINS,
             Self::Exchange(_) | Self::RecordDeath(_) => FeatureLevel::MINDING,
             Self::Hold(act) if act.another.0.is_some() => FeatureLevel::MINDING,
+            Self::PutSchedule(_) | Self::RollSchedule(_) => FeatureLevel::SCHEDULING,
             _ => FeatureLevel::FIRST,
         }
     }

@@ -28,6 +28,7 @@ mod erase_person;
 mod exchange;
 mod extend;
 mod feed_affiliations;
+mod fitting;
 mod fulfil;
 mod grant_consent;
 mod hand_out;
@@ -47,6 +48,7 @@ mod publish_envelope_key;
 mod put_facility;
 mod put_institution;
 mod put_policy;
+mod put_schedule;
 mod raise_level;
 mod record_death;
 mod register_person;
@@ -60,6 +62,7 @@ mod return_referral;
 mod review_booking;
 mod revoke_consent;
 mod rights;
+mod roll_schedule;
 mod set_intake;
 mod shred_envelope;
 mod tell;
@@ -119,6 +122,7 @@ pub use publish_envelope_key::PublishEnvelopeKey;
 pub use put_facility::{PutFacility, PutService};
 pub use put_institution::PutInstitution;
 pub use put_policy::PutPolicy;
+pub use put_schedule::PutSchedule;
 pub use raise_level::RaiseLevel;
 pub use record_death::RecordDeath;
 pub use register_person::RegisterPerson;
@@ -131,6 +135,7 @@ pub use request_referral::RequestReferral;
 pub use return_referral::{Return, ReturnReferral};
 pub use review_booking::ReviewBooking;
 pub use revoke_consent::RevokeConsent;
+pub use roll_schedule::RollSchedule;
 pub use set_intake::SetIntake;
 pub use shred_envelope::ShredEnvelope;
 pub use tell::Tell;
@@ -139,74 +144,30 @@ pub use triage_referral::TriageReferral;
 pub use unlink_person::UnlinkPerson;
 pub use withdraw_agenda::WithdrawAgenda;
 
-impl Act {
-    /// Asks the act: its checks, then its writes.
-    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        match self {
-            Self::Tick => Ok(Done::Plain),
-            Self::PutInstitution(act) => act.apply(step),
-            Self::PutFacility(act) => act.apply(step),
-            Self::CloseFacility(act) => act.apply(step),
-            Self::MergeFacility(act) => act.apply(step),
-            Self::CloseService(act) => act.apply(step),
-            Self::ReopenFacility(act) => act.apply(step),
-            Self::ReopenService(act) => act.apply(step),
-            Self::ConfirmCapacity(act) => act.apply(step),
-            Self::Report(act) => act.apply(step),
-            Self::Heartbeat(act) => act.apply(step),
-            Self::Acknowledge(act) => act.apply(step),
-            Self::CountBeds(act) => act.apply(step),
-            Self::PublishAgenda(act) => act.apply(step),
-            Self::BlockSlots(act) => act.apply(step),
-            Self::WithdrawAgenda(act) => act.apply(step),
-            Self::Hold(act) => act.apply(step),
-            Self::Confirm(act) => act.apply(step),
-            Self::Release(act) => act.apply(step),
-            Self::Extend(act) => act.apply(step),
-            Self::Cancel(act) => act.apply(step),
-            Self::Arrive(act) => act.apply(step),
-            Self::Discharge(act) => act.apply(step),
-            Self::Fulfil(act) => act.apply(step),
-            Self::NoShow(act) => act.apply(step),
-            Self::Transfer(act) => act.apply(step),
-            Self::Dispute(act) => act.apply(step),
-            Self::Correct(act) => act.apply(step),
-            Self::Exchange(act) => act.apply(step),
-            Self::RegisterPerson(act) => act.apply(step),
-            Self::LinkPerson(act) => act.apply(step),
-            Self::UnlinkPerson(act) => act.apply(step),
-            Self::RecordDeath(act) => act.apply(step),
-            Self::MergePersons(act) => act.apply(step),
-            Self::ErasePerson(act) => act.apply(step),
-            Self::FeedAffiliations(act) => act.apply(step),
-            Self::ChangeCredential(act) => act.apply(step),
-            Self::GrantConsent(act) => act.apply(step),
-            Self::RevokeConsent(act) => act.apply(step),
-            Self::AnswerConsentRequest(act) => act.apply(step),
-            Self::DecideBooking(act) => act.apply(step),
-            Self::ReviewBooking(act) => act.apply(step),
-            Self::EnterOrder(act) => act.apply(step),
-            Self::CountersignOrder(act) => act.apply(step),
-            Self::EndOrder(act) => act.apply(step),
-            Self::Justify(act) => act.apply(step),
-            Self::PutPolicy(act) => act.apply(step),
-            Self::RaiseLevel(act) => act.apply(step),
-            Self::EndLogins(act) => act.apply(step),
-            Self::AttachEnvelope(act) => act.apply(step),
-            Self::ReleaseEnvelope(act) => act.apply(step),
-            Self::ShredEnvelope(act) => act.apply(step),
-            Self::Disclose(act) => act.apply(step),
-            Self::HandOut(act) => act.apply(step),
-            Self::Tell(act) => act.apply(step),
-            Self::SetIntake(act) => act.apply(step),
-            Self::PublishEnvelopeKey(act) => act.apply(step),
-            Self::RequestReferral(act) => act.apply(step),
-            Self::TriageReferral(act) => act.apply(step),
-            Self::MakeOffers(act) => act.apply(step),
-            Self::AnswerOffer(act) => act.apply(step),
-            Self::AdvanceReferral(act) => act.apply(step),
-            Self::CloseReferral(act) => act.apply(step),
-            Self::ReturnReferral(act) => act.apply(step),
+/// Makes the match over all acts. One that is left out does not compile.
+macro_rules! applied {
+    ($($act:ident)*) => {
+        impl Act {
+            /// Asks the act: its checks, then its writes.
+            pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+                match self {
+                    Self::Tick => Ok(Done::Plain),
+                    $(Self::$act(act) => act.apply(step),)*
+                }
+            }
         }
-    }
+    };
+}
+
+applied! {
+    PutInstitution PutFacility CloseFacility MergeFacility CloseService ReopenFacility ReopenService
+    ConfirmCapacity Report Heartbeat Acknowledge CountBeds PublishAgenda BlockSlots WithdrawAgenda
+    Hold Confirm Release Extend Cancel Arrive Discharge Fulfil NoShow Transfer Dispute Correct
+    Exchange RegisterPerson LinkPerson UnlinkPerson RecordDeath MergePersons ErasePerson
+    FeedAffiliations ChangeCredential GrantConsent RevokeConsent AnswerConsentRequest DecideBooking
+    ReviewBooking EnterOrder CountersignOrder EndOrder Justify PutPolicy RaiseLevel EndLogins
+    AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey
+    RequestReferral TriageReferral MakeOffers AnswerOffer AdvanceReferral CloseReferral
+    ReturnReferral
+    PutSchedule RollSchedule
 }

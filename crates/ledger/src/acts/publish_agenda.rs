@@ -9,7 +9,7 @@ use crate::limits::{
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::{Due, State, Step};
-use crate::words::{Agenda, AgendaId, FacilityId, Moment};
+use crate::words::{Added, Agenda, AgendaId, FacilityId, Moment};
 use crate::words::{AgendaShape, ServiceId};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -44,7 +44,7 @@ impl PublishAgenda {
         Ok(Done::Agenda(self.write(step, facility)))
     }
 
-    fn judge_shape(&self, now: Moment) -> Result<(), Refusal> {
+    pub(crate) fn judge_shape(&self, now: Moment) -> Result<(), Refusal> {
         let shape = &self.shape;
         let row = u64::from(shape.columns) * u64::from(shape.step_seconds);
         let latest = now.plus_seconds(AGENDA_AHEAD_SECONDS_MAX);
@@ -78,7 +78,7 @@ impl PublishAgenda {
         overlap.map_or(Ok(()), |agenda| Err(Refusal::AgendaOverlaps { agenda }))
     }
 
-    fn write(&self, step: &mut Step<'_>, facility: FacilityId) -> AgendaId {
+    pub(crate) fn write(&self, step: &mut Step<'_>, facility: FacilityId) -> AgendaId {
         let id = AgendaId(step.state.next_agenda);
         step.state.next_agenda += 1;
         let slots = usize::try_from(self.shape.slots()).unwrap_or_default();
@@ -89,6 +89,7 @@ impl PublishAgenda {
                 facility,
                 shape: self.shape,
                 blocked: BTreeSet::new(),
+                dropped: Added(None),
                 taken: Derived(vec![0; slots]),
                 live: Derived(Vec::new()),
             },

@@ -277,6 +277,7 @@ impl PutService {
                 intake: Intake::default(),
                 trust: Trust::default(),
                 ward: self.profile.kind.is_bed().then(Ward::default),
+                timetable: Default::default(),
                 agendas: Derived::default(),
             },
         );

@@ -50,6 +50,7 @@ table! {
     ANYBODY => PutInstitution PutFacility CloseFacility MergeFacility ReopenFacility;
     ANYBODY => CloseService ReopenService ConfirmCapacity;
     ANYBODY => Report CountBeds Heartbeat Acknowledge PublishAgenda BlockSlots WithdrawAgenda;
+    ANYBODY => PutSchedule RollSchedule;
     ANYBODY => Hold Confirm Release Extend Cancel Transfer Exchange;
     ANYBODY => Arrive Discharge Fulfil NoShow Dispute AttachEnvelope ShredEnvelope;
     ANYBODY => RegisterPerson LinkPerson UnlinkPerson MergePersons ErasePerson;

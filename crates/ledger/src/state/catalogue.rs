@@ -72,10 +72,11 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Closes a service and withdraws its agendas; nothing may be committed there.
+    /// Closes a service and withdraws its hours and agendas; nothing may be committed there.
     pub fn close(&mut self, id: ServiceId) {
         let agendas = self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Closed;
+            service.timetable.0 = None;
             if let Some(ward) = &mut service.ward {
                 ward.heard = Moment::ZERO;
             }

@@ -23,6 +23,7 @@ mod referrals;
 mod requests;
 mod resting;
 mod restore;
+mod scheduling;
 mod vacancies;
 
 pub(crate) use commitments::over;

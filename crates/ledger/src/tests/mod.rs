@@ -29,6 +29,7 @@ mod referrals;
 mod requests;
 mod restoring;
 mod rights;
+mod schedules;
 mod script;
 mod slots;
 mod urgency;

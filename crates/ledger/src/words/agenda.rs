@@ -1,6 +1,7 @@
 //! Published slots, held compactly: a month of a consulting room is one agenda of a few hundred
 //! slots that costs a byte each.
 
+use super::added::Added;
 use super::ids::{CommitmentId, FacilityId, ServiceId, SlotId};
 use super::moment::Moment;
 use crate::derived::Derived;
@@ -133,13 +134,28 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// Slots that take no new commitments (a doctor on leave, a room being painted).
     pub blocked: BTreeSet<u16>,
+    /// Those of them that the hours of its service no longer have.
+    pub dropped: Added<Dropped>,
     /// How many commitments each slot has.
     pub taken: Derived<Vec<u8>>,
     /// Its live commitments, in the order in which they were granted.
     pub live: Derived<Vec<CommitmentId>>,
 }
 
+/// Slots that the hours of a service no longer have. Only a change of the hours opens them again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Dropped {
+    /// Which.
+    pub slots: BTreeSet<u16>,
+}
+
 impl Agenda {
+    /// Whether the hours of its service no longer have a slot.
+    #[must_use]
+    pub fn is_dropped(&self, index: u16) -> bool {
+        self.dropped.0.as_ref().is_some_and(|dropped| dropped.slots.contains(&index))
+    }
+
     /// Places left in a slot, not asking when it begins; zero for a blocked or unknown slot.
     #[must_use]
     pub fn available(&self, index: u16) -> u8 {

@@ -18,6 +18,7 @@ mod moment;
 mod need;
 pub(crate) mod numbered;
 mod offer;
+mod opening;
 mod person;
 mod policy;
 mod reach;
@@ -26,6 +27,7 @@ mod referral_times;
 mod request;
 mod restoration;
 mod routing;
+mod schedule;
 mod service;
 mod stage;
 mod text;
@@ -34,7 +36,7 @@ mod vacancy;
 mod ward;
 
 pub use added::Added;
-pub use agenda::{Agenda, AgendaShape};
+pub use agenda::{Agenda, AgendaShape, Dropped};
 pub use author::{Author, Presence, Role, Roles};
 pub use basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
 pub use clues::{Clues, CluesError};
@@ -55,6 +57,7 @@ pub use institution::{Institution, InstitutionCode};
 pub use moment::{Moment, Revision};
 pub use need::{Need, NeedKind};
 pub use offer::{Offer, OfferAnswer, OfferKind, RefusalReason};
+pub use opening::Opening;
 pub use person::{
     Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonId, RarePerson,
     Standing,
@@ -67,6 +70,7 @@ pub use referral_times::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes
 pub use request::{RequestId, is_uuid_v7, uuid_millis};
 pub use restoration::Restoration;
 pub use routing::{Detour, Routing};
+pub use schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
 pub use service::{
     Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
     ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Trust,

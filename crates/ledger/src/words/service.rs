@@ -1,8 +1,10 @@
 //! What a facility offers: beds by type, outpatient specialties, teleconsultation.
 
+use super::added::Added;
 use super::ids::{AgendaId, FacilityId};
 use super::moment::Moment;
 use super::numbered::numbered;
+use super::schedule::Timetable;
 use super::text::Text;
 use super::vacancy::Vacancy;
 use super::ward::{Registered, Ward};
@@ -276,6 +278,8 @@ pub struct Service {
     pub trust: Trust,
     /// Its beds, when it is a service of beds.
     pub ward: Option<Ward>,
+    /// Its hours, where it has said them.
+    pub timetable: Added<Arc<Timetable>>,
     /// Its published agendas that are not over yet, when it is a service by agenda.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }

@@ -161,4 +161,7 @@ words! {
     "bound" "journalDays":
         "la bitácora se guarda 1,827 días (5 años) o más, o 0 para siempre"
         | "the journal is kept for 1,827 days (5 years) or more, or 0 for ever";
+    "bound" "schedule":
+        "64 turnos, 256 excepciones y 65,536 citas abiertas por servicio como máximo"
+        | "at most 64 shifts, 256 exceptions and 65,536 open slots per service";
 }

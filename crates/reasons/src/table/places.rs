@@ -121,6 +121,20 @@ rows! {
         "las citas se enciman con las de la agenda {agenda}"
             | "the slots overlap those of agenda {agenda}",
         "cambia el horario o retira esa agenda" | "change the times, or withdraw that agenda";
+    67 SCHEDULE_MOVED: FailedPrecondition, Conflict,
+        "otra solicitud cambió el horario al mismo tiempo"
+            | "another request changed the hours at the same time",
+        "revísalo y haz una solicitud nueva" | "look at them, and make a new request",
+        "cupo schedule show CLUES";
+    68 WOULD_STRAND: FailedPrecondition, Conflict,
+        "hay citas que perderían su hora ({count}): {named}"
+            | "appointments would lose their hour ({count}): {named}",
+        "míralas (preview) y muévelas antes, o acepta moverlas después (strand)"
+            | "look at them (preview) and move them first, or agree to move them later (strand)",
+        "cupo booking transfer BOOKING";
+    69 NO_SCHEDULE: NotFound, NotFound,
+        "el servicio no ha publicado su horario" | "the service has not published its hours",
+        "publícalo primero" | "publish them first", "cupo schedule publish";
 
     80 UNKNOWN_COMMITMENT: NotFound, NotFound,
         "no existe ese apartado ni esa reserva" | "there is no such hold or booking",

@@ -84,6 +84,8 @@ choices! {
         104 AdvanceReferral(act),
         105 CloseReferral(act),
         106 ReturnReferral(act),
+        110 PutSchedule(act),
+        111 RollSchedule(act),
     }
 }
 

@@ -136,6 +136,7 @@ choices! {
         24 FacilityReopened { 1 one clues },
         25 ServiceReopened { 1 one service },
         26 EnvelopeKeyPublished { 1 one clues, 2 one fingerprint },
+        27 Scheduled(what),
         30 Granted {
             1 one commitment, 2 one place, 3 one service, 4 one number, 5 one start, 6 one joint,
             7 one booked, 8 one deadline, 9 maybe person, 10 maybe basis,

@@ -24,6 +24,7 @@ mod outcome;
 mod people;
 mod record;
 mod referral;
+mod schedule;
 mod value;
 mod wire;
 mod word;

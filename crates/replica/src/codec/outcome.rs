@@ -143,7 +143,8 @@ bounds! {
     28 Consents, 29 Purposes, 30 ScopeInstitutions, 31 ScopeTime, 32 Orders, 33 ConsentRequests,
     34 PerBasis, 35 Policies, 36 Rules, 37 Cohorts, 38 PolicySeconds, 39 CredentialDays, 40
     Generations, 41 Envelopes, 42 Weights, 43 ReferralTimes, 44 Need, 45 Referrals, 46 Decision,
-    47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded
+    47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded,
+    51 Schedule
 }
 
 /// Which candidates were taken, a byte each without the zeros at the end: mostly the first of one

@@ -179,7 +179,7 @@ messages! {
     EnvelopeKey { 1 one clues, 2 one public, 3 one fingerprint, 4 one since }
     Service {
         1 one facility, 2 one code, 3 one profile, 4 one status, 5 maybe ward, 6 one intake,
-        7 one trust; agendas
+        7 one trust, 8 added timetable; agendas
     }
     Intake { 1 one sex, 2 one reserved, 3 one accepts }
     Trust { 1 one broken, 2 one since }
@@ -193,7 +193,9 @@ messages! {
         6 added reported_through
     }
     Claim { 1 one beds, 2 one sequence, 3 one at }
-    Agenda { 1 one service, 2 one facility, 3 one shape, 4 many blocked; taken, live }
+    Agenda {
+        1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 added dropped; taken, live
+    }
     Commitment {
         1 one place, 2 one number, 3 one status, 4 one joint, 5 one overdue, 6 one fencing,
         7 one deadline, 8 one granted, 9 one arrival_seconds, 10 maybe person, 11 maybe author,

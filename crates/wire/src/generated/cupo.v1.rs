@@ -843,6 +843,9 @@ pub enum ErrorReason {
     StaleFacility = 64,
     Taken = 65,
     AgendaOverlaps = 66,
+    ScheduleMoved = 67,
+    WouldStrand = 68,
+    NoSchedule = 69,
     UnknownCommitment = 80,
     Forgotten = 81,
     NotYours = 82,
@@ -994,6 +997,9 @@ impl ErrorReason {
             Self::StaleFacility => "ERROR_REASON_STALE_FACILITY",
             Self::Taken => "ERROR_REASON_TAKEN",
             Self::AgendaOverlaps => "ERROR_REASON_AGENDA_OVERLAPS",
+            Self::ScheduleMoved => "ERROR_REASON_SCHEDULE_MOVED",
+            Self::WouldStrand => "ERROR_REASON_WOULD_STRAND",
+            Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
             Self::UnknownCommitment => "ERROR_REASON_UNKNOWN_COMMITMENT",
             Self::Forgotten => "ERROR_REASON_FORGOTTEN",
             Self::NotYours => "ERROR_REASON_NOT_YOURS",
@@ -1142,6 +1148,9 @@ impl ErrorReason {
             "ERROR_REASON_STALE_FACILITY" => Some(Self::StaleFacility),
             "ERROR_REASON_TAKEN" => Some(Self::Taken),
             "ERROR_REASON_AGENDA_OVERLAPS" => Some(Self::AgendaOverlaps),
+            "ERROR_REASON_SCHEDULE_MOVED" => Some(Self::ScheduleMoved),
+            "ERROR_REASON_WOULD_STRAND" => Some(Self::WouldStrand),
+            "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
             "ERROR_REASON_UNKNOWN_COMMITMENT" => Some(Self::UnknownCommitment),
             "ERROR_REASON_FORGOTTEN" => Some(Self::Forgotten),
             "ERROR_REASON_NOT_YOURS" => Some(Self::NotYours),
@@ -5390,6 +5399,8 @@ pub mod agenda_change {
         Blocked = 2,
         Unblocked = 3,
         Withdrawn = 4,
+        SchedulePut = 5,
+        ScheduleRolled = 6,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5403,6 +5414,8 @@ pub mod agenda_change {
                 Self::Blocked => "KIND_BLOCKED",
                 Self::Unblocked => "KIND_UNBLOCKED",
                 Self::Withdrawn => "KIND_WITHDRAWN",
+                Self::SchedulePut => "KIND_SCHEDULE_PUT",
+                Self::ScheduleRolled => "KIND_SCHEDULE_ROLLED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5413,6 +5426,8 @@ pub mod agenda_change {
                 "KIND_BLOCKED" => Some(Self::Blocked),
                 "KIND_UNBLOCKED" => Some(Self::Unblocked),
                 "KIND_WITHDRAWN" => Some(Self::Withdrawn),
+                "KIND_SCHEDULE_PUT" => Some(Self::SchedulePut),
+                "KIND_SCHEDULE_ROLLED" => Some(Self::ScheduleRolled),
                 _ => None,
             }
         }
@@ -8914,6 +8929,171 @@ pub mod booking_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shift {
+    #[prost(enumeration = "Weekday", repeated, tag = "1")]
+    pub weekdays: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "2")]
+    pub from_minute: u32,
+    #[prost(uint32, tag = "3")]
+    pub until_minute: u32,
+    #[prost(uint32, tag = "4")]
+    pub slot_minutes: u32,
+    #[prost(uint32, tag = "5")]
+    pub buffer_minutes: u32,
+    #[prost(uint32, tag = "6")]
+    pub capacity: u32,
+    #[prost(uint32, tag = "7")]
+    pub every_weeks: u32,
+    #[prost(uint32, repeated, tag = "8")]
+    pub month_weeks: ::prost::alloc::vec::Vec<u32>,
+    #[prost(string, tag = "9")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "10")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(bool, tag = "11")]
+    pub on_holidays: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ScheduleException {
+    #[prost(string, tag = "1")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub from_minute: u32,
+    #[prost(uint32, tag = "4")]
+    pub until_minute: u32,
+    #[prost(uint32, tag = "5")]
+    pub slot_minutes: u32,
+    #[prost(uint32, tag = "6")]
+    pub capacity: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Holiday {
+    #[prost(string, tag = "1")]
+    pub date: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub source: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Schedule {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub shifts: ::prost::alloc::vec::Vec<Shift>,
+    #[prost(message, repeated, tag = "3")]
+    pub exceptions: ::prost::alloc::vec::Vec<ScheduleException>,
+    #[prost(uint32, tag = "4")]
+    pub horizon_days: u32,
+    #[prost(uint32, tag = "5")]
+    pub release_minute: u32,
+    #[prost(string, tag = "6")]
+    pub open_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub release_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "8")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(string, tag = "9")]
+    pub zone_data: ::prost::alloc::string::String,
+    #[prost(bool, tag = "10")]
+    pub outdated: bool,
+    #[prost(message, repeated, tag = "11")]
+    pub holidays: ::prost::alloc::vec::Vec<Holiday>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PublishScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub shifts: ::prost::alloc::vec::Vec<Shift>,
+    #[prost(uint32, optional, tag = "3")]
+    pub horizon_days: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "4")]
+    pub release_minute: ::core::option::Option<u32>,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ExceptScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub exception: ::core::option::Option<ScheduleException>,
+    #[prost(bool, tag = "3")]
+    pub remove: bool,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecomputeScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ScheduleResponse {
+    #[prost(message, optional, tag = "1")]
+    pub schedule: ::core::option::Option<Schedule>,
+    #[prost(uint32, tag = "2")]
+    pub opened: u32,
+    #[prost(uint32, tag = "3")]
+    pub removed: u32,
+    #[prost(message, repeated, tag = "4")]
+    pub affected: ::prost::alloc::vec::Vec<AffectedBooking>,
+    #[prost(uint32, tag = "5")]
+    pub affected_total: u32,
+    #[prost(uint64, tag = "6")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AffectedBooking {
+    #[prost(message, optional, tag = "1")]
+    pub booking: ::core::option::Option<Commitment>,
+    #[prost(message, optional, tag = "2")]
+    pub same_clock_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetSchedulesRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetSchedulesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub schedules: ::prost::alloc::vec::Vec<Schedule>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct StreamCapacityRequest {
     #[prost(string, tag = "1")]
@@ -9423,6 +9603,102 @@ pub mod capacity_service_client {
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ListCapacities"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn publish_schedule(
+            &mut self,
+            request: impl tonic::IntoRequest<super::PublishScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CapacityService/PublishSchedule",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CapacityService", "PublishSchedule"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn except_schedule(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ExceptScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CapacityService/ExceptSchedule",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CapacityService", "ExceptSchedule"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn recompute_schedule(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RecomputeScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CapacityService/RecomputeSchedule",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CapacityService", "RecomputeSchedule"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn get_schedules(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetSchedulesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetSchedulesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.CapacityService/GetSchedules",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.CapacityService", "GetSchedules"));
+            self.inner.unary(req, path, codec).await
+        }
         pub async fn publish_agenda(
             &mut self,
             request: impl tonic::IntoRequest<super::PublishAgendaRequest>,
@@ -9584,6 +9860,34 @@ pub mod capacity_service_server {
             request: tonic::Request<super::ListCapacitiesRequest>,
         ) -> std::result::Result<
             tonic::Response<super::ListCapacitiesResponse>,
+            tonic::Status,
+        >;
+        async fn publish_schedule(
+            &self,
+            request: tonic::Request<super::PublishScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        >;
+        async fn except_schedule(
+            &self,
+            request: tonic::Request<super::ExceptScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        >;
+        async fn recompute_schedule(
+            &self,
+            request: tonic::Request<super::RecomputeScheduleRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ScheduleResponse>,
+            tonic::Status,
+        >;
+        async fn get_schedules(
+            &self,
+            request: tonic::Request<super::GetSchedulesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetSchedulesResponse>,
             tonic::Status,
         >;
         async fn publish_agenda(
@@ -9869,6 +10173,189 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListCapacitiesSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CapacityService/PublishSchedule" => {
+                    #[allow(non_camel_case_types)]
+                    struct PublishScheduleSvc<T: CapacityService>(pub Arc<T>);
+                    impl<
+                        T: CapacityService,
+                    > tonic::server::UnaryService<super::PublishScheduleRequest>
+                    for PublishScheduleSvc<T> {
+                        type Response = super::ScheduleResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::PublishScheduleRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CapacityService>::publish_schedule(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = PublishScheduleSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CapacityService/ExceptSchedule" => {
+                    #[allow(non_camel_case_types)]
+                    struct ExceptScheduleSvc<T: CapacityService>(pub Arc<T>);
+                    impl<
+                        T: CapacityService,
+                    > tonic::server::UnaryService<super::ExceptScheduleRequest>
+                    for ExceptScheduleSvc<T> {
+                        type Response = super::ScheduleResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ExceptScheduleRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CapacityService>::except_schedule(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ExceptScheduleSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CapacityService/RecomputeSchedule" => {
+                    #[allow(non_camel_case_types)]
+                    struct RecomputeScheduleSvc<T: CapacityService>(pub Arc<T>);
+                    impl<
+                        T: CapacityService,
+                    > tonic::server::UnaryService<super::RecomputeScheduleRequest>
+                    for RecomputeScheduleSvc<T> {
+                        type Response = super::ScheduleResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RecomputeScheduleRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CapacityService>::recompute_schedule(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RecomputeScheduleSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.CapacityService/GetSchedules" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetSchedulesSvc<T: CapacityService>(pub Arc<T>);
+                    impl<
+                        T: CapacityService,
+                    > tonic::server::UnaryService<super::GetSchedulesRequest>
+                    for GetSchedulesSvc<T> {
+                        type Response = super::GetSchedulesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetSchedulesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as CapacityService>::get_schedules(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetSchedulesSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -122,6 +122,7 @@ fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &service.facility, &expected.facility)?;
         same(&what, &service.code, &expected.code)?;
         same(&what, &service.profile, &expected.profile)?;
+        same(&what, &service.timetable.0.as_deref(), &expected.timetable.as_ref())?;
         same(&what, &(service.status == ServiceStatus::Open), &expected.open)?;
         same(&what, &(service.intake, service.trust), &(expected.intake, expected.trust))?;
         let live: Vec<_> = ledger.live_of(service).collect();
@@ -165,6 +166,7 @@ fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &(agenda.service, agenda.facility), &(expected.service, facility))?;
         same(&what, &agenda.shape, &expected.shape)?;
         same(&what, &agenda.blocked, &expected.blocked)?;
+        same(&what, &agenda.dropped.0.clone().unwrap_or_default().slots, &expected.dropped)?;
         same(&what, &agenda.live.0, &model.live_in(id))?;
     }
     Ok(())

@@ -7,6 +7,7 @@
 //! parted by `|`, legs by `+`. After every line all invariants are checked, and that a refused
 //! command changed nothing and left no event but the law's refusal.
 
+mod clinics;
 mod people;
 mod referrals;
 
@@ -262,6 +263,7 @@ impl Script {
             }),
             verb => people::act(words, options)
                 .or_else(|| referrals::act(self, words, options))
+                .or_else(|| clinics::act(self, words, options))
                 .unwrap_or_else(|| panic!("no such verb: {verb}")),
         }
     }

@@ -1,0 +1,41 @@
+//! The days of rest of the Ley Federal del Trabajo, artículo 74, as amended in the Diario Oficial
+//! of 30 September 2024. Election days (fracción IX) are set by other laws: a clinic enters them as
+//! closures, as it does its institution's own days.
+
+use crate::local::{LocalDate, Weekday};
+
+/// An official holiday.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Holiday {
+    /// What people call it.
+    pub name: &'static str,
+    fraction: &'static str,
+}
+
+impl Holiday {
+    /// Where the law says so.
+    #[must_use]
+    pub fn source(&self) -> String {
+        format!("Ley Federal del Trabajo, art. 74, fr. {}", self.fraction)
+    }
+}
+
+/// The official holiday on a date, if it is one.
+#[must_use]
+pub fn holiday(date: LocalDate) -> Option<Holiday> {
+    let monday = date.weekday() == Weekday::Monday;
+    let (fraction, name) = match date.numbers() {
+        (_, 1, 1) => ("I", "Año Nuevo"),
+        (_, 2, 1..=7) if monday => ("II", "Día de la Constitución"),
+        (_, 3, 15..=21) if monday => ("III", "Natalicio de Benito Juárez"),
+        (_, 5, 1) => ("IV", "Día del Trabajo"),
+        (_, 9, 16) => ("V", "Día de la Independencia"),
+        (_, 11, 15..=21) if monday => ("VI", "Día de la Revolución"),
+        (year @ 2024.., 10, 1) if (year - 2024) % 6 == 0 => {
+            ("VII", "Transmisión del Poder Ejecutivo Federal")
+        }
+        (_, 12, 25) => ("VIII", "Navidad"),
+        _ => return None,
+    };
+    Some(Holiday { name, fraction })
+}

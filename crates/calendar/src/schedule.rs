@@ -1,0 +1,173 @@
+//! A clinic's hours as moments: shifts, less holidays and closures, with extra sessions, up to a
+//! horizon.
+
+use crate::limits::PATTERN_DAYS_MAX;
+use crate::{
+    DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
+};
+use ledger::words::{AgendaShape, Day, Horizon, Moment, Offset, Opening, Schedule, Shift};
+
+/// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
+const LAST_WEEK: u8 = 1 << 4;
+
+/// All slots from now to the horizon. What was `open` stays so, also under a shorter horizon.
+///
+/// # Errors
+/// When a shift holds no slot, or breaks a bound.
+pub fn lay_out(
+    schedule: &Schedule,
+    zone: Zone,
+    now: Moment,
+    open: Moment,
+) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    extend(schedule, zone, now, now, Horizon { until: open, ..Horizon::default() })
+}
+
+/// The slots beyond a horizon that are due by now, and the horizon after them.
+///
+/// # Errors
+/// As [`lay_out`].
+pub fn roll(
+    schedule: &Schedule,
+    zone: Zone,
+    now: Moment,
+    known: &Horizon,
+) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    let mut known = known.clone();
+    let past = known.offsets.partition_point(|offset| offset.from <= now);
+    known.offsets.drain(..past.saturating_sub(1));
+    extend(schedule, zone, now, known.until.max(now), known)
+}
+
+fn extend(
+    schedule: &Schedule,
+    zone: Zone,
+    now: Moment,
+    from: Moment,
+    mut horizon: Horizon,
+) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    let today = zone.local(now).date.day();
+    let released = at(zone, today, schedule.release_minute)? <= now;
+    let next = Day(today.0.saturating_add(released.into()));
+    horizon.next = at(zone, next, schedule.release_minute)?;
+    let beyond = Day(next.0.saturating_add(schedule.horizon_days));
+    horizon.until = horizon.until.max(at(zone, beyond, 0)?);
+    let slots = slots(schedule, zone, from, horizon.until)?;
+    for slot in &slots {
+        let seconds = zone.local(slot.start).offset_seconds;
+        if horizon.offsets.last().is_none_or(|last| last.seconds != seconds) {
+            horizon.offsets.push(Offset { from: slot.start, seconds });
+        }
+    }
+    Ok((horizon, AgendaShape::of(slots)))
+}
+
+/// The slots that begin from one moment on and before another, in order.
+fn slots(
+    schedule: &Schedule,
+    zone: Zone,
+    from: Moment,
+    until: Moment,
+) -> Result<Vec<Opening>, PatternError> {
+    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let (mut usual, mut extra) = (Vec::new(), Vec::new());
+    let (mut closed, mut replaced) = (Vec::new(), Vec::new());
+    // A night shift of the day before reaches into the first one.
+    for day in (first.saturating_sub(1)..=last).map(Day) {
+        let span = |from, until| {
+            Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
+        };
+        for shift in schedule.shifts.iter().filter(|shift| is_held(shift, day)) {
+            usual.extend(session(shift, zone, day)?);
+        }
+        for shift in schedule.extras.iter().filter(|shift| is_held(shift, day)) {
+            extra.extend(session(shift, zone, day)?);
+            replaced.push(span(shift.from_minute, shift.until_minute)?);
+        }
+        for closure in schedule.closures.iter().filter(|one| (one.first..=one.last).contains(&day))
+        {
+            closed.push(span(closure.from_minute, closure.until_minute)?);
+        }
+    }
+    let mut slots = outside(usual, replaced);
+    slots.extend(extra);
+    let mut slots = outside(slots, closed);
+    // Shifts that first meet after the years that `overlap` looks at: the earlier slot is held.
+    slots.dedup_by(|next, one| next.start < one.end);
+    slots.retain(|slot| (from..until).contains(&slot.start));
+    Ok(slots)
+}
+
+/// The slots that touch none of these spans of time, in order.
+fn outside(mut slots: Vec<Opening>, mut spans: Vec<(Moment, Moment)>) -> Vec<Opening> {
+    slots.sort_unstable();
+    spans.sort_unstable();
+    let mut spans = spans.into_iter().peekable();
+    slots.retain(|slot| {
+        while spans.next_if(|(_, until)| *until <= slot.start).is_some() {}
+        spans.peek().is_none_or(|(from, _)| slot.end <= *from)
+    });
+    slots
+}
+
+fn session(
+    shift: &Shift,
+    zone: Zone,
+    day: Day,
+) -> Result<impl Iterator<Item = Opening>, PatternError> {
+    let length_seconds = 60 * u32::from(shift.slot_minutes);
+    let pattern = WeeklyPattern {
+        days: Weekdays::ALL,
+        opening: clock(shift.from_minute),
+        closing: clock(shift.until_minute),
+        step_seconds: length_seconds + 60 * u32::from(shift.buffer_minutes),
+        length_seconds,
+        capacity: shift.capacity,
+    };
+    Ok(pattern.agendas(zone, LocalDate::of(day), 1)?.into_iter().flat_map(AgendaShape::openings))
+}
+
+/// Whether a shift begins on a day.
+fn is_held(shift: &Shift, day: Day) -> bool {
+    if !(shift.first..=shift.last).contains(&day) {
+        return false;
+    }
+    let date = LocalDate::of(day);
+    let (_, month, of_month) = date.numbers();
+    let is_last = date.plus_days(7).is_none_or(|next| next.numbers().1 != month);
+    let weeks = 1 << ((of_month - 1) / 7) | if is_last { LAST_WEEK } else { 0 };
+    shift.weekdays & 1 << date.weekday() as u8 != 0
+        && ((day.0 - shift.first.0) / 7).is_multiple_of(shift.every_weeks.max(1).into())
+        && (shift.month_weeks == 0 || shift.month_weeks & weeks != 0)
+        && (shift.on_holidays || holiday(date).is_none())
+}
+
+/// Two of these shifts that are held at the same time within two years, and the first such day.
+#[must_use]
+pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+    let mut sessions = Vec::new();
+    for day in (today.0..today.0.saturating_add(PATTERN_DAYS_MAX)).map(Day) {
+        let minute = |minute| u32::from(day.0) * u32::from(DAY_MINUTES) + u32::from(minute);
+        for (index, shift) in shifts.iter().enumerate().filter(|(_, one)| is_held(one, day)) {
+            let until = end(shift.from_minute, shift.until_minute);
+            sessions.push((minute(shift.from_minute), minute(until), index, day));
+        }
+    }
+    sessions.sort_unstable();
+    let pair = sessions.windows(2).find(|pair| pair[1].0 < pair[0].1)?;
+    Some(([pair[0].2, pair[1].2], LocalDate::of(pair[1].3)))
+}
+
+/// When hours end, in minutes from the midnight before they begin.
+const fn end(from_minute: u16, until_minute: u16) -> u16 {
+    if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
+}
+
+fn clock(minute: u16) -> LocalTime {
+    LocalTime::from_second_of_day(60 * u32::from(minute))
+}
+
+fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
+    let date = LocalDate::of(Day(day.0.saturating_add(minute / DAY_MINUTES)));
+    zone.moment_or_next(date, clock(minute)).map_err(|_| PatternError::OutOfRange)
+}

@@ -1,0 +1,132 @@
+//! A clinic's hours, and what a change of them does.
+
+use super::words::words;
+use super::{bookings, code, slots, times};
+use terminal::language::Texts;
+use terminal::output::{Cell, Row};
+use terminal::sheet;
+use wire::v1;
+
+words! {
+    /// How slots change.
+    agenda_change(v1::agenda_change::Kind) {
+        Unspecified: "agenda", "agenda" | "agenda";
+        Published: "agenda_published", "agenda publicada" | "agenda published";
+        Blocked: "slots_blocked", "citas bloqueadas" | "slots blocked";
+        Unblocked: "slots_unblocked", "citas desbloqueadas" | "slots unblocked";
+        Withdrawn: "agenda_withdrawn", "agenda retirada" | "agenda withdrawn";
+        SchedulePut: "schedule_put", "horario publicado" | "hours published";
+        ScheduleRolled: "schedule_rolled", "más días abiertos" | "more days opened";
+    }
+}
+
+sheet! {
+    /// A shift, in the columns in which it is published.
+    pub SHIFT shift(of: &v1::Schedule, shift: &v1::Shift) {
+        "service" "servicio" | "service" => Cell::text(code(&of.service));
+        "days" "días" | "days" =>
+            Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
+        "from" "desde" | "from" => clock(shift.from_minute);
+        "to" "hasta" | "to" => ending(shift.until_minute);
+        "minutes" "minutos" | "minutes" => beyond(0, shift.slot_minutes);
+        "buffer" "pausa" | "buffer" => beyond(0, shift.buffer_minutes);
+        "capacity" "cupo" | "capacity" => beyond(0, shift.capacity);
+        "every_weeks" "cada cuántas semanas" | "every weeks" => beyond(1, shift.every_weeks);
+        "month_weeks" "semanas del mes" | "month weeks" => weeks(&shift.month_weeks);
+        "first_date" "primer día" | "first date" => Cell::text(&shift.first_date);
+        "last_date" "último día" | "last date" => Cell::text(&shift.last_date);
+        "on_holidays" "en festivos" | "on holidays" => Cell::Flag(shift.on_holidays);
+        "open_date" "abierto hasta" | "open until" => Cell::text(&of.open_date);
+        "time_zone" "zona" | "zone" => Cell::text(&of.time_zone);
+        "zone_data" "datos de zona" | "zone data" => Cell::text(&of.zone_data);
+        "outdated" "por recalcular" | "outdated" => Cell::Flag(of.outdated);
+    }
+}
+
+sheet! {
+    /// A closure, an extra session or an official holiday.
+    pub EXCEPTION exception(of: &v1::Schedule, one: &v1::ScheduleException, source: &str) {
+        "service" "servicio" | "service" => Cell::text(code(&of.service));
+        "kind" "tipo" | "kind" => match (source, one.slot_minutes) {
+            ("", 0) => word("closed", "cerrado"),
+            ("", _) => word("extra", "extra"),
+            _ => word("holiday", "festivo"),
+        };
+        "first_date" "primer día" | "first date" => Cell::text(&one.first_date);
+        "last_date" "último día" | "last date" => Cell::text(&one.last_date);
+        "from" "desde" | "from" => clock(one.from_minute);
+        "to" "hasta" | "to" => ending(one.until_minute);
+        "minutes" "minutos" | "minutes" => beyond(0, one.slot_minutes);
+        "capacity" "cupo" | "capacity" => beyond(0, one.capacity);
+        "source" "fuente" | "source" => Cell::text(source);
+    }
+}
+
+sheet! {
+    /// What a change of hours did.
+    pub CHANGE change(answer: &v1::ScheduleResponse) {
+        let hours = answer.schedule.clone().unwrap_or_default();
+        let affected = answer.affected.iter().filter_map(|one| one.booking.as_ref());
+        let affected = affected.map(|booking| booking.name.clone()).collect::<Vec<_>>();
+        "service" "servicio" | "service" => Cell::text(&hours.service);
+        "opened" "citas abiertas" | "slots opened" => Cell::Whole(answer.opened.into());
+        "removed" "citas quitadas" | "slots removed" => Cell::Whole(answer.removed.into());
+        "open_date" "abierto hasta" | "open until" => Cell::text(&hours.open_date);
+        "release_time" "abre otro día" | "next day opens" =>
+            times::time(hours.release_time.as_ref(), &hours.time_zone);
+        "affected_total" "por avisar" | "to be told" => Cell::Whole(answer.affected_total.into());
+        "affected" "reservas" | "bookings" => bookings::named(&affected);
+    }
+}
+
+sheet! {
+    /// An appointment whose patient must be told.
+    pub AFFECTED affected(one: &v1::AffectedBooking) {
+        let booking = one.booking.clone().unwrap_or_default();
+        "name" "registro" | "name" => Cell::text(&booking.name);
+        "service" "servicio" | "service" => Cell::text(&booking.service);
+        "same_clock_time" "se citó a las" | "booked for" =>
+            times::time(one.same_clock_time.as_ref(), &booking.time_zone);
+        "slot_start_time" "ahora empieza" | "now starts" =>
+            times::time(booking.slot_start_time.as_ref(), &booking.time_zone);
+        "stranded" "sin lugar" | "stranded" => Cell::Flag(booking.stranded);
+        "person" "persona" | "person" => bookings::person(&booking.person);
+    }
+}
+
+/// The exceptions of a service and the holidays that it keeps, by their first day.
+#[must_use]
+pub fn exceptions(of: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
+    let rests = of.shifts.iter().any(|shift| !shift.on_holidays);
+    let holidays = of.holidays.iter().filter(|_| rests).map(|day| {
+        let (first_date, last_date) = (day.date.clone(), day.date.clone());
+        let whole = v1::ScheduleException { first_date, last_date, ..Default::default() };
+        (whole, format!("{} ({})", day.display_name, day.source))
+    });
+    let own = of.exceptions.iter().map(|one| (one.clone(), String::new()));
+    let mut all: Vec<_> = own.chain(holidays).collect();
+    all.sort_by(|(one, _), (other, _)| one.first_date.cmp(&other.first_date));
+    all.iter().map(|(one, source)| exception(of, one, source)).collect()
+}
+
+fn clock(minute: u32) -> Cell {
+    Cell::Text(format!("{:02}:{:02}", minute / 60, minute % 60))
+}
+
+fn ending(minute: u32) -> Cell {
+    clock(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
+}
+
+/// A number, unless it is the usual one.
+fn beyond(usual: u32, number: u32) -> Cell {
+    if number == usual { Cell::Nothing } else { Cell::Whole(number.into()) }
+}
+
+fn weeks(weeks: &[u32]) -> Cell {
+    let week = |week: &u32| if *week == 5 { word("last", "última") } else { beyond(0, *week) };
+    if weeks.is_empty() { Cell::Nothing } else { Cell::List(weeks.iter().map(week).collect()) }
+}
+
+const fn word(en: &'static str, es: &'static str) -> Cell {
+    Cell::Word { code: en, names: Texts { es, en } }
+}

@@ -1,0 +1,406 @@
+//! `cupo schedule publish`, `show`, `except` and `recompute`: a clinic says its hours once.
+
+use super::{Context, Failure, files};
+use crate::messages::{Help, Notice};
+use calendar::LocalDate;
+use clap::builder::RangedI64ValueParser;
+use clap::{Args, Subcommand};
+use client::records::{self, schedules};
+use ledger::words::Clues;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use terminal::language::Texts;
+use terminal::{Exit, say, tell};
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use written::{shifts, values};
+
+/// The hours from which slots are made.
+#[derive(Debug, Subcommand)]
+pub enum Standing {
+    #[command(about = say([
+        "Publica el horario de un servicio, o los de una tabla; sustituye al anterior",
+        "Publish the hours of a service, or those of a table; replaces the former ones",
+    ]))]
+    Publish(Box<Publish>),
+    #[command(about = say([
+        "Muestra los horarios de un establecimiento",
+        "Show the hours of a facility",
+    ]))]
+    Show {
+        /// Whose.
+        #[command(flatten)]
+        of: Services,
+        #[arg(long,
+            help = say([
+                "Muestra cierres, jornadas extra y días festivos",
+                "Show closures, extra sessions and holidays",
+            ]))]
+        exceptions: bool,
+    },
+    #[command(about = say([
+        "Anota un cierre o una jornada extra, aun con meses de anticipación",
+        "Enter a closure or an extra session, even months ahead",
+    ]))]
+    Except(Except),
+    #[command(about = say([
+        "Recalcula las citas tras un cambio de zona horaria, y muestra a quién avisar",
+        "Compute slots again after a change of time zone, and show who must be told",
+    ]))]
+    Recompute {
+        /// Whose.
+        #[command(flatten)]
+        of: Services,
+        /// How.
+        #[command(flatten)]
+        care: Care,
+    },
+}
+
+/// One service of a facility, or all that have hours.
+#[derive(Debug, Args)]
+pub struct Services {
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    clues: Clues,
+    #[arg(value_name = "CODE",
+        help = say([
+            "Clave del servicio [si falta: todos los que tienen horario]",
+            "The service's code [default: all that have hours]",
+        ]))]
+    service: Option<String>,
+}
+
+/// What is to happen to those who are booked.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct Care {
+    #[arg(long,
+        help = say([
+            "No cambia nada: solo muestra qué pasaría",
+            "Change nothing: only show what would happen",
+        ]))]
+    preview: bool,
+    #[arg(long,
+        help = say([
+            "Acepta que haya citas que pierdan su hora; quedan por mover",
+            "Agree that appointments lose their hour; they remain to be moved",
+        ]))]
+    strand: bool,
+}
+
+/// One shift, or a table of them.
+#[derive(Debug, Args)]
+pub struct Publish {
+    #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
+        help = say(Help::Clues))]
+    clues: Option<Clues>,
+    #[arg(value_name = "CODE", required_unless_present = "file", help = say(Help::ServiceCode))]
+    service: Option<String>,
+    #[arg(long, value_name = "FILE",
+        conflicts_with_all = [
+            "service", "days", "from", "to", "minutes", "buffer", "capacity", "every_weeks",
+            "month_weeks", "first_date", "last_date", "on_holidays",
+        ],
+        help = say([
+            "Tabla con un turno por fila: servicio, días, desde, hasta, minutos; - es stdin",
+            "A table with one shift a row: service, days, from, to, minutes; - is stdin",
+        ]))]
+    file: Option<PathBuf>,
+    #[arg(long, value_parser = shifts::days, value_name = "DAYS",
+        required_unless_present = "file",
+        help = say(["Los días: lun-vie, o mar,jue", "The days: mon-fri, or tue,thu"]))]
+    days: Option<shifts::Days>,
+    #[arg(long, value_parser = shifts::minute, value_name = "8:00",
+        required_unless_present = "file",
+        help = say(["Hora de la primera cita", "When the first slot begins"]))]
+    from: Option<u32>,
+    #[arg(long, value_parser = shifts::minute, value_name = "14:00",
+        required_unless_present = "file",
+        help = say([
+            "Fin del turno; puede ser del día siguiente",
+            "When the shift ends; may be on the next day",
+        ]))]
+    to: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        required_unless_present = "file",
+        help = say(["Minutos por cita", "Minutes of a slot"]))]
+    minutes: Option<u32>,
+    #[arg(long, value_name = "N",
+        help = say(["Minutos entre dos citas", "Minutes between two slots"]))]
+    buffer: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+    capacity: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N", requires = "first_date",
+        help = say([
+            "Una de cada N semanas, desde --first-date",
+            "One week in N, from --first-date",
+        ]))]
+    every_weeks: Option<u32>,
+    #[arg(long, value_parser = shifts::weeks, value_name = "1,3,last",
+        help = say([
+            "Solo el primero, tercero, último… de esos días en el mes",
+            "Only the first, third, last… of those days in a month",
+        ]))]
+    month_weeks: Option<shifts::Weeks>,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["Primer día [si falta: hoy]", "The first day [default: today]"]))]
+    first_date: Option<LocalDate>,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["Último día [si falta: sin fin]", "The last day [default: no end]"]))]
+    last_date: Option<LocalDate>,
+    #[arg(long,
+        help = say(["También en días festivos oficiales", "On official holidays too"]))]
+    on_holidays: bool,
+    #[arg(long, value_name = "N",
+        help = say([
+            "Días de anticipación para reservar [si falta: igual que antes, o 90]",
+            "Days ahead that can be booked [default: as before, or 90]",
+        ]))]
+    horizon_days: Option<u32>,
+    #[arg(long, value_parser = shifts::minute, value_name = "7:00",
+        help = say([
+            "Hora a la que se abre un día más [si falta: igual que antes, o 7:00]",
+            "When one more day opens [default: as before, or 7:00]",
+        ]))]
+    release: Option<u32>,
+    #[command(flatten)]
+    care: Care,
+}
+
+/// A closure or an extra session.
+#[derive(Debug, Args)]
+pub struct Except {
+    #[command(flatten)]
+    of: Services,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["El día, o el primero", "The day, or the first one"]))]
+    day: LocalDate,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["El último día, si son varios", "The last day, where there are several"]))]
+    last_date: Option<LocalDate>,
+    #[arg(long, value_parser = shifts::minute, value_name = "9:00",
+        help = say(["Desde esta hora [si falta: 0:00]", "From this hour on [default: 0:00]"]))]
+    from: Option<u32>,
+    #[arg(long, value_parser = shifts::minute, value_name = "12:00",
+        help = say(["Hasta esta hora [si falta: 24:00]", "Until this hour [default: 24:00]"]))]
+    to: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        requires_all = ["service", "from", "to"],
+        help = say([
+            "Jornada extra con citas de N minutos [si falta: es un cierre]",
+            "An extra session with slots of N minutes [default: a closure]",
+        ]))]
+    minutes: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
+        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+    capacity: Option<u32>,
+    #[arg(long, conflicts_with = "minutes",
+        help = say([
+            "Quita la excepción de esos días y horas",
+            "Remove the exception of these days and hours",
+        ]))]
+    remove: bool,
+    #[command(flatten)]
+    care: Care,
+}
+
+/// A message takes 0 for "not said", so nobody may say it.
+pub(super) fn positive() -> RangedI64ValueParser<u32> {
+    RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
+}
+
+/// Asks for one change for each service, each under an identity that follows from the command's.
+/// Several are all tried first, so that a mistake in one changes none.
+macro_rules! each {
+    ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
+        let (requests, care): (Vec<_>, Care) = ($requests.collect(), $care);
+        let tried = (requests.len() > 1 && !care.preview).then_some(true);
+        let mut answers = Vec::new();
+        for preview in tried.into_iter().chain([care.preview]) {
+            answers.clear();
+            for (index, mut request) in (0..).zip(requests.iter().cloned()) {
+                let id = Uuid::from_u128($context.session.request_id().as_u128() ^ index);
+                (request.author, request.request_id) = ($context.session.author(), id.to_string());
+                (request.preview, request.strand) = (preview, care.strand);
+                match asked!($context, ask, CapacityServiceClient::$call, request) {
+                    Ok(answer) => answers.push(answer),
+                    Err(error) => {
+                        let done = if preview { &[][..] } else { &answers };
+                        stopped($context, &request.service, requests.len(), done)?;
+                        return Err(error.into());
+                    }
+                }
+            }
+        }
+        answers
+    }};
+}
+
+/// Shows or changes hours.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
+    match about {
+        Standing::Show { of, exceptions } => show(context, of, *exceptions).await?,
+        Standing::Publish(said) => {
+            let requests = said.shifts()?.into_iter().map(|(service, shifts)| {
+                let (horizon_days, release_minute) = (said.horizon_days, said.release);
+                v1::PublishScheduleRequest {
+                    service,
+                    shifts,
+                    horizon_days,
+                    release_minute,
+                    ..Default::default()
+                }
+            });
+            changed(
+                context,
+                &each!(context, publish_schedule, said.care, requests),
+                said.care.preview,
+            )?;
+        }
+        Standing::Except(said) => {
+            let requests = said.of.names(context).await?.into_iter().map(|service| {
+                let (exception, remove) = (Some(said.exception()), said.remove);
+                v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
+            });
+            let answers = each!(context, except_schedule, said.care, requests);
+            changed(context, &answers, said.care.preview)?;
+            if answers.is_empty() {
+                Notice::NothingFound.tell(context.language);
+                return Ok(Exit::NotFound);
+            }
+        }
+        Standing::Recompute { of, care } => {
+            let request = |service| v1::RecomputeScheduleRequest { service, ..Default::default() };
+            let requests = of.names(context).await?.into_iter().map(request);
+            let answers = each!(context, recompute_schedule, *care, requests);
+            let affected = answers.iter().flat_map(|answer| &answer.affected);
+            let rows: Vec<_> = affected.map(schedules::affected).collect();
+            context.records(&schedules::AFFECTED, &rows)?;
+            let count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
+            let es = format!("Servicios: {}. Citas por avisar: {count}.", answers.len());
+            let en = format!("Services: {}. Appointments to be told: {count}.", answers.len());
+            tell(&Texts { es, en }.into_language(context.language));
+        }
+    }
+    Ok(Exit::Done)
+}
+
+async fn show(context: &Context, of: &Services, exceptions: bool) -> Result<(), Failure> {
+    let found = of.hours(context).await?;
+    if exceptions {
+        let rows: Vec<_> = found.iter().flat_map(schedules::exceptions).collect();
+        context.records(&schedules::EXCEPTION, &rows)?;
+        context.ends(rows.len(), String::new());
+    } else {
+        let rows =
+            found.iter().flat_map(|of| of.shifts.iter().map(|one| schedules::shift(of, one)));
+        context.records(&schedules::SHIFT, &rows.collect::<Vec<_>>())?;
+        context.ends(found.len(), String::new());
+    }
+    Ok(())
+}
+
+fn changed(
+    context: &Context,
+    answers: &[v1::ScheduleResponse],
+    preview: bool,
+) -> Result<(), Failure> {
+    context
+        .records(&schedules::CHANGE, &answers.iter().map(schedules::change).collect::<Vec<_>>())?;
+    let mut stranded = BTreeMap::new();
+    let affected = answers.iter().filter(|_| !preview).flat_map(|answer| &answer.affected);
+    for booking in affected.filter_map(|one| one.booking.as_ref()).filter(|one| one.stranded) {
+        if let Some(Ok(clues)) = booking.service.split('/').nth(1).map(Clues::parse) {
+            *stranded.entry(clues).or_default() += 1;
+        }
+    }
+    for (clues, count) in stranded {
+        Notice::Stranded { clues, count }.tell(context.language);
+    }
+    Ok(())
+}
+
+/// Says at which of several services it stopped, and what was changed before.
+fn stopped(
+    context: &Context,
+    service: &str,
+    all: usize,
+    done: &[v1::ScheduleResponse],
+) -> Result<(), Failure> {
+    if all > 1 {
+        let es = format!("Se detuvo en {service}. Servicios cambiados: {} de {all}.", done.len());
+        let en = format!("Stopped at {service}. Services changed: {} of {all}.", done.len());
+        tell(&Texts { es, en }.into_language(context.language));
+    }
+    if done.is_empty() { Ok(()) } else { changed(context, done, false) }
+}
+
+impl Services {
+    async fn hours(&self, context: &Context) -> Result<Vec<v1::Schedule>, Failure> {
+        let request = v1::GetSchedulesRequest {
+            parent: format!("facilities/{}", self.clues),
+            consistency: Some(v1::Consistency {
+                want: Some(v1::consistency::Want::Linearizable(true)),
+            }),
+        };
+        let mut found =
+            asked!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
+        found.retain(|one| {
+            self.service.as_ref().is_none_or(|code| code == records::code(&one.service))
+        });
+        Ok(found)
+    }
+
+    async fn names(&self, context: &Context) -> Result<Vec<String>, Failure> {
+        Ok(match &self.service {
+            Some(code) => vec![format!("facilities/{}/services/{code}", self.clues)],
+            None => self.hours(context).await?.into_iter().map(|one| one.service).collect(),
+        })
+    }
+}
+
+impl Publish {
+    fn shifts(&self) -> Result<BTreeMap<String, Vec<v1::Shift>>, Failure> {
+        if let Some(file) = &self.file {
+            return Ok(shifts::read_shifts(&files::table(file)?, self.clues)?);
+        }
+        let shift = v1::Shift {
+            weekdays: self.days.clone().unwrap_or_default(),
+            from_minute: self.from.unwrap_or_default(),
+            until_minute: self.to.unwrap_or_default(),
+            slot_minutes: self.minutes.unwrap_or_default(),
+            buffer_minutes: self.buffer.unwrap_or_default(),
+            capacity: self.capacity.unwrap_or_default(),
+            every_weeks: self.every_weeks.unwrap_or_default(),
+            month_weeks: self.month_weeks.clone().unwrap_or_default(),
+            first_date: date(self.first_date),
+            last_date: date(self.last_date),
+            on_holidays: self.on_holidays,
+        };
+        let named = self.clues.zip(self.service.as_ref());
+        let named = named.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
+        Ok(BTreeMap::from([(named.unwrap_or_default(), vec![shift])]))
+    }
+}
+
+impl Except {
+    fn exception(&self) -> v1::ScheduleException {
+        v1::ScheduleException {
+            first_date: self.day.to_string(),
+            last_date: date(self.last_date),
+            from_minute: self.from.unwrap_or_default(),
+            until_minute: self.to.unwrap_or_default(),
+            slot_minutes: self.minutes.unwrap_or_default(),
+            capacity: self.capacity.unwrap_or_default(),
+        }
+    }
+}
+
+/// A day as messages have it: empty for none.
+pub(super) fn date(day: Option<LocalDate>) -> String {
+    day.map(|day| day.to_string()).unwrap_or_default()
+}

@@ -1,0 +1,92 @@
+//! The demo's clinics say their hours, so that their slots never run out.
+//!
+//! The first days were published in bulk, which makes a nation ready in seconds. The hours have the
+//! same slots, and take them over with their bookings.
+
+use super::founding::AGENDA_DAYS;
+use calendar::{Weekday, WeeklyPattern};
+use client::{Asked, ClientError, Session};
+use ledger::words::Moment;
+use nation::{Establishment, Nation};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use terminal::tell;
+use tokio_util::sync::CancellationToken;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Shift};
+
+/// The pause between two clinics, which leaves a small machine to the desks.
+const PAUSE: std::time::Duration = std::time::Duration::from_millis(100);
+
+/// Publishes the hours of a nation that was founded at this moment, one clinic after another.
+pub async fn publish(
+    session: Arc<Session>,
+    nation: Nation,
+    founded: Moment,
+    stop: CancellationToken,
+) {
+    for one in nation.establishments() {
+        match stop.run_until_cancelled(of_clinic(&session, &one, founded)).await {
+            Some(Ok(())) => tokio::time::sleep(PAUSE).await,
+            // It keeps the slots that it has.
+            Some(Err(error)) => {
+                tell(&format!("cupo schedule publish {}: {error}", one.record.clues))
+            }
+            None => return,
+        }
+    }
+}
+
+async fn of_clinic(
+    session: &Session,
+    one: &Establishment,
+    founded: Moment,
+) -> Result<(), ClientError> {
+    let parent = format!("facilities/{}", one.record.clues);
+    let first = one.zone.local(founded).date.plus_days(1).map(|day| day.to_string());
+    let mut services = BTreeMap::<_, Vec<_>>::new();
+    for pattern in &one.patterns {
+        let shifts = services.entry(format!("{parent}/services/{}", pattern.service)).or_default();
+        shifts.push(shift(&pattern.weekly, first.clone().unwrap_or_default()));
+    }
+    let known = session.read(|asked: Asked| {
+        let request =
+            asked.request(GetSchedulesRequest { parent: parent.clone(), consistency: None });
+        async move { CapacityServiceClient::new(asked.channel).get_schedules(request).await }
+    });
+    // What a visitor or an earlier demo has said stands.
+    for known in known.await?.schedules {
+        services.remove(&known.service);
+    }
+    for (service, shifts) in services {
+        let request = PublishScheduleRequest {
+            service,
+            shifts,
+            horizon_days: Some(AGENDA_DAYS.into()),
+            request_id: uuid::Uuid::now_v7().to_string(),
+            ..Default::default()
+        };
+        let published = session.ask(|asked: Asked| {
+            let request = asked.request(request.clone());
+            async move { CapacityServiceClient::new(asked.channel).publish_schedule(request).await }
+        });
+        published.await?;
+    }
+    Ok(())
+}
+
+fn shift(weekly: &WeeklyPattern, first_date: String) -> Shift {
+    let days = (1..).zip(Weekday::ALL).filter(|(_, day)| weekly.days.has(*day));
+    Shift {
+        weekdays: days.map(|(number, _)| number).collect(),
+        from_minute: weekly.opening.second_of_day() / 60,
+        until_minute: weekly.closing.second_of_day() / 60,
+        slot_minutes: weekly.length_seconds / 60,
+        buffer_minutes: (weekly.step_seconds - weekly.length_seconds) / 60,
+        capacity: weekly.capacity.into(),
+        first_date,
+        // The manual's examples work on any day.
+        on_holidays: true,
+        ..Default::default()
+    }
+}

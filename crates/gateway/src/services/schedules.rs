@@ -1,0 +1,275 @@
+//! A clinic's hours: local times become moments here, and a change is tried before it is proposed.
+
+use crate::admission::Call;
+use crate::changing::Changing;
+use crate::complaint::Complaint;
+use crate::edge::Edge;
+use crate::limits::AFFECTED_MAX;
+use crate::relation::Touched;
+use crate::slots::zone_of;
+use calendar::schedule::{lay_out, overlap};
+use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
+use ledger::acts::PutSchedule;
+use ledger::words::{
+    CommitmentId, Day, Moment, RequestId, Revision, Schedule, ServiceId, Shift, SlotId, Text,
+    Timetable,
+};
+use ledger::{Act, Refusal, View};
+use replica::Consistency;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use wire::{FieldError, Problem, commitment, names, request, schedule, time, v1};
+
+/// What every change of hours says.
+struct Terms<'a> {
+    service: &'a str,
+    preview: bool,
+    strand: bool,
+}
+
+/// What a change of hours starts from.
+struct Before {
+    schedule: Option<Schedule>,
+    today: Day,
+    /// Whether this very request was answered already.
+    repeated: bool,
+}
+
+/// Replaces the usual hours of a service.
+pub(super) async fn publish(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::PublishScheduleRequest,
+) -> Result<v1::ScheduleResponse, Complaint> {
+    let terms = Terms { service: &asked.service, preview: asked.preview, strand: asked.strand };
+    let edit = |before: Before| {
+        let schedule = schedule::published(asked, before.schedule)?;
+        apart("shifts", &schedule.shifts, before.today)?;
+        Ok(schedule)
+    };
+    change(edge, call, asked, terms, edit).await
+}
+
+/// Adds a closure or an extra session, or removes one.
+pub(super) async fn except(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::ExceptScheduleRequest,
+) -> Result<v1::ScheduleResponse, Complaint> {
+    let terms = Terms { service: &asked.service, preview: asked.preview, strand: asked.strand };
+    let edit = |before: Before| {
+        let wrong = |problem| FieldError::new("exception", problem);
+        let given = asked.exception.as_ref().ok_or_else(|| wrong(Problem::Missing))?;
+        let read = schedule::exception(given, before.today);
+        let (when, extra) = read.map_err(|error| error.within("exception"))?;
+        let known = before.schedule.ok_or(Refusal::NoSchedule)?;
+        let mut hours = known.clone();
+        hours.closures.retain(|closure| *closure != when);
+        hours.extras.retain(|extra| schedule::when(extra) != when);
+        match (asked.remove, extra) {
+            (false, Some(extra)) => hours.extras.push(extra),
+            (false, None) => hours.closures.push(when),
+            (true, _) if hours == known && !before.repeated => {
+                let es = "no existe; indica sus días y horas como los muestra el horario".into();
+                let en = "does not exist; give its days and hours as the schedule shows".into();
+                return Err(wrong(Problem::Unfit { es, en }).into());
+            }
+            (true, _) => {}
+        }
+        apart("exception", &hours.extras, before.today)?;
+        Ok(hours)
+    };
+    change(edge, call, asked, terms, edit).await
+}
+
+/// Computes the slots ahead again, from the same hours.
+pub(super) async fn recompute(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::RecomputeScheduleRequest,
+) -> Result<v1::ScheduleResponse, Complaint> {
+    let terms = Terms { service: &asked.service, preview: asked.preview, strand: asked.strand };
+    change(edge, call, asked, terms, |before| Ok(before.schedule.ok_or(Refusal::NoSchedule)?)).await
+}
+
+/// The hours of a facility's services.
+pub(super) async fn of_facility(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::GetSchedulesRequest,
+) -> Result<v1::GetSchedulesResponse, Complaint> {
+    let view = edge.read(call, asked.consistency.as_ref()).await?;
+    let facility = view.facility(names::facility(&view, "parent", &asked.parent)?);
+    let services = facility.into_iter().flat_map(|facility| &facility.services);
+    let schedules = services.filter_map(|(_, id)| message(&view, *id, edge.now(&view))).collect();
+    Ok(v1::GetSchedulesResponse { schedules, revision: view.revision().0 })
+}
+
+/// Refuses shifts that are held at the same time.
+fn apart(field: &str, shifts: &[Shift], today: Day) -> Result<(), FieldError> {
+    let Some((both, date)) = overlap(shifts, today) else { return Ok(()) };
+    let [one, other] = both
+        .map(|at| shifts[at].from_minute)
+        .map(|minute| format!("{}:{:02}", minute / 60, minute % 60));
+    let es = format!(
+        "los turnos de las {one} y las {other} se enciman el {date}; sepáralos, o da uno solo con \
+         más cupo"
+    );
+    let en = format!(
+        "the shifts from {one} and from {other} overlap on {date}; part them, or give one with \
+         more capacity"
+    );
+    Err(FieldError::new(field, Problem::Unfit { es, en }))
+}
+
+async fn change(
+    edge: &Edge,
+    call: &Call,
+    asked: &impl Changing,
+    terms: Terms<'_>,
+    edit: impl FnOnce(Before) -> Result<Schedule, Complaint>,
+) -> Result<v1::ScheduleResponse, Complaint> {
+    let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
+    let id = names::service(&view, "service", terms.service)?;
+    let service = view.service(id).ok_or(Refusal::UnknownService)?;
+    edge.own(call, &view, &Touched::Facility(service.facility))?;
+    let (zone, now) = (zone_of(&view, service)?, edge.now(&view));
+    let today = zone.local(now).date.day();
+    let request = request::uuid("request_id", asked.request_id()).map(RequestId::Unique);
+    let repeated = request.is_ok_and(|request| view.receipt(&request).is_some());
+    let known = service.timetable.0.as_ref();
+    let mut schedule =
+        edit(Before { schedule: known.map(|known| known.schedule.clone()), today, repeated })?;
+    // Those of yesterday may reach over midnight.
+    let yesterday = Day(today.0.saturating_sub(1));
+    schedule.closures.retain(|closure| closure.last >= yesterday);
+    schedule.extras.retain(|extra| extra.last >= yesterday);
+
+    let (seen, strands) = (Arc::clone(&view), terms.strand);
+    let tried = tokio::task::spawn_blocking(move || {
+        let act = act(&seen, id, schedule, zone, now).ok_or(Refusal::Internal)?;
+        let trial = seen.after(Act::PutSchedule(act.clone()), now)?;
+        Ok::<_, Refusal>((PutSchedule { strands, ..act }, Arc::new(trial)))
+    });
+    let (act, mut after) = tried.await.map_err(|_| Refusal::Internal)??;
+    let mut revision = view.revision();
+    if !terms.preview {
+        // The ledger knows no clocks: it only sees who loses their slot.
+        act.judge_stranded(moved(&view, &view, id, zone, now).into_keys().collect())?;
+        revision =
+            edge.change(call, asked, |_, _| Ok(Act::PutSchedule(act.clone()))).await?.revision;
+        after = edge.at_least(call, revision).await.unwrap_or(after);
+    }
+    let [was, is] = [&view, &after].map(|view| in_use(view, id, now));
+    let (affected, total) = affected(edge, call, &after, id, &moved(&view, &after, id, zone, now));
+    let counted = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
+    Ok(v1::ScheduleResponse {
+        schedule: message(&after, id, now),
+        opened: counted(is.difference(&was).count()),
+        removed: counted(was.difference(&is).count()),
+        affected,
+        affected_total: counted(total),
+        revision: revision.0,
+    })
+}
+
+/// The act that puts hours in force, whoever is booked.
+fn act(
+    view: &View,
+    id: ServiceId,
+    schedule: Schedule,
+    zone: Zone,
+    now: Moment,
+) -> Option<PutSchedule> {
+    let known = view.service(id)?.timetable.0.as_ref();
+    let open = known.map_or(Moment::ZERO, |known| known.horizon.until);
+    let version = known.map_or(Revision::ZERO, |known| known.version);
+    let (horizon, shapes) = lay_out(&schedule, zone, now, open).ok()?;
+    let (zone, zone_data) = (Text::new(zone.name()).ok()?, Text::new(TZ_DATA_VERSION).ok()?);
+    let timetable = Arc::new(Timetable { schedule, zone, zone_data, horizon, version });
+    Some(PutSchedule { service: id, timetable, shapes, strands: true })
+}
+
+/// The slots of a service that lie ahead and are not blocked.
+fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
+    let mut found = BTreeSet::new();
+    for id in view.service(id).into_iter().flat_map(|service| service.agendas.iter()) {
+        let Some(agenda) = view.agenda(*id) else { continue };
+        let ahead = crate::slots::between(*id, agenda, now, Moment::MAX).map(|(_, slot)| slot);
+        found.extend(ahead.filter(|slot| !agenda.blocked.contains(&slot.index)));
+    }
+    found
+}
+
+/// The appointments ahead at which clocks show another hour than they were taken to `before`, each
+/// with the moment at which they show that hour.
+fn moved(
+    before: &View,
+    view: &View,
+    id: ServiceId,
+    zone: Zone,
+    now: Moment,
+) -> BTreeMap<CommitmentId, Moment> {
+    let known = before.service(id).and_then(|service| service.timetable.0.as_ref());
+    let live = view.service(id).into_iter().flat_map(|service| view.live_of(service));
+    let moved = live.filter_map(|id| {
+        let start = view.start_of(view.commitment(id)?.place);
+        let offset = known?.horizon.offset_at(start)?;
+        if start <= now || offset == zone.local(start).offset_seconds {
+            return None;
+        }
+        let told = Zone::UTC
+            .local(Moment::from_seconds(start.seconds().checked_add_signed(offset.into())?));
+        Some((id, zone.moment_or_next(told.date, told.time).ok()?))
+    });
+    moved.collect()
+}
+
+/// Who must be told, by time, and how many they are.
+fn affected(
+    edge: &Edge,
+    call: &Call,
+    view: &View,
+    id: ServiceId,
+    moved: &BTreeMap<CommitmentId, Moment>,
+) -> (Vec<v1::AffectedBooking>, usize) {
+    let live = view.service(id).into_iter().flat_map(|service| view.live_of(service));
+    let mut found: Vec<_> = live.filter_map(|id| Some((id, view.commitment(id)?))).collect();
+    found.retain(|(id, known)| moved.contains_key(id) || view.is_stranded(known));
+    found.sort_by_key(|(id, known)| (view.start_of(known.place), *id));
+    let total = found.len();
+    found.truncate(AFFECTED_MAX);
+    edge.listed(call, found.iter().filter_map(|(_, known)| known.person));
+    let told = found.iter().map(|(id, known)| v1::AffectedBooking {
+        booking: Some(commitment::message(view, *id, known)),
+        same_clock_time: moved.get(id).copied().and_then(time::timestamp),
+    });
+    (told.collect(), total)
+}
+
+fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
+    let service = view.service(id)?;
+    let (known, zone) = (service.timetable.0.as_ref()?, zone_of(view, service).ok()?);
+    // The horizon is a midnight, or near one after a change of zone: noon is surely the day before.
+    let noon = Moment::from_seconds(known.horizon.until.seconds().saturating_sub(12 * 3_600));
+    let [today, last] = [now, noon].map(|moment| zone.local(moment).date);
+    let holidays = (today.day().0..=last.day().0).filter_map(|day| {
+        let date = LocalDate::of(Day(day));
+        let found = holiday(date)?;
+        Some(v1::Holiday {
+            date: date.to_string(),
+            display_name: found.name.to_owned(),
+            source: found.source(),
+        })
+    });
+    Some(v1::Schedule {
+        service: names::service_name(view, id),
+        open_date: last.to_string(),
+        release_time: time::timestamp(known.horizon.next),
+        time_zone: known.zone.to_string(),
+        zone_data: known.zone_data.to_string(),
+        outdated: (&*known.zone, &*known.zone_data) != (zone.name(), TZ_DATA_VERSION),
+        holidays: holidays.collect(),
+        ..schedule::message(&known.schedule)
+    })
+}

@@ -1,0 +1,191 @@
+//! Fitting the agendas of a service to its hours, slot by slot.
+//!
+//! A slot that the hours still have keeps its name and its bookings. One that somebody has booked
+//! also keeps its room; more room at its time is a second slot. A time that was closed by hand
+//! stays closed, however it is cut into slots.
+
+use super::PublishAgenda;
+use super::block_slots::runs;
+use crate::limits::{AGENDAS_PER_SERVICE_MAX, OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
+use crate::state::{State, Step};
+use crate::words::{
+    Agenda, AgendaId, AgendaShape, CommitmentId, FacilityId, Horizon, Moment, Opening, Place,
+    ServiceId, Status,
+};
+use crate::{Bound, Happening, Refusal, Scheduled};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+/// What has to change so that a service has the slots of its hours.
+pub(super) struct Fitting {
+    service: ServiceId,
+    facility: FacilityId,
+    /// The slots of the hours, in order.
+    wanted: Vec<Wanted>,
+    changes: BTreeMap<AgendaId, Change>,
+    new: Vec<AgendaShape>,
+}
+
+struct Wanted {
+    /// With the room that no agenda has yet.
+    slot: Opening,
+    /// Whether its time was closed by hand.
+    closed: bool,
+}
+
+/// What becomes of an agenda that there is.
+#[derive(Default)]
+struct Change {
+    dropped: Vec<u16>,
+    restored: Vec<u16>,
+    /// Those that are restored at a time that was closed by hand.
+    closed: Vec<u16>,
+    withdrawn: bool,
+}
+
+impl Fitting {
+    /// Slots that begin after now and before `replaced` give way to the hours; the hours give way
+    /// to all others. Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    pub fn plan(
+        step: &Step<'_>,
+        service: ServiceId,
+        (horizon, shapes): (&Horizon, &[AgendaShape]),
+        replaced: Moment,
+    ) -> Result<Self, Refusal> {
+        let known = step.state.clinic(service)?;
+        let wanted = wanted(service, horizon, shapes, step.moment)?;
+        let (facility, changes, new) = (known.facility, BTreeMap::new(), Vec::new());
+        let mut plan = Self { service, facility, wanted, changes, new };
+        let agenda = |id: &AgendaId| Some((*id, step.state.agendas.get(u64::from(id.0))?));
+        let agendas: Vec<_> = known.agendas.iter().filter_map(agenda).collect();
+        let mut replaceable = Vec::new();
+        for (id, agenda) in &agendas {
+            for (index, slot) in (0..).zip(agenda.shape.openings()) {
+                let stays = slot.start <= step.moment || slot.start >= replaced;
+                if !agenda.is_dropped(index) {
+                    plan.mind(slot, stays, agenda.blocked.contains(&index));
+                }
+                replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
+            }
+        }
+        // What is booked goes first, and then what is in use.
+        replaceable.sort_by_key(|(_, agenda, index, _)| {
+            (agenda.taken[usize::from(*index)] == 0, agenda.is_dropped(*index))
+        });
+        for (id, agenda, index, slot) in replaceable {
+            plan.compare(id, agenda, index, slot);
+        }
+        for (id, agenda) in &agendas {
+            let Some(change) = plan.changes.get_mut(id) else { continue };
+            for slots in [&mut change.dropped, &mut change.restored, &mut change.closed] {
+                slots.sort_unstable();
+            }
+            let before = agenda.dropped.0.as_ref().map_or(0, |dropped| dropped.slots.len());
+            let dropped = before + change.dropped.len() - change.restored.len();
+            change.withdrawn = dropped == agenda.taken.len() && agenda.live.is_empty();
+        }
+        let missing = plan.wanted.iter().map(|wanted| wanted.slot);
+        plan.new = AgendaShape::of(missing.filter(|slot| slot.capacity > 0));
+        let withdrawn = plan.changes.values().filter(|change| change.withdrawn).count();
+        if agendas.len() - withdrawn + plan.new.len() > AGENDAS_PER_SERVICE_MAX {
+            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+        }
+        Ok(plan)
+    }
+
+    /// Notes what a slot that there is means for those that are wanted at its time.
+    fn mind(&mut self, slot: Opening, stays: bool, closed: bool) {
+        let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
+        for wanted in self.wanted[first..].iter_mut().take_while(|one| one.slot.start < slot.end) {
+            wanted.closed |= closed;
+            if stays {
+                wanted.slot.capacity = 0;
+            }
+        }
+    }
+
+    fn find(&self, slot: Opening) -> Option<usize> {
+        let time = |wanted: &Wanted| (wanted.slot.start, wanted.slot.end);
+        self.wanted.binary_search_by_key(&(slot.start, slot.end), time).ok()
+    }
+
+    fn compare(&mut self, id: AgendaId, agenda: &Agenda, index: u16, slot: Opening) {
+        let (booked, was_dropped) =
+            (agenda.taken[usize::from(index)] > 0, agenda.is_dropped(index));
+        let wanted = self.find(slot).map(|at| &mut self.wanted[at]);
+        let change = self.changes.entry(id).or_default();
+        match wanted.filter(|wanted| booked || wanted.slot.capacity == slot.capacity) {
+            Some(wanted) => {
+                wanted.slot.capacity = wanted.slot.capacity.saturating_sub(slot.capacity);
+                change.restored.extend(was_dropped.then_some(index));
+                change.closed.extend((was_dropped && wanted.closed).then_some(index));
+            }
+            None => change.dropped.extend((!was_dropped).then_some(index)),
+        }
+    }
+
+    /// The holds and bookings that have a place now, and would not.
+    pub fn stranded(&self, state: &State) -> Vec<CommitmentId> {
+        let mut found = Vec::new();
+        for (id, change) in &self.changes {
+            let Some(agenda) = state.agendas.get(u64::from(id.0)) else { continue };
+            let loses = |index| {
+                change.dropped.binary_search(&index).is_ok() && !agenda.blocked.contains(&index)
+            };
+            found.extend(agenda.live.iter().filter(|id| {
+                let waits = state.commitments.get(id.0).filter(|one| one.status != Status::Arrived);
+                waits.is_some_and(|one| matches!(one.place, Place::Slot(slot) if loses(slot.index)))
+            }));
+        }
+        found.sort_unstable();
+        found
+    }
+
+    pub fn write(&self, step: &mut Step<'_>) {
+        for (&agenda, change) in &self.changes {
+            if change.withdrawn {
+                step.withdraw(agenda);
+                step.happened(Some(self.facility), Happening::AgendaWithdrawn { agenda });
+                continue;
+            }
+            for (slots, dropped) in [(&change.dropped, true), (&change.restored, false)] {
+                for (first, count) in runs(slots) {
+                    let known =
+                        step.scheduled(Scheduled::SlotsDropped { agenda, first, count, dropped });
+                    assert!(known, "an agenda was lost between plan and change");
+                }
+            }
+            step.block(agenda, &change.closed, true);
+        }
+        for &shape in &self.new {
+            let agenda = PublishAgenda { service: self.service, shape }.write(step, self.facility);
+            let is_closed = |slot| self.find(slot).is_some_and(|at| self.wanted[at].closed);
+            let closed = (0..).zip(shape.openings()).filter(|(_, slot)| is_closed(*slot));
+            step.block(agenda, &closed.map(|(index, _)| index).collect::<Vec<_>>(), true);
+        }
+    }
+}
+
+/// The slots of these shapes that have not begun.
+fn wanted(
+    service: ServiceId,
+    horizon: &Horizon,
+    shapes: &[AgendaShape],
+    now: Moment,
+) -> Result<Vec<Wanted>, Refusal> {
+    let beyond = Refusal::OutOfBounds { bound: Bound::Schedule };
+    let count: u64 = shapes.iter().map(|shape| u64::from(shape.slots())).sum();
+    if count > SLOTS_PER_SCHEDULE_MAX || horizon.offsets.len() > OFFSETS_MAX {
+        return Err(beyond);
+    }
+    let mut slots = Vec::new();
+    for &shape in shapes {
+        PublishAgenda { service, shape }.judge_shape(now)?;
+        slots.extend(shape.openings().filter(|slot| slot.start > now));
+    }
+    let within = slots.last().is_none_or(|last| last.start < horizon.until);
+    if !within || !slots.is_sorted_by(|one, next| one.end <= next.start) {
+        return Err(beyond);
+    }
+    Ok(slots.into_iter().map(|slot| Wanted { slot, closed: false }).collect())
+}

@@ -1,0 +1,66 @@
+//! Say the hours of a service.
+
+use super::fitting::Fitting;
+use crate::limits::NAMED_COMMITMENTS_MAX;
+use crate::state::Step;
+use crate::words::{AgendaShape, CommitmentId, Revision, ServiceId, Timetable};
+use crate::{Bound, Done, Refusal, Scheduled};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
+
+/// Replaces the hours of a service, and with them its slots up to their horizon, in one commit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PutSchedule {
+    /// Of which service.
+    pub service: ServiceId,
+    /// The hours, with the version that they replace; 0 where there were none.
+    pub timetable: Arc<Timetable>,
+    /// Their slots, in the order of time.
+    pub shapes: Vec<AgendaShape>,
+    /// Whether bookings may lose their slots.
+    pub strands: bool,
+}
+
+/// A repeated request is known by what it asks: its slots are computed anew each time.
+impl Hash for PutSchedule {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.service, &self.timetable.schedule, self.strands).hash(state);
+    }
+}
+
+impl PutSchedule {
+    /// Refusals, in order: those of a [clinic](crate::state::State::clinic),
+    /// [`Refusal::ScheduleMoved`], [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`],
+    /// [`Refusal::WouldStrand`].
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let (service, said) = (self.service, &*self.timetable);
+        let known = step.state.clinic(service)?.timetable.0.as_ref();
+        if known.map_or(Revision::ZERO, |known| known.version) != said.version {
+            return Err(Refusal::ScheduleMoved);
+        }
+        if !said.schedule.is_bounded() {
+            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+        }
+        let plan = Fitting::plan(step, service, (&said.horizon, &self.shapes), said.horizon.until)?;
+        self.judge_stranded(plan.stranded(step.state))?;
+
+        let timetable = Arc::new(Timetable { version: step.revision, ..said.clone() });
+        step.scheduled(Scheduled::Put { service, timetable });
+        plan.write(step);
+        Ok(Done::Plain)
+    }
+
+    /// Whether these bookings may lose their hour.
+    ///
+    /// # Errors
+    /// [`Refusal::WouldStrand`], where there are any and nobody agreed to it.
+    pub fn judge_stranded(&self, mut named: Vec<CommitmentId>) -> Result<(), Refusal> {
+        if self.strands || named.is_empty() {
+            return Ok(());
+        }
+        let count = u32::try_from(named.len()).unwrap_or(u32::MAX);
+        named.truncate(NAMED_COMMITMENTS_MAX);
+        Err(Refusal::WouldStrand { count, named })
+    }
+}

@@ -1,0 +1,39 @@
+//! Open more days of a service's hours.
+
+use super::fitting::Fitting;
+use crate::state::Step;
+use crate::words::{AgendaShape, Horizon, Moment, Revision, ServiceId};
+use crate::{Done, Refusal, Scheduled};
+use alloc::vec::Vec;
+
+/// Moves the horizon of a service forward: once, and not before its time, however often it is
+/// proposed. It only adds slots, and none where the service has one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RollSchedule {
+    /// Of which service.
+    pub service: ServiceId,
+    /// The version of the hours from which it was computed.
+    pub version: Revision,
+    /// The new horizon.
+    pub horizon: Horizon,
+    /// The slots between the old one and the new one, in the order of time.
+    pub shapes: Vec<AgendaShape>,
+}
+
+impl RollSchedule {
+    /// Refusals, in order: those of a [clinic](crate::state::State::clinic),
+    /// [`Refusal::NoSchedule`], [`Refusal::ScheduleMoved`] also before its time,
+    /// [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let service = self.service;
+        let known = step.state.clinic(service)?.timetable.0.as_ref().ok_or(Refusal::NoSchedule)?;
+        if known.version != self.version || step.moment < known.horizon.next {
+            return Err(Refusal::ScheduleMoved);
+        }
+        let plan = Fitting::plan(step, service, (&self.horizon, &self.shapes), Moment::ZERO)?;
+
+        step.scheduled(Scheduled::Rolled { service, horizon: self.horizon.clone() });
+        plan.write(step);
+        Ok(Done::Plain)
+    }
+}

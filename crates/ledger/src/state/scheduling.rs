@@ -1,0 +1,68 @@
+//! Writing what happens at a service with appointments. Each event says all of its change, so acts
+//! and a restoration from the journal write by the same code.
+
+use super::{State, Step};
+use crate::words::{AgendaId, FacilityId, Service, ServiceId};
+use crate::{Happening, Refusal, Scheduled};
+use alloc::sync::Arc;
+use core::ops::Range;
+
+impl State {
+    /// A service with appointments that takes part. Refusals, in order:
+    /// [`Refusal::UnknownService`], [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`],
+    /// [`Refusal::WrongKind`].
+    pub fn clinic(&self, id: ServiceId) -> Result<&Service, Refusal> {
+        let service = self.open_service(id)?;
+        if service.profile.kind.is_bed() { Err(Refusal::WrongKind) } else { Ok(service) }
+    }
+}
+
+impl Step<'_> {
+    /// Makes it so, and records it. Says whether what it is about is known.
+    pub fn scheduled(&mut self, what: Scheduled) -> bool {
+        let revision = self.revision;
+        let facility = match &what {
+            Scheduled::Put { service, timetable } => {
+                self.at_service(*service, |known| known.timetable.0 = Some(Arc::clone(timetable)))
+            }
+            Scheduled::Rolled { service, horizon } => self.at_service(*service, |known| {
+                if let Some(timetable) = known.timetable.0.as_mut().map(Arc::make_mut) {
+                    (timetable.horizon, timetable.version) = (horizon.clone(), revision);
+                }
+            }),
+            Scheduled::SlotsDropped { agenda, first, count, dropped } => {
+                self.drop_slots(*agenda, *first..first.saturating_add(*count), *dropped)
+            }
+        };
+        self.happened(facility, Happening::Scheduled(what));
+        facility.is_some()
+    }
+
+    fn at_service(
+        &mut self,
+        id: ServiceId,
+        change: impl FnOnce(&mut Service),
+    ) -> Option<FacilityId> {
+        self.state.services.update(u64::from(id.0), |service| {
+            change(service);
+            service.facility
+        })
+    }
+
+    fn drop_slots(&mut self, id: AgendaId, slots: Range<u16>, dropped: bool) -> Option<FacilityId> {
+        let (service, facility) = self.state.agendas.update(u64::from(id.0), |agenda| {
+            let mut known = agenda.dropped.0.take().unwrap_or_default();
+            for set in [&mut known.slots, &mut agenda.blocked] {
+                if dropped {
+                    set.extend(slots.clone());
+                } else {
+                    set.retain(|slot| !slots.contains(slot));
+                }
+            }
+            agenda.dropped.0 = (!known.slots.is_empty()).then_some(known);
+            (agenda.service, agenda.facility)
+        })?;
+        self.state.find_opening(service, self.moment);
+        Some(facility)
+    }
+}

@@ -1,0 +1,37 @@
+//! The verbs of clinics. Slots are given by the hours at which they begin: `hours SERVICE 1 2 3`.
+
+use super::{BEGINNING, Script, number};
+use crate::Act;
+use crate::acts::*;
+use crate::words::*;
+use alloc::collections::BTreeMap;
+use alloc::sync::Arc;
+
+pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> Option<Act> {
+    let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
+    let hour = |hour: u64| Moment::from_seconds(BEGINNING + 3_600 * hour);
+    let service = script.service(words[1]);
+    let starts = words[2..].iter().map(|word| hour(number(word)));
+    let shapes = || {
+        let (length, capacity) = (option("length", 3_600), option("cap", 1) as u8);
+        AgendaShape::of(starts.clone().map(|start| Opening {
+            start,
+            end: start.plus_seconds(length),
+            capacity,
+        }))
+    };
+    let known = script.ledger.service(service).and_then(|known| known.timetable.0.as_ref());
+    let version = Revision(option("version", known.map_or(0, |known| known.version.0)));
+    let (until, next) = (hour(option("until", 24)), hour(option("next", 1)));
+    let horizon = Horizon { until, next, ..Horizon::default() };
+    Some(match words[0] {
+        "hours" => Act::PutSchedule(PutSchedule {
+            service,
+            timetable: Arc::new(Timetable { horizon, version, ..Timetable::default() }),
+            shapes: shapes(),
+            strands: options.contains_key("strand"),
+        }),
+        "roll" => Act::RollSchedule(RollSchedule { service, version, horizon, shapes: shapes() }),
+        _ => return None,
+    })
+}

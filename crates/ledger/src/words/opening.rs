@@ -1,0 +1,60 @@
+//! Slots one by one, as hours are compared with agendas.
+
+use super::{AgendaShape, Moment};
+use crate::limits::SLOTS_PER_AGENDA_MAX;
+use alloc::vec::Vec;
+
+/// One slot that belongs to no agenda yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Opening {
+    /// When it begins.
+    pub start: Moment,
+    /// When it ends.
+    pub end: Moment,
+    /// People it has room for.
+    pub capacity: u8,
+}
+
+impl AgendaShape {
+    /// Its slots, in order.
+    pub fn openings(self) -> impl Iterator<Item = Opening> {
+        (0..u16::try_from(self.slots()).unwrap_or(u16::MAX)).map(move |index| Opening {
+            start: self.slot_start(index),
+            end: self.slot_end(index),
+            capacity: self.capacity,
+        })
+    }
+
+    /// Slots that follow each other, as agendas: one for each row of equal slots that are equally
+    /// far apart.
+    pub fn of(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
+        let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
+        let mut shapes: Vec<Self> = Vec::new();
+        for Opening { start, end, capacity } in openings {
+            let length_seconds = seconds(end, start);
+            if let Some(last) = shapes.last_mut() {
+                let step_seconds =
+                    if last.columns == 1 { seconds(start, last.start) } else { last.step_seconds };
+                let longer = Self { step_seconds, columns: last.columns + 1, ..*last };
+                if (last.length_seconds, last.capacity) == (length_seconds, capacity)
+                    && longer.slot_start(last.columns) == start
+                    && longer.slots() <= SLOTS_PER_AGENDA_MAX
+                {
+                    *last = longer;
+                    continue;
+                }
+            }
+            let (step_seconds, columns, row_seconds, rows) = (length_seconds, 1, 0, 1);
+            shapes.push(Self {
+                start,
+                step_seconds,
+                length_seconds,
+                columns,
+                row_seconds,
+                rows,
+                capacity,
+            });
+        }
+        shapes
+    }
+}

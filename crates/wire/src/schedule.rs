@@ -1,0 +1,202 @@
+//! A clinic's hours, from messages and back.
+
+use crate::input::{FieldError, Problem};
+use crate::{booking, time, v1};
+use ledger::limits::{SHIFTS_MAX, SLOT_CAPACITY_MAX};
+use ledger::words::{Closure, Day, Schedule, Shift};
+
+/// Days ahead that can be booked where a clinic does not say.
+const HORIZON_DAYS_DEFAULT: u16 = 90;
+/// Days ahead that can be booked at most: a yearly check-up.
+pub const HORIZON_DAYS_MAX: u16 = 366;
+/// When one more day opens where a clinic does not say: nobody should stay up for midnight.
+const RELEASE_MINUTE_DEFAULT: u16 = 7 * 60;
+const DAY_MINUTES: u16 = 24 * 60;
+const YEAR_WEEKS: u16 = 52;
+
+/// The hours after a publication.
+///
+/// # Errors
+/// When a field is missing or out of its bounds.
+pub fn published(
+    given: &v1::PublishScheduleRequest,
+    known: Option<Schedule>,
+) -> Result<Schedule, FieldError> {
+    booking::count("shifts", given.shifts.len(), SHIFTS_MAX)?;
+    let mut schedule = known.unwrap_or_else(|| Schedule {
+        horizon_days: HORIZON_DAYS_DEFAULT,
+        release_minute: RELEASE_MINUTE_DEFAULT,
+        ..Schedule::default()
+    });
+    let read = |(index, given)| shift(given).map_err(|error| error.item("shifts", index));
+    schedule.shifts = given.shifts.iter().enumerate().map(read).collect::<Result<_, _>>()?;
+    if let Some(days) = given.horizon_days {
+        schedule.horizon_days = within("horizon_days", days, 1, HORIZON_DAYS_MAX)?;
+    }
+    if let Some(minute) = given.release_minute {
+        schedule.release_minute = within("release_minute", minute, 0, DAY_MINUTES - 1)?;
+    }
+    Ok(schedule)
+}
+
+/// Hours that repeat.
+///
+/// # Errors
+/// When a field is missing or out of its bounds.
+pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
+    if given.weekdays.is_empty() {
+        return Err(FieldError::new("weekdays", Problem::Missing));
+    }
+    if given.every_weeks > 1 && given.first_date.is_empty() {
+        return Err(FieldError::new("first_date", Problem::Missing));
+    }
+    let Closure { first, last, from_minute, until_minute } = span(given)?;
+    let open = (until_minute + DAY_MINUTES - from_minute - 1) % DAY_MINUTES + 1;
+    let slot_minutes = within("slot_minutes", given.slot_minutes, 1, open)?;
+    Ok(Shift {
+        weekdays: bits("weekdays", &given.weekdays, 7)?,
+        from_minute,
+        until_minute,
+        slot_minutes,
+        buffer_minutes: within(
+            "buffer_minutes",
+            given.buffer_minutes,
+            0,
+            DAY_MINUTES - slot_minutes,
+        )?,
+        capacity: within("capacity", given.capacity.max(1), 1, SLOT_CAPACITY_MAX.into())? as u8,
+        every_weeks: within("every_weeks", given.every_weeks.max(1), 1, YEAR_WEEKS)? as u8,
+        month_weeks: bits("month_weeks", &given.month_weeks, 5)?,
+        first,
+        last,
+        on_holidays: given.on_holidays,
+    })
+}
+
+/// The days and hours of an exception, and its session unless it is a closure.
+///
+/// # Errors
+/// When a field is missing or out of its bounds, or its days are over.
+pub fn exception(
+    given: &v1::ScheduleException,
+    today: Day,
+) -> Result<(Closure, Option<Shift>), FieldError> {
+    let v1::ScheduleException {
+        first_date,
+        last_date,
+        from_minute,
+        until_minute,
+        slot_minutes,
+        capacity,
+    } = given.clone();
+    if first_date.is_empty() {
+        return Err(FieldError::new("first_date", Problem::Missing));
+    }
+    let (ends, last_date) = if last_date.is_empty() {
+        ("first_date", first_date.clone())
+    } else {
+        ("last_date", last_date)
+    };
+    let session = v1::Shift {
+        weekdays: (1..=7).collect(),
+        on_holidays: true,
+        first_date,
+        last_date,
+        from_minute,
+        until_minute,
+        slot_minutes,
+        capacity,
+        ..Default::default()
+    };
+    let when = span(&session)?;
+    not_before(ends, when.last, today)?;
+    Ok((when, (slot_minutes > 0 || capacity > 0).then(|| shift(&session)).transpose()?))
+}
+
+fn span(given: &v1::Shift) -> Result<Closure, FieldError> {
+    let first = match given.first_date.as_str() {
+        "" => Day(0),
+        date => time::day("first_date", date)?,
+    };
+    let last = time::day("last_date", &given.last_date)?;
+    not_before("last_date", last, first)?;
+    let from_minute = within("from_minute", given.from_minute, 0, DAY_MINUTES - 1)?;
+    let until_minute = within("until_minute", given.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
+    Ok(Closure { first, last, from_minute, until_minute })
+}
+
+fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
+    if given >= least {
+        return Ok(());
+    }
+    let [given, least] = [given, least].map(time::day_text);
+    let es = format!("es {given}; indica {least} o un día posterior");
+    let en = format!("is {given}; give {least} or a later day");
+    Err(FieldError::new(field, Problem::Unfit { es, en }))
+}
+
+/// A small number within its bounds.
+///
+/// # Errors
+/// When it is not.
+pub fn within(field: &str, given: impl Into<i64>, min: u16, max: u16) -> Result<u16, FieldError> {
+    let given = given.into();
+    let problem = Problem::Range { given, min: min.into(), max: max.into() };
+    let fits = u16::try_from(given).ok().filter(|number| (min..=max).contains(number));
+    fits.ok_or_else(|| FieldError::new(field, problem))
+}
+
+/// A bit for each of these numbers, which count from 1.
+fn bits(field: &str, given: &[impl Into<i64> + Copy], max: u16) -> Result<u8, FieldError> {
+    given.iter().try_fold(0, |bits, number| Ok(bits | 1 << (within(field, *number, 1, max)? - 1)))
+}
+
+fn numbers<T: From<u8>>(bits: u8) -> Vec<T> {
+    (0..7_u8).filter(|bit| bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
+}
+
+/// The days and hours of an extra session.
+#[must_use]
+pub const fn when(extra: &Shift) -> Closure {
+    let Shift { first, last, from_minute, until_minute, .. } = *extra;
+    Closure { first, last, from_minute, until_minute }
+}
+
+/// What a clinic said, without what only a calendar knows.
+#[must_use]
+pub fn message(schedule: &Schedule) -> v1::Schedule {
+    let exception = |when: Closure, slot_minutes: u16, capacity: u8| v1::ScheduleException {
+        first_date: time::day_text(when.first),
+        last_date: time::day_text(when.last),
+        from_minute: when.from_minute.into(),
+        until_minute: when.until_minute.into(),
+        slot_minutes: slot_minutes.into(),
+        capacity: capacity.into(),
+    };
+    let closures = schedule.closures.iter().map(|closure| exception(*closure, 0, 0));
+    let extras =
+        schedule.extras.iter().map(|one| exception(when(one), one.slot_minutes, one.capacity));
+    v1::Schedule {
+        shifts: schedule.shifts.iter().map(shift_message).collect(),
+        exceptions: closures.chain(extras).collect(),
+        horizon_days: schedule.horizon_days.into(),
+        release_minute: schedule.release_minute.into(),
+        ..Default::default()
+    }
+}
+
+fn shift_message(shift: &Shift) -> v1::Shift {
+    v1::Shift {
+        weekdays: numbers(shift.weekdays),
+        from_minute: shift.from_minute.into(),
+        until_minute: shift.until_minute.into(),
+        slot_minutes: shift.slot_minutes.into(),
+        buffer_minutes: shift.buffer_minutes.into(),
+        capacity: shift.capacity.into(),
+        every_weeks: shift.every_weeks.into(),
+        month_weeks: numbers(shift.month_weeks),
+        first_date: if shift.first == Day(0) { String::new() } else { time::day_text(shift.first) },
+        last_date: time::day_text(shift.last),
+        on_holidays: shift.on_holidays,
+    }
+}
