@@ -15,6 +15,7 @@
 mod admission;
 mod changes;
 mod changing;
+mod clinics;
 mod complaint;
 mod connections;
 mod disclosure;

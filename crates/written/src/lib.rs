@@ -15,6 +15,7 @@ pub mod import;
 pub mod need;
 mod plain;
 pub mod policy;
+pub mod shifts;
 mod state;
 pub mod table;
 pub mod text;

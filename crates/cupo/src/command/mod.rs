@@ -67,6 +67,7 @@ mod referral;
 mod referral_sheet;
 mod remind;
 mod schedule;
+mod schedule_hours;
 mod server;
 mod snapshot;
 mod snapshot_copy;
