@@ -1,7 +1,7 @@
 //! A clinic's hours as moments: shifts, less holidays and closures, with extra sessions, up to a
 //! horizon.
 
-use crate::limits::PATTERN_DAYS_MAX;
+use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX};
 use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
 };
@@ -53,13 +53,30 @@ fn extend(
     let beyond = Day(next.0.saturating_add(schedule.horizon_days));
     horizon.until = horizon.until.max(at(zone, beyond, 0)?);
     let slots = slots(schedule, zone, from, horizon.until)?;
-    for slot in &slots {
-        let seconds = zone.local(slot.start).offset_seconds;
-        if horizon.offsets.last().is_none_or(|last| last.seconds != seconds) {
-            horizon.offsets.push(Offset { from: slot.start, seconds });
-        }
-    }
+    horizon.offsets.extend(offsets(zone, from, horizon.until));
+    horizon.offsets.dedup_by_key(|offset| offset.seconds);
     Ok((horizon, AgendaShape::of(slots)))
+}
+
+/// What clocks show from one moment to another, also on days without slots: somebody may still be
+/// booked there.
+fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
+    let at = |from| Offset { from, seconds: zone.local(from).offset_seconds };
+    let (mut last, mut found) = (at(from), vec![at(from)]);
+    while last.from < until {
+        let mut next = at(last.from.plus_seconds(DAY_SECONDS.into()).min(until));
+        if next.seconds != last.seconds {
+            // The second of the change is found by halving.
+            while next.from.seconds() - last.from.seconds() > 1 {
+                let half =
+                    at(Moment::from_seconds(last.from.seconds().midpoint(next.from.seconds())));
+                *(if half.seconds == last.seconds { &mut last } else { &mut next }) = half;
+            }
+            found.push(at(Moment::from_seconds(next.from.seconds())));
+        }
+        last = next;
+    }
+    found
 }
 
 /// The slots that begin from one moment on and before another, in order.
@@ -158,6 +175,23 @@ pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> 
     Some(([pair[0].2, pair[1].2], LocalDate::of(pair[1].3)))
 }
 
+/// The visits of a series, at the hour of the first: on these days of the week, or else on its own,
+/// in one of so many weeks.
+pub fn series(
+    zone: Zone,
+    first: Moment,
+    weekdays: u8,
+    every_weeks: u16,
+) -> impl Iterator<Item = Moment> {
+    let local = zone.local(first);
+    let weekdays = if weekdays == 0 { 1 << local.date.weekday() as u8 } else { weekdays };
+    let days = (1..u16::MAX).filter(move |days| (days / 7).is_multiple_of(every_weeks.max(1)));
+    let dates = days.filter_map(move |days| local.date.plus_days(days));
+    let dates = dates.filter(move |date| weekdays & 1 << date.weekday() as u8 != 0);
+    let later = dates.filter_map(move |date| zone.moment_or_next(date, local.time).ok());
+    std::iter::once(first).chain(later)
+}
+
 /// When hours end, in minutes from the midnight before they begin.
 const fn end(from_minute: u16, until_minute: u16) -> u16 {
     if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
@@ -167,7 +201,11 @@ fn clock(minute: u16) -> LocalTime {
     LocalTime::from_second_of_day(60 * u32::from(minute))
 }
 
-fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
+/// The moment of a minute of a day; minutes beyond its end are the next day's.
+///
+/// # Errors
+/// When it lies outside the years that are understood.
+pub fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
     let date = LocalDate::of(Day(day.0.saturating_add(minute / DAY_MINUTES)));
     zone.moment_or_next(date, clock(minute)).map_err(|_| PatternError::OutOfRange)
 }

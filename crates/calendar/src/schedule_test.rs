@@ -104,6 +104,15 @@ fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
 }
 
 #[test]
+fn a_change_of_the_clocks_is_kept_to_the_second_where_there_are_no_slots() {
+    let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
+    let (kept, _) =
+        lay_out(&none, zone, moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
+    let around = ["01:59:59", "03:00"].map(|time| kept.offset_at(moment(zone, "2027-03-14", time)));
+    assert_eq!(around, [Some(-8 * 3_600), Some(-7 * 3_600)]);
+}
+
+#[test]
 fn shifts_overlap_only_where_both_are_held() {
     let today = day("2027-03-01");
     assert_eq!(overlap(&[DAILY, NIGHT], today), None);

@@ -16,7 +16,7 @@ use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Shift};
 
 /// The pause between two clinics, which leaves a small machine to the desks.
-const PAUSE: std::time::Duration = std::time::Duration::from_millis(100);
+const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 
 /// Publishes the hours of a nation that was founded at this moment, one clinic after another.
 pub async fn publish(
@@ -25,7 +25,10 @@ pub async fn publish(
     founded: Moment,
     stop: CancellationToken,
 ) {
-    for one in nation.establishments() {
+    let mut all: Vec<_> = nation.establishments().collect();
+    // The manual's examples are in Oaxaca.
+    all.sort_by_key(|one| one.record.clues.state() != "OC");
+    for one in all {
         match stop.run_until_cancelled(of_clinic(&session, &one, founded)).await {
             Some(Ok(())) => tokio::time::sleep(PAUSE).await,
             // It keeps the slots that it has.

@@ -1,14 +1,17 @@
 //! The worker for clinics, beside the leader: it opens the next day of their hours when that is
-//! due.
+//! due, and offers free slots to those who wait.
 //!
 //! It remembers nothing but where to look next. The ledger refuses what is proposed twice, so a
 //! crash or a new leader does no harm, and days that were missed are opened together.
 
 use crate::edge::Edge;
-use crate::limits::{CLINIC_ACTS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL, PROPOSAL_TIMEOUT};
+use crate::limits::{
+    CLINIC_ACTS_AT_ONCE, CLINIC_TRIALS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL,
+    PROPOSAL_TIMEOUT, WAITER_SLOTS_TRIED,
+};
 use crate::slots::zone_of;
-use ledger::acts::RollSchedule;
-use ledger::words::{Moment, Service, ServiceId};
+use ledger::acts::{LeaveWaiting, OfferPlace, RollSchedule};
+use ledger::words::{Moment, Place, Service, ServiceId, SlotId};
 use ledger::{Act, Command, Outcome, View};
 use replica::Role;
 use std::sync::Arc;
@@ -51,10 +54,13 @@ pub(crate) async fn run(edge: Arc<Edge>) {
 fn look(view: &View, from: ServiceId, now: Moment) -> (Vec<Act>, ServiceId) {
     let (mut found, mut tried) = (Vec::new(), 0);
     for (looked_at, (id, service)) in view.services_from(from).enumerate() {
-        if looked_at == CLINICS_AT_ONCE || tried >= CLINIC_ACTS_AT_ONCE {
+        if looked_at == CLINICS_AT_ONCE
+            || found.len() == CLINIC_ACTS_AT_ONCE
+            || tried >= CLINIC_TRIALS_AT_ONCE
+        {
             return (found, id);
         }
-        let due = roll(view, id, service, now).into_iter();
+        let due = roll(view, id, service, now).into_iter().chain(waiting(view, id, service, now));
         found.extend(due.inspect(|_| tried += 1).find(|act| view.after(act.clone(), now).is_ok()));
     }
     (found, ServiceId(0))
@@ -66,4 +72,35 @@ fn roll(view: &View, id: ServiceId, service: &Service, now: Moment) -> Option<Ac
     let (horizon, shapes) =
         calendar::schedule::roll(&known.schedule, zone, now, &known.horizon).ok()?;
     Some(Act::RollSchedule(RollSchedule { service: id, version: known.version, horizon, shapes }))
+}
+
+/// What may be done for those who wait for a service, in their order.
+fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Act> {
+    let (mut acts, free) = (Vec::new(), std::cell::LazyCell::new(|| free(view, service, now)));
+    for waiter in service.waiters() {
+        let person = waiter.person;
+        if view.waits_in_vain(service, waiter, now) {
+            acts.push(Act::LeaveWaiting(LeaveWaiting { service: id, person }));
+        } else if view.opens(id) < waiter.latest && view.held_for(waiter, now).is_none() {
+            let first = free.partition_point(|(start, _)| *start < waiter.wants_from(now));
+            let suit = free[first..].iter().take_while(|(start, _)| *start < waiter.latest);
+            let new = suit.map(|(_, place)| *place).filter(|place| !waiter.offered.contains(place));
+            acts.extend(
+                new.take(WAITER_SLOTS_TRIED)
+                    .map(|place| Act::OfferPlace(OfferPlace { place, person })),
+            );
+        }
+    }
+    acts
+}
+
+/// The slots of a service that have room, by time.
+fn free(view: &View, service: &Service, now: Moment) -> Vec<(Moment, Place)> {
+    let mut free = Vec::new();
+    for &agenda in service.agendas.iter() {
+        let open = view.agenda(agenda).into_iter().flat_map(|known| known.open(now, Moment::MAX));
+        free.extend(open.map(|(index, start, _)| (start, Place::Slot(SlotId { agenda, index }))));
+    }
+    free.sort_unstable();
+    free
 }

@@ -172,9 +172,13 @@ pub(crate) const REVIEWS_AT_ONCE: usize = 256;
 pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 /// Services of one look: a nation's 310,000 take ten.
 pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
-/// Acts tried in one look. Bookings wait behind those that are proposed, and a year of slots for
-/// each of them fits into one call.
+/// Acts tried in one look: an offer that the law refuses is tried again in every round.
+pub(crate) const CLINIC_TRIALS_AT_ONCE: usize = 4_096;
+/// Acts proposed at once. Bookings wait behind them, and a year of slots for each fits into a call.
 pub(crate) const CLINIC_ACTS_AT_ONCE: usize = 64;
+
+/// Free slots tried for somebody who waits. More than one, since they may have a visit at its time.
+pub(crate) const WAITER_SLOTS_TRIED: usize = 4;
 
 /// Appointments that a change of hours names: what fits into the 4 MiB that clients take.
 pub(crate) const AFFECTED_MAX: usize = 10_000;

@@ -91,6 +91,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (NAMED, &["LookUpRequest"]),
         (PATIENTS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
         (PATIENTS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
+        (PATIENTS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
+        (RECORDS, &["GetWaitingList"]),
         (FACILITY, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
         (FACILITY, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),

@@ -3,7 +3,7 @@
 use crate::relation::{Care, Touched};
 use ledger::acts::{ChangeCredential, Disclose, ErasePerson, LinkPerson, UnlinkPerson};
 use ledger::words::{
-    AgendaId, CommitmentId, FacilityId, JustificationId, Place, ReferralId, ServiceId,
+    AgendaId, CommitmentId, FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
 };
 use ledger::{Act, Refusal, View};
 
@@ -28,7 +28,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel Transfer Correct DecideBooking;
-        booking commitment: AttachEnvelope ShredEnvelope;
+        booking commitment: AttachEnvelope ShredEnvelope Attend;
         // What happens at a facility is its own to say, whoever booked.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral CloseReferral ReturnReferral;
@@ -45,6 +45,9 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
             touched.extend(act.person.map(Touched::Patient));
             touched
         }
+        Act::BookSeries(act) => read.wanted(act.service, act.person)?,
+        Act::JoinWaiting(act) => read.wanted(act.service, Some(act.person))?,
+        Act::LeaveWaiting(act) => vec![waiting(view, act.service, act.person)?],
         Act::RequestReferral(act) => {
             let origin = act.origin.map(Touched::Facility);
             origin.into_iter().chain(act.person.map(Touched::Patient)).collect()
@@ -78,10 +81,25 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         Act::PutInstitution(_) | Act::PutFacility(_) | Act::CloseFacility(_)
         | Act::MergeFacility(_) | Act::CloseService(_) | Act::ReopenFacility(_)
         | Act::ReopenService(_) | Act::ReviewBooking(_) | Act::MakeOffers(_) | Act::PutPolicy(_)
-        | Act::RaiseLevel(_) | Act::HandOut(_) | Act::Tell(_) | Act::Tick => {
+        | Act::RaiseLevel(_) | Act::HandOut(_) | Act::Tell(_) | Act::OfferPlace(_) | Act::Tick => {
             vec![Touched::Everybody]
         }
     ))
+}
+
+/// Somebody's turn on a waiting list. Whether they have one is told to nobody whose it is not.
+///
+/// # Errors
+/// There is no such service.
+pub(crate) fn waiting(view: &View, id: ServiceId, person: PersonId) -> Result<Touched, Refusal> {
+    let service = view.service(id).ok_or(Refusal::UnknownService)?;
+    let author = view.waiter(service, person).map(|waiter| waiter.author);
+    Ok(Touched::Care(Care {
+        person: Some(person),
+        author,
+        at: vec![service.facility],
+        ..Care::default()
+    }))
 }
 
 /// Looks up what an act names.
@@ -103,6 +121,15 @@ impl Reading<'_> {
             Place::Slot(_) => Refusal::UnknownAgenda,
         };
         self.0.service_of(place).map(|(_, service)| service.facility).ok_or(unknown)
+    }
+
+    /// Some place of a service, for somebody.
+    fn wanted(&self, id: ServiceId, person: Option<PersonId>) -> Result<Vec<Touched>, Refusal> {
+        let service = self.0.service(id).ok_or(Refusal::UnknownService)?;
+        Ok([Touched::Place(service.facility)]
+            .into_iter()
+            .chain(person.map(Touched::Patient))
+            .collect())
     }
 
     fn booking(&self, id: CommitmentId) -> Result<Touched, Refusal> {

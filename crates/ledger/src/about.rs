@@ -24,6 +24,7 @@ impl Happening {
             | Self::EnvelopeReleased { commitment, .. }
             | Self::EnvelopeShredded { commitment, .. } => Some(*commitment),
             Self::Referral { step, .. } => step.commitment(),
+            Self::Scheduled(what) => what.commitment(),
             Self::InstitutionPut { .. }
             | Self::FacilityPut { .. }
             | Self::FacilityClosed { .. }
@@ -40,7 +41,6 @@ impl Happening {
             | Self::AgendaPublished { .. }
             | Self::SlotsBlocked { .. }
             | Self::AgendaWithdrawn { .. }
-            | Self::Scheduled(_)
             | Self::Returned { .. }
             | Self::PersonRegistered { .. }
             | Self::PersonLinked { .. }
@@ -78,6 +78,7 @@ impl Happening {
             | Self::Ended { person, .. }
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
+            Self::Scheduled(what) => what.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
             | Self::PersonRegistered { person, .. }
@@ -124,7 +125,6 @@ impl Happening {
             | Self::AgendaPublished { .. }
             | Self::SlotsBlocked { .. }
             | Self::AgendaWithdrawn { .. }
-            | Self::Scheduled(_)
             | Self::Extended { .. }
             | Self::Overdue { .. }
             | Self::Disputed { .. }

@@ -109,6 +109,12 @@ pub enum Bound {
     LoginsEnded = 50,
     /// How many shifts, exceptions or slots the hours of a service have, or their order.
     Schedule = 51,
+    /// How many people wait for one service.
+    Waiters = 52,
+    /// The time within which somebody waits for a slot.
+    WaitingTime = 53,
+    /// How many visits a series has.
+    Visits = 54,
 }
 
 numbered!(Bound:
@@ -118,4 +124,4 @@ numbered!(Bound:
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,
-    LoginsEnded, Schedule);
+    LoginsEnded, Schedule, Waiters, WaitingTime, Visits);

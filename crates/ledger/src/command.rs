@@ -2,15 +2,16 @@
 
 use crate::acts::{
     Acknowledge, AdvanceReferral, AnswerConsentRequest, AnswerOffer, Arrive, AttachEnvelope,
-    BlockSlots, Cancel, ChangeCredential, CloseFacility, CloseReferral, CloseService, Confirm,
-    ConfirmCapacity, Correct, CountBeds, CountersignOrder, DecideBooking, Discharge, Disclose,
-    Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend, FeedAffiliations,
-    Fulfil, GrantConsent, HandOut, Heartbeat, Hold, Justify, LinkPerson, MakeOffers, MergeFacility,
-    MergePersons, NoShow, PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution,
-    PutPolicy, PutSchedule, RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope,
-    ReopenFacility, ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking,
-    RevokeConsent, RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral,
-    UnlinkPerson, WithdrawAgenda,
+    Attend, BlockSlots, BookSeries, Cancel, ChangeCredential, CloseFacility, CloseReferral,
+    CloseService, Confirm, ConfirmCapacity, Correct, CountBeds, CountersignOrder, DecideBooking,
+    Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend,
+    FeedAffiliations, Fulfil, GrantConsent, HandOut, Heartbeat, Hold, JoinWaiting, Justify,
+    LeaveWaiting, LinkPerson, MakeOffers, MergeFacility, MergePersons, NoShow, OfferPlace,
+    PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutSchedule,
+    RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
+    ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking, RevokeConsent,
+    RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral, UnlinkPerson,
+    WithdrawAgenda,
 };
 use crate::words::{Added, Author, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
 
@@ -200,4 +201,14 @@ pub enum Act {
     PutSchedule(PutSchedule) = 110,
     /// Open more days of them.
     RollSchedule(RollSchedule) = 111,
+    /// A patient will come to their appointment.
+    Attend(Attend) = 112,
+    /// Wait for an appointment.
+    JoinWaiting(JoinWaiting) = 113,
+    /// Wait no longer.
+    LeaveWaiting(LeaveWaiting) = 114,
+    /// Hold a place for somebody who waits.
+    OfferPlace(OfferPlace) = 115,
+    /// Book several visits at one service.
+    BookSeries(BookSeries) = 116,
 }

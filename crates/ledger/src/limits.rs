@@ -66,6 +66,24 @@ pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 /// Changes of the clock within a horizon. A year has two.
 pub const OFFSETS_MAX: usize = 32;
 
+/// People on the waiting list of one service.
+pub const WAITERS_MAX: usize = 1_000;
+
+/// How long somebody stays on a waiting list, in seconds: a year.
+pub const WAITING_SECONDS_MAX: u64 = 366 * 86_400;
+
+/// Places offered to somebody who waits. Who takes none of them keeps no more from others.
+pub const WAITER_OFFERS_MAX: usize = 5;
+
+/// How long a place is held for somebody who waits, in seconds.
+pub const WAITER_HOLD_SECONDS: u32 = 3_600;
+
+/// How far ahead an offered slot begins at least, in seconds: time to answer, and to get there.
+pub const WAITER_NOTICE_SECONDS: u64 = 2 * WAITER_HOLD_SECONDS as u64;
+
+/// Visits of one series, a bit for each in its outcome: five months of dialysis.
+pub const SERIES_VISITS_MAX: usize = u64::BITS as usize;
+
 /// Places one command may take together.
 pub const LEGS_MAX: usize = 8;
 

@@ -72,6 +72,13 @@ pub enum Done {
     Order(OrderId),
     /// The policy has this version.
     Policy(PolicyVersion),
+    /// Visits of a series were booked.
+    Series {
+        /// The first booking; the others follow without a gap.
+        first: CommitmentId,
+        /// A bit for each visit that was, the first one's lowest.
+        booked: u64,
+    },
     /// How a referral stands now.
     Referral {
         /// Which.

@@ -2,7 +2,8 @@
 
 use crate::ledger::Ledger;
 use crate::words::{
-    Commitment, CommitmentId, Moment, Place, ServiceClass, ServiceId, Status, Vacancy,
+    Commitment, CommitmentId, Moment, PersonId, Place, Service, ServiceClass, ServiceId, Status,
+    Vacancy, Waiter,
 };
 use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
@@ -64,5 +65,23 @@ impl Ledger {
                 let over = agenda.shape.slot_end(slot.index) <= self.moment();
                 agenda.blocked.contains(&slot.index) && !over
             })
+    }
+
+    /// Somebody on the waiting list of a service, by any of their numbers.
+    #[must_use]
+    pub fn waiter<'a>(&self, service: &'a Service, person: PersonId) -> Option<&'a Waiter> {
+        self.state().waiter(service, person)
+    }
+
+    /// The hold that somebody who waits can take now.
+    #[must_use]
+    pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
+        self.state().held_for(waiter, now)
+    }
+
+    /// Whether nothing is held for somebody who waits, and nothing more can be.
+    #[must_use]
+    pub fn waits_in_vain(&self, service: &Service, waiter: &Waiter, now: Moment) -> bool {
+        self.state().waits_in_vain(service, waiter, now)
     }
 }

@@ -148,6 +148,13 @@ pub enum Refusal {
     },
     /// The service has not said its hours.
     69 NoSchedule,
+    /// The person is not on the waiting list, or does not wait for this.
+    70 NotWaiting,
+    /// A visit of a series cannot be booked, and none was.
+    71 SeriesBroken {
+        /// When it would begin.
+        1 one starts: Moment,
+    },
 
     // Commitments.
     /// No such commitment was ever granted.

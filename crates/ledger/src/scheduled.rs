@@ -1,6 +1,6 @@
 //! What happens at a service with appointments.
 
-use crate::words::{AgendaId, Horizon, ServiceId, Timetable};
+use crate::words::{AgendaId, CommitmentId, Horizon, PersonId, ServiceId, Timetable, Waiter};
 use alloc::sync::Arc;
 
 /// What happened at a service with appointments.
@@ -31,4 +31,57 @@ pub enum Scheduled {
         /// No longer, or again.
         dropped: bool,
     },
+    /// A patient said that they will come.
+    Attending {
+        /// To which appointment.
+        commitment: CommitmentId,
+    },
+    /// Somebody entered its waiting list, or changed what they wait for.
+    Waiting {
+        /// Which service.
+        service: ServiceId,
+        /// Who, and for what.
+        waiter: Waiter,
+    },
+    /// A place is held for somebody who waits.
+    PlaceOffered {
+        /// Which service.
+        service: ServiceId,
+        /// Who, and by which hold.
+        waiter: Waiter,
+    },
+    /// Somebody is on its waiting list no longer.
+    Left {
+        /// Which service.
+        service: ServiceId,
+        /// Who.
+        person: PersonId,
+    },
+}
+
+impl Scheduled {
+    /// The commitment it is about.
+    pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
+        match self {
+            Self::Attending { commitment } => Some(*commitment),
+            Self::PlaceOffered { waiter, .. } => waiter.hold,
+            Self::Put { .. }
+            | Self::Rolled { .. }
+            | Self::SlotsDropped { .. }
+            | Self::Waiting { .. }
+            | Self::Left { .. } => None,
+        }
+    }
+
+    /// The person it names.
+    pub(crate) const fn person(&self) -> Option<PersonId> {
+        match self {
+            Self::Waiting { waiter, .. } | Self::PlaceOffered { waiter, .. } => Some(waiter.person),
+            Self::Left { person, .. } => Some(*person),
+            Self::Put { .. }
+            | Self::Rolled { .. }
+            | Self::SlotsDropped { .. }
+            | Self::Attending { .. } => None,
+        }
+    }
 }

@@ -76,6 +76,7 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
         dispute_reason: text(rare.and_then(|rare| rare.dispute.as_deref())),
         transferred_from: from.map_or_else(String::new, names::booking_name),
         undecided_time: rare.and_then(|rare| rare.undecided).and_then(time::timestamp),
+        attending_time: rare.and_then(|rare| rare.attending.0).and_then(time::timestamp),
         stranded: view.is_stranded(found),
         time_zone: zone(view, service.map(|(_, service)| service.facility)),
     }

@@ -135,6 +135,7 @@ fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
     use agenda_change::Kind;
     let of = |agenda| view.agenda(agenda).map(|found| names::service_name(view, found.service));
     let at = |kind: Kind, service: &ServiceId| v1::AgendaChange {
+        person: request::person_bytes(happening.person()),
         kind: kind.into(),
         service: names::service_name(view, *service),
         ..Default::default()
@@ -144,6 +145,10 @@ fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
         Happening::Scheduled(Scheduled::Rolled { service, .. }) => {
             at(Kind::ScheduleRolled, service)
         }
+        Happening::Scheduled(Scheduled::Waiting { service, .. }) => {
+            at(Kind::WaitingJoined, service)
+        }
+        Happening::Scheduled(Scheduled::Left { service, .. }) => at(Kind::WaitingLeft, service),
         Happening::AgendaPublished { service, agenda, shape } => v1::AgendaChange {
             kind: Kind::Published.into(),
             service: names::service_name(view, *service),
@@ -188,6 +193,14 @@ fn commitment_change(view: &View, happening: &Happening) -> v1::CommitmentChange
         Happening::Arrived { commitment, crossing } => {
             let arrived = going_on(view, Kind::Arrived, *commitment, Status::Arrived, Moment::MAX);
             crossed(arrived, crossing.as_ref())
+        }
+        Happening::Scheduled(Scheduled::Attending { commitment }) => {
+            going_on(view, Kind::Attending, *commitment, Status::Booked, Moment::MAX)
+        }
+        Happening::Scheduled(Scheduled::PlaceOffered { waiter, .. })
+            if let Some(hold) = waiter.hold =>
+        {
+            going_on(view, Kind::Offered, hold, Status::Held, Moment::MAX)
         }
         Happening::Overdue { commitment } => {
             going_on(view, Kind::Overdue, *commitment, Status::Booked, Moment::MAX)

@@ -12,7 +12,8 @@ pub const HORIZON_DAYS_MAX: u16 = 366;
 /// When one more day opens where a clinic does not say: nobody should stay up for midnight.
 const RELEASE_MINUTE_DEFAULT: u16 = 7 * 60;
 const DAY_MINUTES: u16 = 24 * 60;
-const YEAR_WEEKS: u16 = 52;
+/// The most weeks from one session or visit to the next.
+pub const YEAR_WEEKS: u16 = 52;
 
 /// The hours after a publication.
 ///
@@ -147,7 +148,10 @@ pub fn within(field: &str, given: impl Into<i64>, min: u16, max: u16) -> Result<
 }
 
 /// A bit for each of these numbers, which count from 1.
-fn bits(field: &str, given: &[impl Into<i64> + Copy], max: u16) -> Result<u8, FieldError> {
+///
+/// # Errors
+/// When one is beyond `max`, which is at most 8.
+pub fn bits(field: &str, given: &[impl Into<i64> + Copy], max: u16) -> Result<u8, FieldError> {
     given.iter().try_fold(0, |bits, number| Ok(bits | 1 << (within(field, *number, 1, max)? - 1)))
 }
 

@@ -130,6 +130,13 @@ pub fn minute(text: &str) -> Result<u32, ValueError> {
         Some("") => return Ok(0),
         hour => hour.unwrap_or(text),
     };
+    // "De 8 a 2" ends after lunch, and would be read as 18 hours.
+    if matches!(text.trim().as_bytes(), [b'1'..=b'5'] | [b'1'..=b'5', b':', _, _]) {
+        return Err(wrong(
+            "puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00",
+            "may be in the afternoon or at night; write it like 14:00 or 02:00",
+        ));
+    }
     let clock = time::clock(text).map(|time| time.second_of_day() / 60);
     clock.or_else(|error| hours::minute(text).ok().filter(|_| !text.trim().is_empty()).ok_or(error))
 }
@@ -236,6 +243,7 @@ mod tests {
         for text in ["14", "14:00", "2:00 p.m.", "14:00:00", "1899-12-31 14:00:00"] {
             assert_eq!(minute(text), Ok(840), "{text}");
         }
+        assert_eq!(["2", "2:30", "02:30"].map(|text| minute(text).ok()), [None, None, Some(150)]);
         assert_eq!(weeks("1 y última"), Ok(vec![1, 5]));
         assert!(weeks("1-3").is_err() && weeks("5").is_err() && minute("").is_err());
     }

@@ -113,6 +113,8 @@ impl Draft<'_> {
                 self.model.asked.get(&act.request).map(|asked| asked.person)
             }
             Act::DecideBooking(act) => taken(&act.commitment).and_then(|one| one.person),
+            Act::JoinWaiting(act) => Some(act.person),
+            Act::LeaveWaiting(act) => Some(act.person),
             Act::GrantConsent(act) => Some(act.person),
             Act::ErasePerson(act) => Some(act.person),
             _ => subject(act).and_then(|id| taken(&id)?.person),
@@ -166,6 +168,7 @@ const fn suited(act: &Act) -> Option<Role> {
         | Act::AnswerOffer(_)
         | Act::AdvanceReferral(_) => Some(Role::Facility),
         Act::RequestReferral(_)
+        | Act::JoinWaiting(_)
         | Act::TriageReferral(_)
         | Act::MakeOffers(_)
         | Act::ReviewBooking(_)
@@ -181,6 +184,7 @@ const fn subject(act: &Act) -> Option<CommitmentId> {
         Act::Confirm(act) => Some(act.commitment),
         Act::Release(act) => Some(act.commitment),
         Act::Extend(act) => Some(act.commitment),
+        Act::Attend(act) => Some(act.commitment),
         Act::Cancel(act) => Some(act.commitment),
         Act::Arrive(act) => Some(act.commitment),
         Act::Discharge(act) => Some(act.commitment),

@@ -68,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 64] = [
+const ACTS: [(u32, Draw); 69] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -87,6 +87,11 @@ const ACTS: [(u32, Draw); 64] = [
     (12, |draft| draft.withdraw_agenda()),
     (30, |draft| draft.scheduling(Draft::put_schedule)),
     (16, |draft| draft.scheduling(Draft::roll_schedule)),
+    (24, |draft| draft.scheduling(Draft::attend)),
+    (30, |draft| draft.scheduling(Draft::join_waiting)),
+    (12, |draft| draft.scheduling(Draft::leave_waiting)),
+    (24, |draft| draft.scheduling(Draft::offer_place)),
+    (24, |draft| draft.scheduling(Draft::book_series)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),

@@ -2,16 +2,20 @@
 
 use super::draft::Draft;
 use ledger::Act;
-use ledger::acts::{PutSchedule, RaiseLevel, RollSchedule};
+use ledger::acts::{
+    Attend, BookSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RaiseLevel,
+    RollSchedule,
+};
 use ledger::words::{
-    AgendaShape, FeatureLevel, Horizon, Moment, Revision, Schedule, ServiceId, Timetable,
+    AgendaShape, FeatureLevel, Horizon, Moment, PersonId, Place, Revision, Schedule, ServiceId,
+    Status, Timetable,
 };
 use std::sync::Arc;
 
 impl Draft<'_> {
     /// An act of clinics, or now and then the level that it waits for.
     pub fn scheduling(&mut self, draw: fn(&mut Self) -> Act) -> Act {
-        if self.model.level < FeatureLevel::SCHEDULING && self.chance.once_in(24) {
+        if self.model.level < FeatureLevel::SCHEDULING && self.chance.once_in(60) {
             return Act::RaiseLevel(RaiseLevel { to: FeatureLevel::SCHEDULING });
         }
         draw(self)
@@ -36,6 +40,67 @@ impl Draft<'_> {
         let service = self.service(|service| service.timetable.is_some());
         let (version, horizon, shapes) = self.laid_out(service);
         Act::RollSchedule(RollSchedule { service, version, horizon, shapes })
+    }
+
+    pub fn attend(&mut self) -> Act {
+        let commitment = self.commitment(|one| {
+            one.status != Status::Held
+                && one.status.is_live()
+                && matches!(one.place, Place::Slot(_))
+        });
+        Act::Attend(Attend { commitment })
+    }
+
+    pub fn join_waiting(&mut self) -> Act {
+        let (service, person) =
+            if self.chance.once_in(4) { self.waiter() } else { (self.clinic(), self.somebody()) };
+        let latest =
+            self.now.plus_seconds(self.chance.one_of([7_200, 7_300, 400_000, 1 << 26, 1 << 26]));
+        Act::JoinWaiting(JoinWaiting { service, person, earliest: self.now, latest })
+    }
+
+    pub fn leave_waiting(&mut self) -> Act {
+        let (service, person) = self.waiter();
+        Act::LeaveWaiting(LeaveWaiting { service, person })
+    }
+
+    pub fn offer_place(&mut self) -> Act {
+        let (service, person) = self.waiter();
+        let mut slots = self.model.slots_of(service);
+        slots.retain(|(_, slot)| slot.start > self.now.plus_seconds(6_000));
+        let place =
+            self.chance.pick(&slots).map_or_else(|| self.place(), |(slot, _)| Place::Slot(slot));
+        Act::OfferPlace(OfferPlace { place, person })
+    }
+
+    pub fn book_series(&mut self) -> Act {
+        let service = self.clinic();
+        let mut slots = self.model.slots_of(service);
+        slots.retain(|(_, slot)| slot.end > self.now);
+        let visits = 0..self.chance.below(5);
+        let starts = visits
+            .map(|_| self.chance.pick(&slots).map_or(self.now, |(_, slot)| slot.start))
+            .collect();
+        let person = (!self.chance.once_in(4)).then(|| self.somebody());
+        Act::BookSeries(BookSeries { service, person, starts, best_effort: self.chance.once_in(2) })
+    }
+
+    /// Mostly a service that has slots ahead.
+    fn clinic(&mut self) -> ServiceId {
+        let ahead = self.model.agendas.values().filter(|agenda| agenda.begins_last() > self.now);
+        let known: Vec<_> = ahead.map(|agenda| agenda.service).collect();
+        let one = self.chance.pick(&known).filter(|_| !self.chance.once_in(3));
+        one.unwrap_or_else(|| self.service(|service| service.ward.is_none()))
+    }
+
+    /// Mostly somebody who waits, and where.
+    fn waiter(&mut self) -> (ServiceId, PersonId) {
+        let services = self.model.services.iter();
+        let known: Vec<_> = services
+            .flat_map(|(id, one)| one.waiters.iter().map(|waiter| (*id, waiter.person)))
+            .collect();
+        let one = self.chance.pick(&known).filter(|_| !self.chance.once_in(8));
+        one.unwrap_or_else(|| (self.clinic(), self.somebody()))
     }
 
     /// Most of the slots that a service has or had, some with other room, and a few new ones.

@@ -128,6 +128,7 @@ impl Model {
             intake: Intake::default(),
             trust: Trust::default(),
             timetable: None,
+            waiters: Vec::new(),
             ward: put.profile.kind.is_bed().then(Ward::default),
         });
         let (Some(ward), Some(beds)) = (&mut service.ward, put.beds) else { return };

@@ -5,6 +5,7 @@
 
 mod affiliations;
 mod agendas;
+mod appointments;
 mod belonging;
 mod bookings;
 mod catalogue;
@@ -214,6 +215,8 @@ impl Model {
             MakeOffers make_offers, AnswerOffer answer_offer, AdvanceReferral advance_referral,
             CloseReferral leave, ReturnReferral return_referral,
             PutSchedule put_schedule, RollSchedule roll_schedule,
+            Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
+            OfferPlace offer_place, BookSeries book_series,
         }
             Act::Tick => Ok(Done::Plain),
             Act::Exchange(act) => self.exchange(*act),
@@ -260,7 +263,13 @@ const fn level_of(act: &Act) -> u16 {
         Act::CountBeds(_) => 3,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
-        Act::PutSchedule(_) | Act::RollSchedule(_) => 5,
+        Act::PutSchedule(_)
+        | Act::RollSchedule(_)
+        | Act::Attend(_)
+        | Act::JoinWaiting(_)
+        | Act::LeaveWaiting(_)
+        | Act::OfferPlace(_)
+        | Act::BookSeries(_) => 5,
         _ => 1,
     }
 }

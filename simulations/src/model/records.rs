@@ -3,7 +3,7 @@
 use ledger::words::{
     AgendaShape, Alias, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey, FacilityId,
     FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare, Registered,
-    Revision, ServiceCode, ServiceId, ServiceProfile, Status, Timetable, Trust,
+    Revision, ServiceCode, ServiceId, ServiceProfile, Status, Timetable, Trust, Waiter,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,6 +43,8 @@ pub struct Service {
     pub ward: Option<Ward>,
     /// Its hours.
     pub timetable: Option<Timetable>,
+    /// Who waits for an appointment.
+    pub waiters: Vec<Waiter>,
 }
 
 /// The beds of a service.

@@ -28,6 +28,9 @@ const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
 /// What is said of a service that ought to have appointments, and of acts that came with hours.
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
+/// What is said of the hold by which another act takes a slot; it is demanded of `Hold` itself.
+const OF_ITS_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
+                           PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
 /// What slots meet that are sent again when they are over, or to a service full of agendas.
 const LAID_OUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
@@ -43,7 +46,7 @@ const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBou
                      UnknownInstitution";
 
 /// Each act with its own outcomes; a bound stands after a colon.
-const ACTS: [(&str, &[&str]); 64] = [
+const ACTS: [(&str, &[&str]); 69] = [
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
@@ -97,6 +100,14 @@ const ACTS: [(&str, &[&str]); 64] = [
     ("BlockSlots", &["Plain UnknownAgenda UnknownSlot"]),
     ("PutSchedule", &["Plain ScheduleMoved WouldStrand OutOfBounds:Schedule", CLINIC]),
     ("RollSchedule", &["Plain ScheduleMoved NoSchedule OutOfBounds:Schedule", CLINIC]),
+    ("Attend", &["Plain WrongKind AlreadyArrived SlotBegun Blocked UpgradeUnfinished", BOOKED]),
+    (
+        "JoinWaiting",
+        &["Plain RoleMissing OtherPerson PersonDied NotYours OutOfBounds:WaitingTime", CLINIC, LAW],
+    ),
+    ("LeaveWaiting", &["Plain UnknownService OtherPerson NotWaiting NotYours UpgradeUnfinished"]),
+    ("OfferPlace", &["Granted NotWaiting UpgradeUnfinished"]),
+    ("BookSeries", &["Series SeriesBroken OutOfBounds:Visits NeedsPermission", CLINIC]),
     ("WithdrawAgenda", &["Plain UnknownAgenda HasCommitments"]),
     (
         "Hold",
@@ -297,7 +308,7 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// are nobody's in particular move to another institution; and few places are kept by a right that
 /// no longer suffices while their person is not being asked, or are offered to who has one there.
 /// And few say that a visit is over which is days ahead.
-const SELDOM: [(&str, &str); 13] = [
+const SELDOM: [(&str, &str); 17] = [
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Correct", ROOM_OF_OFFERS),
@@ -321,6 +332,10 @@ const SELDOM: [(&str, &str); 13] = [
         "Blocked NotYetLawful PermissionTooShort PersonErased Reserved SlotTwice UnknownPerson \
          PersonDied",
     ),
+    ("JoinWaiting", "PermissionTooShort"),
+    ("OfferPlace", "Taken Blocked HoldsAnother HasAnother SlotTwice NeedsPermission"),
+    ("OfferPlace", OF_ITS_HOLD),
+    ("BookSeries", OF_ITS_HOLD),
     ("PutSchedule", LAID_OUT),
     ("RollSchedule", LAID_OUT),
     ("Transfer", "RoleMissing"),

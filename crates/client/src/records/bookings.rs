@@ -63,6 +63,8 @@ sheet! {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
             });
         "stranded" "sin lugar" | "stranded" => Cell::Flag(commitment.stranded);
+        "attending_time" "confirmó asistencia" | "attendance confirmed" =>
+            time(&commitment.attending_time);
     }
 }
 

@@ -65,6 +65,7 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
         },
         Some(Happening::Agenda(change)) => Told {
             kind: super::schedules::agenda_change(change.kind),
+            person: bookings::person(&change.person),
             name: Cell::text(&change.service),
             ..Told::default()
         },

@@ -1,4 +1,4 @@
-//! A clinic's hours, and what a change of them does.
+//! A clinic's hours, what a change of them does, its waiting list, and series of visits.
 
 use super::words::words;
 use super::{bookings, code, slots, times};
@@ -17,6 +17,8 @@ words! {
         Withdrawn: "agenda_withdrawn", "agenda retirada" | "agenda withdrawn";
         SchedulePut: "schedule_put", "horario publicado" | "hours published";
         ScheduleRolled: "schedule_rolled", "más días abiertos" | "more days opened";
+        WaitingJoined: "waiting_joined", "en lista de espera" | "on the waiting list";
+        WaitingLeft: "waiting_left", "salió de la lista de espera" | "left the waiting list";
     }
 }
 
@@ -91,6 +93,34 @@ sheet! {
             times::time(booking.slot_start_time.as_ref(), &booking.time_zone);
         "stranded" "sin lugar" | "stranded" => Cell::Flag(booking.stranded);
         "person" "persona" | "person" => bookings::person(&booking.person);
+    }
+}
+
+sheet! {
+    /// Somebody on a waiting list, and the place that is held for them.
+    pub WAITER waiter(one: &v1::Waiter) {
+        let offer = one.offer.clone().unwrap_or_default();
+        "position" "turno" | "turn" => Cell::Whole(one.position.into());
+        "person" "persona" | "person" => bookings::person(&one.person);
+        "offer" "se le ofrece" | "offered" => Cell::text(&offer.name);
+        "fencing" "resguardo" | "fencing" =>
+            one.offer.as_ref().map_or(Cell::Nothing, |offer| Cell::Number(offer.fencing));
+        "slot_start_time" "empieza" | "starts" =>
+            times::time(offer.slot_start_time.as_ref(), &one.time_zone);
+        "expire_time" "vence" | "expires" =>
+            times::time(offer.deadline_time.as_ref(), &one.time_zone);
+        "first_date" "primer día" | "first date" => Cell::text(&one.first_date);
+        "last_date" "último día" | "last date" => Cell::text(&one.last_date);
+        "offers_left" "ofertas restantes" | "offers left" => Cell::Whole(one.offers_left.into());
+    }
+}
+
+sheet! {
+    /// A visit of a series.
+    pub VISIT visit(one: &v1::Visit, zone: &str) {
+        "start_time" "empieza" | "starts" => times::time(one.start_time.as_ref(), zone);
+        "booked" "reservada" | "booked" => Cell::Flag(!one.booking.is_empty());
+        "name" "registro" | "name" => Cell::text(&one.booking);
     }
 }
 

@@ -225,6 +225,8 @@ words! {
         Ended: "ended", "terminado" | "ended";
         Corrected: "corrected", "corregido" | "corrected";
         Exchanged: "exchanged", "cambió de cama con otro" | "changed beds with another";
+        Attending: "attending", "asistirá" | "will come";
+        Offered: "offered", "ofrecido a quien espera" | "offered to who waits";
     }
 
     /// How somebody stands in the register.

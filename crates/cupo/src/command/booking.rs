@@ -2,6 +2,7 @@
 
 use super::booking_change::BookingChange;
 use super::booking_get::Booked;
+use super::booking_keep::{self, Keeping};
 use super::booking_list::BookingList;
 use super::place_take::{BookingPlaces, Taking};
 use super::{
@@ -62,6 +63,9 @@ pub enum Booking {
     /// Change one.
     #[command(flatten)]
     Change(BookingChange),
+    /// Keep appointments.
+    #[command(flatten)]
+    Keep(Keeping),
 }
 
 /// Answers a question about bookings.
@@ -70,6 +74,7 @@ pub enum Booking {
 /// Why it was not done.
 pub async fn run(context: &Context, about: Booking) -> Result<Exit, Failure> {
     match about {
+        Booking::Keep(about) => booking_keep::run(context, about).await,
         Booking::Create(taking) => place_take::book(context, &taking).await,
         Booking::Transfer(to) => place_take::transfer(context, &to).await,
         Booking::Get(booked) => booking_get::run(context, &booked).await,

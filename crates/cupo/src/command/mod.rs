@@ -26,6 +26,7 @@ mod booking_change;
 mod booking_compare;
 mod booking_get;
 mod booking_history;
+mod booking_keep;
 mod booking_list;
 mod booking_stranded;
 mod certificate;

@@ -206,7 +206,7 @@ pub struct Except {
 }
 
 /// A message takes 0 for "not said", so nobody may say it.
-pub(super) fn positive() -> RangedI64ValueParser<u32> {
+fn positive() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
 }
 

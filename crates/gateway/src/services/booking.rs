@@ -1,6 +1,6 @@
 //! Finding places, holding and booking them.
 
-use super::{bookings_list, envelopes, history, stranded};
+use super::{appointments, bookings_list, envelopes, history, stranded};
 use crate::admission::Call;
 use crate::changing::Changing;
 use crate::complaint::Complaint;
@@ -122,6 +122,46 @@ impl BookingService for Booking {
             },
         )
         .await
+    }
+
+    async fn book_series(
+        &self,
+        request: Request<v1::BookSeriesRequest>,
+    ) -> Result<Response<v1::BookSeriesResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::series(&self.0, &call, &asked).await)
+    }
+
+    async fn confirm_attendance(
+        &self,
+        request: Request<v1::ConfirmAttendanceRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::attend(&self.0, &call, &asked).await)
+    }
+
+    async fn join_waiting_list(
+        &self,
+        request: Request<v1::JoinWaitingListRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::join(&self.0, &call, &asked).await)
+    }
+
+    async fn leave_waiting_list(
+        &self,
+        request: Request<v1::LeaveWaitingListRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::leave(&self.0, &call, &asked).await)
+    }
+
+    async fn get_waiting_list(
+        &self,
+        request: Request<v1::GetWaitingListRequest>,
+    ) -> Result<Response<v1::GetWaitingListResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::waiting(&self.0, &call, &asked).await)
     }
 
     async fn cancel_booking(

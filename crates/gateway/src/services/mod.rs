@@ -1,6 +1,7 @@
 //! One file per service: requests become acts and reads, answers become messages.
 
 mod access;
+mod appointments;
 mod audit;
 mod booking;
 mod bookings_list;

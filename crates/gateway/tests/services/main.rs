@@ -1,5 +1,6 @@
 //! The services as clients see them: real sockets, real agreement, disks in memory.
 
+mod appointments;
 mod auditing;
 mod booking;
 mod bulk;

@@ -29,7 +29,7 @@ pub const fn login(principal: u64, role: Role) -> Login {
 }
 
 /// Enters somebody in the register, and signs them in.
-async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Asked) {
+pub async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Asked) {
     let mut registrar = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
     let asked = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
     let number = registrar.register_person(asked).await.expect("they are new").into_inner().number;

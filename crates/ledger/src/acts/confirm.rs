@@ -31,6 +31,7 @@ impl Confirm {
             step.rebase(one, basis);
         }
         hold.joined(self.commitment).for_each(|one| step.book(one));
+        step.taken_by_waiter(self.commitment, hold.place);
         Ok(Done::Plain)
     }
 }

@@ -77,6 +77,21 @@ fn held_until(now: Moment, seconds: u32, asked: Option<Moment>) -> Moment {
 }
 
 impl Hold {
+    /// The first of these places that has room, with nothing else said.
+    #[must_use]
+    pub fn plain(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
+        Self {
+            legs: alloc::vec![Leg { candidates }],
+            terms,
+            arrival_seconds: 0,
+            person,
+            triage: None,
+            asks: false,
+            another: Added(None),
+            overcapacity: None,
+        }
+    }
+
     /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::ReasonMissing`],
     /// [`Refusal::TooManyCommitments`], [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`],
     /// [`Refusal::PersonErased`], [`Refusal::PersonDied`]; then, when no candidate of a leg does,

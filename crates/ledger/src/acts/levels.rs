@@ -23,7 +23,13 @@ impl Act {
             Self::EndLogins(_) => FeatureLevel::ENDING_LOGINS,
             Self::Exchange(_) | Self::RecordDeath(_) => FeatureLevel::MINDING,
             Self::Hold(act) if act.another.0.is_some() => FeatureLevel::MINDING,
-            Self::PutSchedule(_) | Self::RollSchedule(_) => FeatureLevel::SCHEDULING,
+            Self::PutSchedule(_)
+            | Self::RollSchedule(_)
+            | Self::Attend(_)
+            | Self::JoinWaiting(_)
+            | Self::LeaveWaiting(_)
+            | Self::OfferPlace(_)
+            | Self::BookSeries(_) => FeatureLevel::SCHEDULING,
             _ => FeatureLevel::FIRST,
         }
     }

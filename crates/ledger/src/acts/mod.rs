@@ -6,7 +6,9 @@ mod answer_consent_request;
 mod answer_offer;
 mod arrive;
 mod attach_envelope;
+mod attend;
 mod block_slots;
+mod book_series;
 mod cancel;
 mod change_credential;
 mod close_facility;
@@ -34,13 +36,16 @@ mod grant_consent;
 mod hand_out;
 mod heartbeat;
 mod hold;
+mod join_waiting;
 mod justify;
+mod leave_waiting;
 mod levels;
 mod link_person;
 mod make_offers;
 mod merge_facility;
 mod merge_persons;
 mod no_show;
+mod offer_place;
 mod offering;
 mod placing;
 mod publish_agenda;
@@ -82,7 +87,9 @@ pub use answer_consent_request::{Answer, AnswerConsentRequest};
 pub use answer_offer::{AnswerOffer, OfferReply};
 pub use arrive::Arrive;
 pub use attach_envelope::AttachEnvelope;
+pub use attend::Attend;
 pub use block_slots::BlockSlots;
+pub use book_series::BookSeries;
 pub use cancel::Cancel;
 pub use change_credential::{ChangeCredential, CredentialChange};
 pub use close_facility::CloseFacility;
@@ -110,12 +117,15 @@ pub use grant_consent::GrantConsent;
 pub use hand_out::HandOut;
 pub use heartbeat::Heartbeat;
 pub use hold::{Hold, Leg, Terms};
+pub use join_waiting::JoinWaiting;
 pub use justify::Justify;
+pub use leave_waiting::LeaveWaiting;
 pub use link_person::LinkPerson;
 pub use make_offers::MakeOffers;
 pub use merge_facility::MergeFacility;
 pub use merge_persons::MergePersons;
 pub use no_show::NoShow;
+pub use offer_place::OfferPlace;
 pub use offering::{Advice, OfferMode, Offering};
 pub use publish_agenda::PublishAgenda;
 pub use publish_envelope_key::PublishEnvelopeKey;
@@ -169,5 +179,5 @@ applied! {
     AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey
     RequestReferral TriageReferral MakeOffers AnswerOffer AdvanceReferral CloseReferral
     ReturnReferral
-    PutSchedule RollSchedule
+    PutSchedule RollSchedule Attend JoinWaiting LeaveWaiting OfferPlace BookSeries
 }

@@ -278,6 +278,7 @@ impl PutService {
                 trust: Trust::default(),
                 ward: self.profile.kind.is_bed().then(Ward::default),
                 timetable: Default::default(),
+                waiting: Default::default(),
                 agendas: Derived::default(),
             },
         );

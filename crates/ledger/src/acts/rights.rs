@@ -50,7 +50,8 @@ table! {
     ANYBODY => PutInstitution PutFacility CloseFacility MergeFacility ReopenFacility;
     ANYBODY => CloseService ReopenService ConfirmCapacity;
     ANYBODY => Report CountBeds Heartbeat Acknowledge PublishAgenda BlockSlots WithdrawAgenda;
-    ANYBODY => PutSchedule RollSchedule;
+    ANYBODY => PutSchedule RollSchedule Attend LeaveWaiting OfferPlace BookSeries;
+    PATIENTS => JoinWaiting;
     ANYBODY => Hold Confirm Release Extend Cancel Transfer Exchange;
     ANYBODY => Arrive Discharge Fulfil NoShow Dispute AttachEnvelope ShredEnvelope;
     ANYBODY => RegisterPerson LinkPerson UnlinkPerson MergePersons ErasePerson;

@@ -25,6 +25,7 @@ mod resting;
 mod restore;
 mod scheduling;
 mod vacancies;
+mod waiting;
 
 pub(crate) use commitments::over;
 pub(crate) use deadlines::Due;

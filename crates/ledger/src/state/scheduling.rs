@@ -30,6 +30,27 @@ impl Step<'_> {
                     (timetable.horizon, timetable.version) = (horizon.clone(), revision);
                 }
             }),
+            Scheduled::Attending { commitment } => {
+                let said = Some(self.moment);
+                self.state
+                    .commitments
+                    .update(commitment.0, |one| one.rare_mut().attending.0 = said);
+                self.facility_of(*commitment)
+            }
+            Scheduled::Waiting { service, waiter }
+            | Scheduled::PlaceOffered { service, waiter } => self.at_service(*service, |known| {
+                let list = &mut Arc::make_mut(known.waiting.0.get_or_insert_default()).waiters;
+                match list.iter_mut().find(|one| one.person == waiter.person) {
+                    Some(one) => one.clone_from(waiter),
+                    None => list.push(waiter.clone()),
+                }
+            }),
+            Scheduled::Left { service, person } => self.at_service(*service, |known| {
+                known.waiting.0.take_if(|list| {
+                    Arc::make_mut(list).waiters.retain(|one| one.person != *person);
+                    list.waiters.is_empty()
+                });
+            }),
             Scheduled::SlotsDropped { agenda, first, count, dropped } => {
                 self.drop_slots(*agenda, *first..first.saturating_add(*count), *dropped)
             }

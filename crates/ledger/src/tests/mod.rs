@@ -2,6 +2,7 @@
 
 mod advice;
 mod affiliations;
+mod appointments;
 mod bookings;
 mod catalogue;
 mod consents;

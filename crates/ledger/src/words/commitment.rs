@@ -133,6 +133,8 @@ pub struct Rare {
     pub arrived: Added<Moment>,
     /// When its patient's arrival closed referrals, so that they can be opened again.
     pub settled: Added<Moment>,
+    /// When its patient said that they will come.
+    pub attending: Added<Moment>,
 }
 
 impl Commitment {

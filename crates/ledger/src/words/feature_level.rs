@@ -25,7 +25,8 @@ impl FeatureLevel {
     /// The one from which nobody is given by accident what they cannot use: a second bed, a visit
     /// at the time of another, or anything after their death.
     pub const MINDING: Self = Self(4);
-    /// The one from which clinics say their hours by their own clocks.
+    /// The one from which clinics say their hours by their own clocks, and people confirm
+    /// appointments, wait for them and book them in series.
     pub const SCHEDULING: Self = Self(5);
     /// The highest one that this program knows. It grows by one with the first act, field or rule
     /// that comes after a release.

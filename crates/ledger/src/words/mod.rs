@@ -33,6 +33,7 @@ mod stage;
 mod text;
 mod turn;
 mod vacancy;
+mod waiting;
 mod ward;
 
 pub use added::Added;
@@ -79,4 +80,5 @@ pub use stage::{CloseReason, ReturnReason, Stage};
 pub use text::{Text, TextError};
 pub use turn::Turn;
 pub use vacancy::Vacancy;
+pub use waiting::{Waiter, WaitingList};
 pub use ward::{BedCount, Claim, Registered, Statement, Ward};

@@ -7,6 +7,7 @@ use super::numbered::numbered;
 use super::schedule::Timetable;
 use super::text::Text;
 use super::vacancy::Vacancy;
+use super::waiting::{Waiter, WaitingList};
 use super::ward::{Registered, Ward};
 use crate::derived::Derived;
 use crate::limits::{SERVICE_CODE_BYTES_MAX, TRUST_HALVES_SECONDS};
@@ -280,11 +281,19 @@ pub struct Service {
     pub ward: Option<Ward>,
     /// Its hours, where it has said them.
     pub timetable: Added<Arc<Timetable>>,
+    /// Who waits for an appointment, where anybody does.
+    pub waiting: Added<Arc<WaitingList>>,
     /// Its published agendas that are not over yet, when it is a service by agenda.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }
 
 impl Service {
+    /// Who waits for an appointment, in the order in which they came.
+    #[must_use]
+    pub fn waiters(&self) -> &[Waiter] {
+        self.waiting.0.as_ref().map_or(&[], |list| &list.waiters)
+    }
+
     /// What there is to be had at a glance.
     #[must_use]
     pub fn vacancy(&self) -> Vacancy {

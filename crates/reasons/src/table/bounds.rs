@@ -164,4 +164,13 @@ words! {
     "bound" "schedule":
         "64 turnos, 256 excepciones y 65,536 citas abiertas por servicio como máximo"
         | "at most 64 shifts, 256 exceptions and 65,536 open slots per service";
+    "bound" "waiters":
+        "1,000 personas en la lista de espera de un servicio como máximo"
+        | "at most 1,000 people on the waiting list of a service";
+    "bound" "waitingTime":
+        "un periodo que empiece en menos de un año y termine después, en más de 2 horas"
+        | "a period that begins within a year, and ends after that, more than 2 hours ahead";
+    "bound" "visits":
+        "de 1 a 64 citas por serie"
+        | "1 to 64 visits in a series";
 }

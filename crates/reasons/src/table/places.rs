@@ -135,6 +135,16 @@ rows! {
     69 NO_SCHEDULE: NotFound, NotFound,
         "el servicio no ha publicado su horario" | "the service has not published its hours",
         "publícalo primero" | "publish them first", "cupo schedule publish";
+    70 NOT_WAITING: NotFound, NotFound,
+        "la persona no está en esa lista de espera" | "the person is not on this waiting list",
+        "revisa la persona y el servicio" | "check the person and the service",
+        "cupo booking waiting SERVICE";
+    71 SERIES_BROKEN: FailedPrecondition, NoCapacity,
+        "no se reservó nada: el {starts} no hay lugar, o la persona ya tiene cita"
+            | "nothing was booked: at {starts} there is no room, or the person has a visit",
+        "elige otra hora, o acepta las citas que haya (best effort)"
+            | "choose another hour, or take the visits that there are (best effort)",
+        "cupo booking series --best-effort";
 
     80 UNKNOWN_COMMITMENT: NotFound, NotFound,
         "no existe ese apartado ni esa reserva" | "there is no such hold or booking",

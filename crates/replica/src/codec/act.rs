@@ -86,6 +86,11 @@ choices! {
         106 ReturnReferral(act),
         110 PutSchedule(act),
         111 RollSchedule(act),
+        112 Attend(act),
+        113 JoinWaiting(act),
+        114 LeaveWaiting(act),
+        115 OfferPlace(act),
+        116 BookSeries(act),
     }
 }
 

@@ -78,6 +78,7 @@ choices! {
         14 Policy(version),
         // 15 is a refusal's.
         16 Referral { 1 one referral, 2 one stage, 3 one round, 4 maybe commitment },
+        17 Series { 1 one first, 2 one booked },
     }
 }
 
@@ -144,7 +145,7 @@ bounds! {
     34 PerBasis, 35 Policies, 36 Rules, 37 Cohorts, 38 PolicySeconds, 39 CredentialDays, 40
     Generations, 41 Envelopes, 42 Weights, 43 ReferralTimes, 44 Need, 45 Referrals, 46 Decision,
     47 Invitations, 48 JournalDays, 49 ReportSequence, 50 LoginsEnded,
-    51 Schedule
+    51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits
 }
 
 /// Which candidates were taken, a byte each without the zeros at the end: mostly the first of one

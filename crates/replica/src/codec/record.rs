@@ -179,7 +179,7 @@ messages! {
     EnvelopeKey { 1 one clues, 2 one public, 3 one fingerprint, 4 one since }
     Service {
         1 one facility, 2 one code, 3 one profile, 4 one status, 5 maybe ward, 6 one intake,
-        7 one trust, 8 added timetable; agendas
+        7 one trust, 8 added timetable, 9 added waiting; agendas
     }
     Intake { 1 one sex, 2 one reserved, 3 one accepts }
     Trust { 1 one broken, 2 one since }
@@ -203,7 +203,7 @@ messages! {
     }
     Rare {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
-        5 maybe undecided, 6 maybe referral, 7 added settled, 10 added arrived
+        5 maybe undecided, 6 maybe referral, 7 added settled, 10 added arrived, 11 added attending
     }
 }
 

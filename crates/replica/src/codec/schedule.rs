@@ -2,8 +2,12 @@
 
 use super::message::{choice_messages, choices, messages};
 use ledger::Scheduled;
-use ledger::acts::{PutSchedule, RollSchedule};
-use ledger::words::{Closure, Dropped, Horizon, Offset, Schedule, Shift, Timetable};
+use ledger::acts::{
+    Attend, BookSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RollSchedule,
+};
+use ledger::words::{
+    Closure, Dropped, Horizon, Offset, Schedule, Shift, Timetable, Waiter, WaitingList,
+};
 
 messages! {
     Shift {
@@ -21,6 +25,16 @@ messages! {
     Dropped { 1 many slots }
     PutSchedule { 1 one service, 2 one timetable, 3 many shapes, 4 one strands }
     RollSchedule { 1 one service, 2 one version, 3 one horizon, 4 many shapes }
+    Waiter {
+        1 one person, 2 one author, 3 one since, 4 one earliest, 5 one latest, 6 many offered,
+        7 maybe hold
+    }
+    WaitingList { 1 many waiters }
+    Attend { 1 one commitment }
+    JoinWaiting { 1 one service, 2 one person, 3 one earliest, 4 one latest }
+    LeaveWaiting { 1 one service, 2 one person }
+    OfferPlace { 1 one place, 2 one person }
+    BookSeries { 1 one service, 2 maybe person, 3 many starts, 4 one best_effort }
 }
 
 choices! {
@@ -28,6 +42,10 @@ choices! {
         1 Put { 1 one service, 2 one timetable },
         2 Rolled { 1 one service, 2 one horizon },
         3 SlotsDropped { 1 one agenda, 2 one first, 3 one count, 4 one dropped },
+        4 Attending { 1 one commitment },
+        5 Waiting { 1 one service, 2 one waiter },
+        6 PlaceOffered { 1 one service, 2 one waiter },
+        7 Left { 1 one service, 2 one person },
     }
 }
 

@@ -196,6 +196,8 @@ pub struct Commitment {
     pub undecided_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(bool, tag = "24")]
     pub stranded: bool,
+    #[prost(message, optional, tag = "25")]
+    pub attending_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -846,6 +848,8 @@ pub enum ErrorReason {
     ScheduleMoved = 67,
     WouldStrand = 68,
     NoSchedule = 69,
+    NotWaiting = 70,
+    SeriesBroken = 71,
     UnknownCommitment = 80,
     Forgotten = 81,
     NotYours = 82,
@@ -1000,6 +1004,8 @@ impl ErrorReason {
             Self::ScheduleMoved => "ERROR_REASON_SCHEDULE_MOVED",
             Self::WouldStrand => "ERROR_REASON_WOULD_STRAND",
             Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
+            Self::NotWaiting => "ERROR_REASON_NOT_WAITING",
+            Self::SeriesBroken => "ERROR_REASON_SERIES_BROKEN",
             Self::UnknownCommitment => "ERROR_REASON_UNKNOWN_COMMITMENT",
             Self::Forgotten => "ERROR_REASON_FORGOTTEN",
             Self::NotYours => "ERROR_REASON_NOT_YOURS",
@@ -1151,6 +1157,8 @@ impl ErrorReason {
             "ERROR_REASON_SCHEDULE_MOVED" => Some(Self::ScheduleMoved),
             "ERROR_REASON_WOULD_STRAND" => Some(Self::WouldStrand),
             "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
+            "ERROR_REASON_NOT_WAITING" => Some(Self::NotWaiting),
+            "ERROR_REASON_SERIES_BROKEN" => Some(Self::SeriesBroken),
             "ERROR_REASON_UNKNOWN_COMMITMENT" => Some(Self::UnknownCommitment),
             "ERROR_REASON_FORGOTTEN" => Some(Self::Forgotten),
             "ERROR_REASON_NOT_YOURS" => Some(Self::NotYours),
@@ -3810,6 +3818,121 @@ impl Weekday {
     }
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ConfirmAttendanceRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(bool, optional, tag = "2")]
+    pub attending: ::core::option::Option<bool>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct JoinWaitingListRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(string, tag = "3")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct LeaveWaitingListRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetWaitingListRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetWaitingListResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub waiters: ::prost::alloc::vec::Vec<Waiter>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Waiter {
+    #[prost(uint32, tag = "1")]
+    pub position: u32,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "3")]
+    pub join_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "4")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "6")]
+    pub offer: ::core::option::Option<Commitment>,
+    #[prost(uint32, tag = "7")]
+    pub offers_left: u32,
+    #[prost(string, tag = "8")]
+    pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct BookSeriesRequest {
+    #[prost(string, tag = "1")]
+    pub place: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, tag = "3")]
+    pub count: u32,
+    #[prost(enumeration = "Weekday", repeated, tag = "4")]
+    pub weekdays: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "5")]
+    pub every_weeks: u32,
+    #[prost(bool, tag = "6")]
+    pub best_effort: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct BookSeriesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub visits: ::prost::alloc::vec::Vec<Visit>,
+    #[prost(string, tag = "2")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Visit {
+    #[prost(message, optional, tag = "1")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "2")]
+    pub booking: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Findings {
     #[prost(uint32, optional, tag = "1")]
     pub age_months: ::core::option::Option<u32>,
@@ -5378,6 +5501,8 @@ pub struct AgendaChange {
     pub first: u32,
     #[prost(uint32, tag = "6")]
     pub count: u32,
+    #[prost(bytes = "bytes", tag = "7")]
+    pub person: ::prost::bytes::Bytes,
 }
 /// Nested message and enum types in `AgendaChange`.
 pub mod agenda_change {
@@ -5401,6 +5526,8 @@ pub mod agenda_change {
         Withdrawn = 4,
         SchedulePut = 5,
         ScheduleRolled = 6,
+        WaitingJoined = 7,
+        WaitingLeft = 8,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5416,6 +5543,8 @@ pub mod agenda_change {
                 Self::Withdrawn => "KIND_WITHDRAWN",
                 Self::SchedulePut => "KIND_SCHEDULE_PUT",
                 Self::ScheduleRolled => "KIND_SCHEDULE_ROLLED",
+                Self::WaitingJoined => "KIND_WAITING_JOINED",
+                Self::WaitingLeft => "KIND_WAITING_LEFT",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5428,6 +5557,8 @@ pub mod agenda_change {
                 "KIND_WITHDRAWN" => Some(Self::Withdrawn),
                 "KIND_SCHEDULE_PUT" => Some(Self::SchedulePut),
                 "KIND_SCHEDULE_ROLLED" => Some(Self::ScheduleRolled),
+                "KIND_WAITING_JOINED" => Some(Self::WaitingJoined),
+                "KIND_WAITING_LEFT" => Some(Self::WaitingLeft),
                 _ => None,
             }
         }
@@ -5493,6 +5624,8 @@ pub mod commitment_change {
         Ended = 7,
         Corrected = 8,
         Exchanged = 9,
+        Attending = 10,
+        Offered = 11,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5511,6 +5644,8 @@ pub mod commitment_change {
                 Self::Ended => "KIND_ENDED",
                 Self::Corrected => "KIND_CORRECTED",
                 Self::Exchanged => "KIND_EXCHANGED",
+                Self::Attending => "KIND_ATTENDING",
+                Self::Offered => "KIND_OFFERED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5526,6 +5661,8 @@ pub mod commitment_change {
                 "KIND_ENDED" => Some(Self::Ended),
                 "KIND_CORRECTED" => Some(Self::Corrected),
                 "KIND_EXCHANGED" => Some(Self::Exchanged),
+                "KIND_ATTENDING" => Some(Self::Attending),
+                "KIND_OFFERED" => Some(Self::Offered),
                 _ => None,
             }
         }
@@ -7168,6 +7305,117 @@ pub mod booking_service_client {
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ExtendHold"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn book_series(
+            &mut self,
+            request: impl tonic::IntoRequest<super::BookSeriesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::BookSeriesResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/BookSeries",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "BookSeries"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn confirm_attendance(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ConfirmAttendanceRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/ConfirmAttendance",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmAttendance"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn join_waiting_list(
+            &mut self,
+            request: impl tonic::IntoRequest<super::JoinWaitingListRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/JoinWaitingList",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "JoinWaitingList"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn leave_waiting_list(
+            &mut self,
+            request: impl tonic::IntoRequest<super::LeaveWaitingListRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/LeaveWaitingList",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "LeaveWaitingList"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn get_waiting_list(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetWaitingListRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetWaitingListResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/GetWaitingList",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "GetWaitingList"));
+            self.inner.unary(req, path, codec).await
+        }
         pub async fn cancel_booking(
             &mut self,
             request: impl tonic::IntoRequest<super::CancelBookingRequest>,
@@ -7616,6 +7864,32 @@ pub mod booking_service_server {
             tonic::Response<super::ExtendHoldResponse>,
             tonic::Status,
         >;
+        async fn book_series(
+            &self,
+            request: tonic::Request<super::BookSeriesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::BookSeriesResponse>,
+            tonic::Status,
+        >;
+        async fn confirm_attendance(
+            &self,
+            request: tonic::Request<super::ConfirmAttendanceRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn join_waiting_list(
+            &self,
+            request: tonic::Request<super::JoinWaitingListRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn leave_waiting_list(
+            &self,
+            request: tonic::Request<super::LeaveWaitingListRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn get_waiting_list(
+            &self,
+            request: tonic::Request<super::GetWaitingListRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetWaitingListResponse>,
+            tonic::Status,
+        >;
         async fn cancel_booking(
             &self,
             request: tonic::Request<super::CancelBookingRequest>,
@@ -8046,6 +8320,235 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExtendHoldSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/BookSeries" => {
+                    #[allow(non_camel_case_types)]
+                    struct BookSeriesSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::BookSeriesRequest>
+                    for BookSeriesSvc<T> {
+                        type Response = super::BookSeriesResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::BookSeriesRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::book_series(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = BookSeriesSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/ConfirmAttendance" => {
+                    #[allow(non_camel_case_types)]
+                    struct ConfirmAttendanceSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::ConfirmAttendanceRequest>
+                    for ConfirmAttendanceSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ConfirmAttendanceRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::confirm_attendance(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ConfirmAttendanceSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/JoinWaitingList" => {
+                    #[allow(non_camel_case_types)]
+                    struct JoinWaitingListSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::JoinWaitingListRequest>
+                    for JoinWaitingListSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::JoinWaitingListRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::join_waiting_list(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = JoinWaitingListSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/LeaveWaitingList" => {
+                    #[allow(non_camel_case_types)]
+                    struct LeaveWaitingListSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::LeaveWaitingListRequest>
+                    for LeaveWaitingListSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::LeaveWaitingListRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::leave_waiting_list(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = LeaveWaitingListSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/GetWaitingList" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetWaitingListSvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::GetWaitingListRequest>
+                    for GetWaitingListSvc<T> {
+                        type Response = super::GetWaitingListResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetWaitingListRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::get_waiting_list(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetWaitingListSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -122,6 +122,7 @@ fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &service.facility, &expected.facility)?;
         same(&what, &service.code, &expected.code)?;
         same(&what, &service.profile, &expected.profile)?;
+        same(&what, &service.waiters(), &&expected.waiters[..])?;
         same(&what, &service.timetable.0.as_deref(), &expected.timetable.as_ref())?;
         same(&what, &(service.status == ServiceStatus::Open), &expected.open)?;
         same(&what, &(service.intake, service.trust), &(expected.intake, expected.trust))?;

@@ -10,6 +10,19 @@ use alloc::sync::Arc;
 pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> Option<Act> {
     let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
     let hour = |hour: u64| Moment::from_seconds(BEGINNING + 3_600 * hour);
+    let person = options.get("person").map(|text| super::people::person(text));
+    match words[0] {
+        "attend" => {
+            return Some(Act::Attend(Attend { commitment: CommitmentId(number(words[1])) }));
+        }
+        "offer-place" => {
+            return Some(Act::OfferPlace(OfferPlace {
+                place: script.place(words[1]),
+                person: person?,
+            }));
+        }
+        _ => {}
+    }
     let service = script.service(words[1]);
     let starts = words[2..].iter().map(|word| hour(number(word)));
     let shapes = || {
@@ -32,6 +45,19 @@ pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> O
             strands: options.contains_key("strand"),
         }),
         "roll" => Act::RollSchedule(RollSchedule { service, version, horizon, shapes: shapes() }),
+        "join-list" => Act::JoinWaiting(JoinWaiting {
+            service,
+            person: person?,
+            earliest: Moment::ZERO,
+            latest: until,
+        }),
+        "leave-list" => Act::LeaveWaiting(LeaveWaiting { service, person: person? }),
+        "series" => Act::BookSeries(BookSeries {
+            service,
+            person,
+            starts: starts.collect(),
+            best_effort: options.contains_key("some"),
+        }),
         _ => return None,
     })
 }

@@ -418,6 +418,7 @@ pub fn brief(outcome: &Outcome) -> String {
         }
         Outcome::Done(done) => match done {
             Done::Plain => "ok".to_string(),
+            Done::Series { first, booked } => format!("series {first} {booked:b}"),
             Done::Facility(id) => format!("facility {id}"),
             Done::Agenda(id) => format!("agenda {id}"),
             Done::Granted(granted) => {

@@ -1,0 +1,148 @@
+//! Keeping appointments: confirming one, waiting for one, and booking a series.
+
+use crate::admission::Call;
+use crate::complaint::Complaint;
+use crate::edge::Edge;
+use crate::relation::Touched;
+use crate::slots::zone_of;
+use crate::touched;
+use calendar::{DAY_MINUTES, Zone};
+use ledger::acts::{Attend, BookSeries, Cancel, JoinWaiting, LeaveWaiting};
+use ledger::limits::{SERIES_VISITS_MAX, WAITER_OFFERS_MAX};
+use ledger::words::{CommitmentId, Moment, PersonId, ServiceId, Waiter};
+use ledger::{Act, Done, Refusal, View};
+use prost::bytes::Bytes;
+use replica::Consistency;
+use wire::schedule::{YEAR_WEEKS, bits, within};
+use wire::{FieldError, InputError, Problem, commitment, names, request, time, v1};
+
+/// Records that a patient will come, or frees their place.
+pub(super) async fn attend(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::ConfirmAttendanceRequest,
+) -> Result<v1::ChangeResponse, Complaint> {
+    let commitment = names::commitment("name", &asked.name)?;
+    let act = match asked.attending {
+        Some(true) => Act::Attend(Attend { commitment }),
+        Some(false) => Act::Cancel(Cancel { commitment }),
+        None => return Err(FieldError::new("attending", Problem::Missing).into()),
+    };
+    edge.plain(call, asked, |_, _| Ok(act.clone())).await
+}
+
+/// Enters somebody in a waiting list.
+pub(super) async fn join(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::JoinWaitingListRequest,
+) -> Result<v1::ChangeResponse, Complaint> {
+    let person = somebody(call, &asked.person)?;
+    let act = |view: &View, asked: &v1::JoinWaitingListRequest| {
+        let (service, zone) = clinic(view, &asked.service)?;
+        let moment = |field, date: &str, minute, unsaid| match date {
+            "" => Ok(unsaid),
+            date => calendar::schedule::at(zone, time::day(field, date)?, minute)
+                .map_err(|_| FieldError::new(field, Problem::Date)),
+        };
+        let earliest = moment("first_date", &asked.first_date, 0, Moment::ZERO)?;
+        let latest = moment("last_date", &asked.last_date, DAY_MINUTES, Moment::MAX)?;
+        Ok(Act::JoinWaiting(JoinWaiting { service, person, earliest, latest }))
+    };
+    edge.plain(call, asked, act).await
+}
+
+/// Takes somebody off a waiting list.
+pub(super) async fn leave(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::LeaveWaitingListRequest,
+) -> Result<v1::ChangeResponse, Complaint> {
+    let person = somebody(call, &asked.person)?;
+    let act = |view: &View, asked: &v1::LeaveWaitingListRequest| {
+        let service = names::service(view, "service", &asked.service)?;
+        Ok(Act::LeaveWaiting(LeaveWaiting { service, person }))
+    };
+    edge.plain(call, asked, act).await
+}
+
+/// A waiting list, or one person on it.
+pub(super) async fn waiting(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::GetWaitingListRequest,
+) -> Result<v1::GetWaitingListResponse, Complaint> {
+    let view = edge.read(call, asked.consistency.as_ref()).await?;
+    let (id, zone) = clinic(&view, &asked.service)?;
+    let service = view.service(id).ok_or(Refusal::UnknownService)?;
+    let mut found: Vec<_> = (1..).zip(service.waiters()).collect();
+    if let Some(person) = patient(call, &asked.person)? {
+        edge.own(call, &view, &touched::waiting(&view, id, person)?)?;
+        let theirs = view.waiter(service, person);
+        found.retain(|(_, waiter)| Some(*waiter) == theirs);
+    } else {
+        edge.own(call, &view, &Touched::Facility(service.facility))?;
+    }
+    edge.listed(call, found.iter().map(|(_, waiter)| waiter.person));
+    let (now, date) = (edge.now(&view), |moment| zone.local(moment).date.to_string());
+    let offer = |hold| Some(commitment::message(&view, hold, view.commitment(hold)?));
+    let told = |(position, waiter): (u32, &Waiter)| v1::Waiter {
+        position,
+        person: request::person_bytes(Some(waiter.person)),
+        join_time: time::timestamp(waiter.since),
+        first_date: date(waiter.earliest.max(waiter.since)),
+        last_date: date(Moment::from_micros(waiter.latest.micros().saturating_sub(1))),
+        offer: view.held_for(waiter, now).and_then(offer),
+        offers_left: WAITER_OFFERS_MAX.saturating_sub(waiter.offered.len()) as u32,
+        time_zone: zone.name().to_owned(),
+    };
+    let waiters = found.into_iter().map(told).collect();
+    Ok(v1::GetWaitingListResponse { waiters, revision: view.revision().0 })
+}
+
+/// Books visits at the same hour of a clinic's clock.
+pub(super) async fn series(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::BookSeriesRequest,
+) -> Result<v1::BookSeriesResponse, Complaint> {
+    let person = patient(call, &asked.person)?;
+    let count = within("count", asked.count, 1, SERIES_VISITS_MAX as u16)?;
+    let every_weeks = within("every_weeks", asked.every_weeks.max(1), 1, YEAR_WEEKS)?;
+    let weekdays = bits("weekdays", &asked.weekdays, 7)?;
+    let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
+    let place = names::place(&view, "place", &asked.place)?;
+    if let ledger::words::Place::Bed(_) = place {
+        let pattern = "facilities/{clues}/slots/{agenda}-{index}";
+        return Err(FieldError::new("place", Problem::Name { pattern }).into());
+    }
+    let (service, known) = view.service_of(place).ok_or(Refusal::UnknownSlot)?;
+    let zone = zone_of(&view, known)?;
+    let starts = calendar::schedule::series(zone, view.start_of(place), weekdays, every_weeks);
+    let starts = starts.take(count.into()).collect();
+    let act = BookSeries { service, person, starts, best_effort: asked.best_effort };
+    let changed = edge.change(call, asked, |_, _| Ok(Act::BookSeries(act.clone()))).await?;
+    let Done::Series { first, booked } = changed.done else { return Err(Refusal::Internal.into()) };
+    let mut names = (first.0..).map(CommitmentId).map(names::booking_name);
+    let visits = act.starts.iter().enumerate().map(|(index, start)| v1::Visit {
+        start_time: time::timestamp(*start),
+        booking: (booked >> index & 1 == 1).then(|| names.next()).flatten().unwrap_or_default(),
+    });
+    let (visits, time_zone) = (visits.collect(), zone.name().to_owned());
+    Ok(v1::BookSeriesResponse { visits, time_zone, revision: changed.revision.0 })
+}
+
+fn clinic(view: &View, name: &str) -> Result<(ServiceId, Zone), InputError> {
+    let id = names::service(view, "service", name)?;
+    let unknown = || InputError::unknown("service", name, Refusal::UnknownService);
+    Ok((id, zone_of(view, view.service(id).ok_or_else(unknown)?)?))
+}
+
+/// Who is named, or else the citizen who calls.
+fn patient(call: &Call, named: &Bytes) -> Result<Option<PersonId>, FieldError> {
+    request::person("person", &call.who.patient(named.clone()))
+}
+
+fn somebody(call: &Call, named: &Bytes) -> Result<PersonId, FieldError> {
+    patient(call, named)?.ok_or_else(|| FieldError::new("person", Problem::Missing))
+}

@@ -1,0 +1,131 @@
+//! Confirming an appointment, waiting for one, and series.
+
+use crate::callers::{HOSPITAL, Served};
+use crate::schedules::{ROOM, clinic, hour, slots, soon};
+use crate::tokens::citizen;
+use crate::world::{book, reason, request_id};
+use wire::v1;
+use wire::v1::booking_service_client::BookingServiceClient;
+
+const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
+
+/// A changing request with these fields.
+macro_rules! asked {
+    ($request:ident { $($field:ident: $value:expr),* }) => {
+        v1::$request { $($field: $value,)* request_id: request_id(), ..Default::default() }
+    };
+}
+
+#[tokio::test]
+async fn a_place_that_is_denied_goes_down_the_waiting_list_until_it_is_taken() {
+    let (world, _) = clinic("America/Mexico_City", 6).await;
+    let (mut desk, mut booked) = (world.booking().await, Vec::new());
+    for slot in slots(&world).await {
+        booked
+            .extend(desk.book(book(&slot.name)).await.expect("there is room").into_inner().grants);
+    }
+    for person in [1, 2] {
+        let join = asked!(JoinWaitingListRequest {
+            service: ROOM.into(),
+            person: vec![person; 16].into(),
+            author: DESK
+        });
+        desk.join_waiting_list(join).await.expect("the list has room");
+    }
+    let answer =
+        |said| asked!(ConfirmAttendanceRequest { name: booked[0].name.clone(), attending: said });
+    let refused = desk.confirm_attendance(answer(None)).await.expect_err("silence is no denial");
+    assert_eq!(reason(&refused), "INVALID_ARGUMENT");
+    desk.confirm_attendance(answer(Some(false))).await.expect("it is cancelled");
+
+    let list = async || {
+        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        world.booking().await.get_waiting_list(asked).await.expect("a list").into_inner().waiters
+    };
+    let first = soon(async || list().await.remove(0).offer).await;
+    let release =
+        asked!(ReleaseHoldRequest { name: first.name, fencing: first.fencing, author: DESK });
+    desk.release_hold(release).await.expect("it does not suit");
+    let second = soon(async || list().await.remove(1).offer).await;
+    assert_eq!([&first.place, &second.place], [&booked[0].place; 2]);
+    let confirm =
+        asked!(ConfirmHoldRequest { name: second.name, fencing: second.fencing, author: DESK });
+    desk.confirm_hold(confirm).await.expect("it is theirs");
+    let left: Vec<_> = list().await.iter().map(|one| (one.person[0], one.offers_left)).collect();
+    assert_eq!(left, [(1, 4)]);
+}
+
+#[tokio::test]
+async fn a_series_keeps_its_hour_when_clocks_change_and_says_what_was_left_out() {
+    let (world, _) = clinic("America/Tijuana", 366).await;
+    let (mut desk, slots) = (world.booking().await, slots(&world).await);
+    desk.book(book(&slots[2 * 28].name)).await.expect("there is room");
+    let series = |some| {
+        asked!(BookSeriesRequest {
+            place: slots[0].name.clone(),
+            count: 12,
+            every_weeks: 4,
+            best_effort: some
+        })
+    };
+    let refused = desk.book_series(series(false)).await.expect_err("the second is taken");
+    assert_eq!(reason(&refused), "SERIES_BROKEN");
+    let done = desk.book_series(series(true)).await.expect("the others are free").into_inner();
+    assert!(done.visits.iter().all(|visit| hour(&done.time_zone, visit.start_time) == 8));
+    let names = [0, 1, 2, 11].map(|visit| done.visits[visit].booking.as_str());
+    assert_eq!(names, ["bookings/1", "", "bookings/2", "bookings/11"]);
+}
+
+#[tokio::test]
+async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
+    let served = Served::new().await;
+    let room = || format!("facilities/{HOSPITAL}/services/room");
+    let shift = v1::Shift {
+        weekdays: (1..=7).collect(),
+        slot_minutes: 720,
+        on_holidays: true,
+        ..Default::default()
+    };
+    let hours = asked!(PublishScheduleRequest { service: room(), shifts: vec![shift] });
+    served.world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    let (ana, hers) = citizen(&served, 8, "XEXA400413MOCXXXA").await;
+    let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
+    let (mut hers, mut his) = (BookingServiceClient::new(hers), BookingServiceClient::new(his));
+    let (ana, own) = (&ana.as_bytes()[..], &[][..]);
+
+    let place = || format!("facilities/{HOSPITAL}/slots/0-4");
+    let series = |who: &[u8]| {
+        asked!(BookSeriesRequest { place: place(), count: 2, person: who.to_vec().into() })
+    };
+    let attend = |said| {
+        asked!(ConfirmAttendanceRequest { name: "bookings/0".into(), attending: Some(said) })
+    };
+    let join = |who: &[u8]| {
+        asked!(JoinWaitingListRequest { service: room(), person: who.to_vec().into() })
+    };
+    let leave = |who: &[u8]| {
+        asked!(LeaveWaitingListRequest { service: room(), person: who.to_vec().into() })
+    };
+    let list = |who: &[u8]| v1::GetWaitingListRequest {
+        service: room(),
+        person: who.to_vec().into(),
+        consistency: None,
+    };
+    hers.book_series(series(own)).await.expect("there is room");
+    hers.confirm_attendance(attend(true)).await.expect("it is hers");
+    hers.join_waiting_list(join(own)).await.expect("she may wait");
+    his.join_waiting_list(join(own)).await.expect("and so may he");
+    let seen = his.get_waiting_list(list(own)).await.expect("his own turn").into_inner().waiters;
+    assert_eq!(seen.iter().map(|one| one.position).collect::<Vec<_>>(), [2]);
+    for refused in [
+        his.book_series(series(ana)).await.err(),
+        his.confirm_attendance(attend(true)).await.err(),
+        his.confirm_attendance(attend(false)).await.err(),
+        his.join_waiting_list(join(ana)).await.err(),
+        his.leave_waiting_list(leave(ana)).await.err(),
+        his.get_waiting_list(list(ana)).await.err(),
+    ] {
+        assert_eq!(refused.as_ref().map(reason).as_deref(), Some("NOT_YOURSELF"));
+    }
+    hers.leave_waiting_list(leave(own)).await.expect("she waits no longer");
+}

@@ -1,0 +1,57 @@
+//! Finding somebody on a waiting list, and whether they still wait.
+
+use super::{State, Step};
+use crate::words::{
+    CommitmentId, Moment, PersonId, Place, Role, Service, ServiceStatus, Status, Waiter,
+};
+use crate::{Refusal, Scheduled};
+
+impl State {
+    /// Somebody on the list of a service, under this number or else under another of theirs.
+    pub fn waiter<'a>(&self, service: &'a Service, person: PersonId) -> Option<&'a Waiter> {
+        let under = |number| service.waiters().iter().find(|one| one.person == number);
+        under(person).or_else(|| {
+            let (now, _) = self.people.person(person).ok()?;
+            let theirs = |one: &&Waiter| self.people.numbers_of(now).any(|n| n == one.person);
+            service.waiters().iter().find(theirs)
+        })
+    }
+
+    /// The hold that somebody who waits can take now.
+    pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
+        let hold = self.commitments.get(waiter.hold?.0)?;
+        waiter.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
+    }
+
+    /// Whether nothing is held for somebody, and nothing more can be.
+    pub fn waits_in_vain(&self, service: &Service, waiter: &Waiter, now: Moment) -> bool {
+        let gone = match self.people.person(waiter.person) {
+            Ok((_, person)) => person.has_died(),
+            Err(refusal) => refusal == Refusal::PersonErased,
+        };
+        let closed = service.status != ServiceStatus::Open;
+        (gone || closed || waiter.is_spent(now)) && self.held_for(waiter, now).is_none()
+    }
+}
+
+impl Step<'_> {
+    /// An entry is for its person to change, for who entered it, the facility and the operators.
+    pub fn judge_waiter(&self, service: &Service, waiter: &Waiter) -> Result<(), Refusal> {
+        let here = self.presence.facility.0.is_none_or(|office| office == service.facility);
+        let may = self.author.is_some_and(|mine| {
+            mine == waiter.author
+                || mine.role == Role::Operator
+                || (mine.role == Role::Facility && here)
+                || self.asks_for(Some(waiter.person))
+        });
+        if may { Ok(()) } else { Err(Refusal::NotYours) }
+    }
+
+    /// Who takes the place that was offered to them waits no longer.
+    pub fn taken_by_waiter(&mut self, hold: CommitmentId, place: Place) {
+        let Ok((service, known)) = self.state.service_of(place) else { return };
+        if let Some(waiter) = known.waiters().iter().find(|one| one.hold == Some(hold)) {
+            self.scheduled(Scheduled::Left { service, person: waiter.person });
+        }
+    }
+}

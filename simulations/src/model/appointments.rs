@@ -1,0 +1,162 @@
+//! Keeping appointments: confirming one, waiting for one, and booking a series.
+
+use super::Model;
+use ledger::acts::{Attend, BookSeries, Hold, JoinWaiting, LeaveWaiting, OfferPlace, Terms};
+use ledger::limits::{SERIES_VISITS_MAX, WAITER_HOLD_SECONDS, WAITERS_MAX, WAITING_SECONDS_MAX};
+use ledger::words::{CommitmentId, Deed, Ending, PersonId, Place, Role, ServiceId, Status, Waiter};
+use ledger::{Bound, Done, Refusal};
+
+impl Model {
+    pub(super) fn attend(&mut self, act: &Attend) -> Result<Done, Refusal> {
+        let (booking, now) = (self.booked(act.commitment)?, self.moment);
+        match booking.place {
+            Place::Bed(_) => Err(Refusal::WrongKind),
+            _ if booking.status == Status::Arrived => Err(Refusal::AlreadyArrived),
+            Place::Slot(slot) if self.agendas[&slot.agenda].begins(slot.index) <= now => {
+                Err(Refusal::SlotBegun)
+            }
+            place if self.is_blocked(place) => Err(Refusal::Blocked),
+            Place::Slot(_) => {
+                self.change(act.commitment, |one| {
+                    one.rare.attending.0 = one.rare.attending.0.or(Some(now))
+                });
+                Ok(Done::Plain)
+            }
+        }
+    }
+
+    pub(super) fn join_waiting(&mut self, act: &JoinWaiting) -> Result<Done, Refusal> {
+        let (JoinWaiting { service, person, earliest, latest }, since) = (act.clone(), self.moment);
+        let author =
+            self.author.filter(|one| one.role != Role::Auditor).ok_or(Refusal::RoleMissing)?;
+        let mut list = self.clinic(service)?.waiters.clone();
+        self.judge_named(Some(person))?;
+        let patient = self.patient(Some(person))?;
+        self.is_alive(Some(person))?;
+        if let Some(patient) = patient {
+            self.permit(patient, &self.wish(Place::Bed(service), Deed::Book, 0))?;
+        }
+        let turn = self.turn_of(service, person).unwrap_or(list.len());
+        match list.get(turn) {
+            Some(waiter) => self.speaks_for(service, waiter)?,
+            None if turn == WAITERS_MAX => {
+                return Err(Refusal::OutOfBounds { bound: Bound::Waiters });
+            }
+            None => list.push(Waiter {
+                person,
+                author,
+                since,
+                earliest,
+                latest,
+                offered: Vec::new(),
+                hold: None,
+            }),
+        }
+        list[turn].earliest = earliest;
+        list[turn].latest = latest.min(since.plus_seconds(WAITING_SECONDS_MAX));
+        if list[turn].latest <= list[turn].wants_from(since) {
+            return Err(Refusal::OutOfBounds { bound: Bound::WaitingTime });
+        }
+        *self.waiters(service) = list;
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn leave_waiting(&mut self, act: &LeaveWaiting) -> Result<Done, Refusal> {
+        let service = self.services.get(&act.service).ok_or(Refusal::UnknownService)?;
+        self.judge_named(Some(act.person))?;
+        let turn = self.turn_of(act.service, act.person).ok_or(Refusal::NotWaiting)?;
+        let waiter = &service.waiters[turn];
+        let lives = self.is_alive(Some(waiter.person)).is_ok()
+            && self.who(waiter.person) != Err(Refusal::PersonErased);
+        let hold = self.held_for_waiter(waiter);
+        if hold.is_some() || (lives && service.open && !waiter.is_spent(self.moment)) {
+            self.speaks_for(act.service, waiter)?;
+        }
+        hold.into_iter().for_each(|hold| self.end(hold, Ending::Released));
+        self.waiters(act.service).remove(turn);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn offer_place(&mut self, act: &OfferPlace) -> Result<Done, Refusal> {
+        let Place::Slot(slot) = act.place else { return Err(Refusal::NotWaiting) };
+        let agenda =
+            self.agendas.get(&slot.agenda).filter(|one| u64::from(slot.index) < one.slots());
+        let agenda = agenda.ok_or(Refusal::NotWaiting)?;
+        let (service, begins) = (agenda.service, agenda.begins(slot.index));
+        let turn = self.turn_of(service, act.person).ok_or(Refusal::NotWaiting)?;
+        let waiter = &self.services[&service].waiters[turn];
+        if begins < waiter.wants_from(self.moment)
+            || begins >= waiter.latest
+            || waiter.is_spent(self.moment)
+            || waiter.offered.contains(&act.place)
+            || self.held_for_waiter(waiter).is_some()
+        {
+            return Err(Refusal::NotWaiting);
+        }
+        self.author = Some(waiter.author);
+        let terms = Terms::Hold { seconds: WAITER_HOLD_SECONDS };
+        let granted =
+            self.grant_places(&Hold::plain(vec![act.place], terms, Some(act.person)), None)?;
+        let waiter = &mut self.waiters(service)[turn];
+        waiter.offered.push(act.place);
+        waiter.hold = Some(granted.first);
+        Ok(Done::Granted(granted))
+    }
+
+    pub(super) fn book_series(&mut self, act: &BookSeries) -> Result<Done, Refusal> {
+        self.clinic(act.service)?;
+        if act.starts.is_empty() || act.starts.len() > SERIES_VISITS_MAX {
+            return Err(Refusal::OutOfBounds { bound: Bound::Visits });
+        }
+        let (mut after, mut booked) = (self.clone(), 0);
+        for (index, &starts) in act.starts.iter().enumerate() {
+            let then =
+                self.slots_of(act.service).into_iter().filter(|(_, one)| one.start == starts);
+            let mut free: Vec<_> = then.map(|(slot, _)| Place::Slot(slot)).collect();
+            free.retain(|place| after.room(*place, &[], false).is_ok());
+            let tried =
+                (!free.is_empty()).then(|| after.hold(&Hold::plain(free, Terms::Book, act.person)));
+            match tried.unwrap_or(Err(Refusal::Taken)) {
+                Ok(_) => booked += 1 << index,
+                Err(Refusal::Taken | Refusal::SlotTwice { .. } | Refusal::HasAnother { .. }) => {
+                    act.best_effort.then_some(()).ok_or(Refusal::SeriesBroken { starts })?;
+                }
+                Err(refusal) => return Err(refusal),
+            }
+        }
+        if booked == 0 {
+            return Err(Refusal::SeriesBroken { starts: act.starts[0] });
+        }
+        let first = CommitmentId(self.next_commitment);
+        *self = after;
+        Ok(Done::Series { first, booked })
+    }
+
+    fn waiters(&mut self, service: ServiceId) -> &mut Vec<Waiter> {
+        &mut self.services.get_mut(&service).expect("it was found").waiters
+    }
+
+    fn turn_of(&self, service: ServiceId, person: PersonId) -> Option<usize> {
+        let people = || self.services[&service].waiters.iter().map(|waiter| waiter.person);
+        let same = |one| self.who(one).is_ok() && self.who(one) == self.who(person);
+        people().position(|one| one == person).or_else(|| people().position(same))
+    }
+
+    fn held_for_waiter(&self, waiter: &Waiter) -> Option<CommitmentId> {
+        let hold = self.commitments.get(&waiter.hold?)?;
+        waiter.hold.filter(|_| hold.status == Status::Held && self.moment < hold.deadline)
+    }
+
+    /// Whoever names a person here names this one: that was judged before.
+    fn speaks_for(&self, service: ServiceId, waiter: &Waiter) -> Result<(), Refusal> {
+        let (asks, office) = (self.author.ok_or(Refusal::NotYours)?, self.presence.facility.0);
+        match asks.role {
+            _ if asks == waiter.author || self.presence.person.0.is_some() => Ok(()),
+            Role::Facility if office.is_none_or(|at| at == self.services[&service].facility) => {
+                Ok(())
+            }
+            Role::Operator => Ok(()),
+            _ => Err(Refusal::NotYours),
+        }
+    }
+}
