@@ -80,6 +80,8 @@ export const tasks = {
     );
     const receipt = await citizen.downloads("comprobante firmado");
 
+    await citizen.chooses("Avisar que sí iré");
+    await citizen.sees("Ya avisaste");
     await citizen.chooses("Cambiar la cita");
     await citizen.chooses("Lo antes posible");
     await citizen.chooses("Más días aquí");
@@ -121,11 +123,16 @@ export const tasks = {
   async "nothing free is no dead end"({ citizen }) {
     await citizen.opens("/web/citizen/book?for=48&near=17.06,-96.72&part=3&lang=en");
     await citizen.sees("There is no place", "citizen-nothing");
-    await citizen.chooses("Join the waiting list");
     await citizen.chooses("Español");
-    await citizen.sees("En lista de espera", "citizen-waiting");
+    await citizen.chooses("lista de espera");
+    await citizen.sees("Ninguna unidad");
+    await citizen.opens("/web/citizen/wait?for=4&near=19.36,-99.09");
+    await citizen.sees("Anotarme aquí", "citizen-wait");
+    await citizen.chooses("Anotarme aquí");
+    await citizen.opens("/web/citizen/waiting");
+    await citizen.sees("Tu turno: 1", "citizen-waiting");
     await citizen.chooses("Ya no la necesito");
-    assert.equal(await citizen.page.locator(".card").count(), 0);
+    await citizen.sees("No estás en ninguna");
   },
 
   async "a desk books an emergency by the second key, and justifies it"({ desk, auditor, demo }) {
@@ -137,7 +144,7 @@ export const tasks = {
     await desk.enters("UCI adulto con ventilador, rojo");
     await desk.sees("Reservar ya", "desk-emergency");
     await desk.enters();
-    await desk.sees("Cama reservada", "desk-booked");
+    await desk.sees(/Cama reservada.*Hospital.*Teléfono/, "desk-booked");
     const id = desk.id();
     assert.equal((await booking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
     await auditor.opens("/web/auditor/owed");
@@ -168,6 +175,13 @@ export const tasks = {
     await desk.page.fill("#need", "cama adulto amarillo");
     await desk.enters();
     await desk.sees("falta su permiso", "desk-places");
+    if (script) {
+      const places = desk.page.url();
+      await desk.page.keyboard.type("XEXA40");
+      await desk.enters();
+      await desk.sees("No entiendo");
+      await desk.opens(places);
+    }
     await desk.chooses("Apartar y preguntar");
     await desk.sees("Pregúntale a la persona", "desk-asks");
     await desk.page.keyboard.press("Enter");
@@ -249,6 +263,34 @@ export const tasks = {
     assert.deepEqual([reportedAvailable, occupied, dirty, blocked], [11, 2, 1, 1]);
     await ward.opens("/web/ward/day");
     await ward.sees("Citas de hoy", "ward-day");
+  },
+
+  async "a clinic closes a day, and moves who was booked on it"({ ward, demo }) {
+    await ward.opens("/web/ward/services");
+    await ward.chooses(/./, ".choices");
+    const service = new URL(ward.page.url()).searchParams.get("service");
+    const { date, place } = (await demo.call("desk", `${service}/slots?by_day=true`)).days[2];
+    const { grants } = await demo.call("desk", "bookings", {
+      legs: [{ candidates: [{ name: place }] }],
+    });
+    for (const [name, value] of Object.entries({
+      days: "domingo",
+      from: "3",
+      to: "4:00",
+      minutes: "20",
+    })) {
+      await ward.page.fill(`[name=${name}]`, value);
+    }
+    await ward.enters();
+    await ward.sees(/domingo.*03:00.*04:00/, "ward-schedule");
+    await ward.chooses("Quitar", 'li:has-text("03:00")');
+    await ward.page.fill("[name=first]", date);
+    await ward.enters();
+    await ward.sees("se quedarían sin su hora", "ward-strand");
+    await ward.chooses("Sí, hacer el cambio");
+    await ward.chooses("Pasar al", `li:has(strong:text-is("Folio ${grants[0].id}"))`);
+    assert.equal((await booking(demo, grants[0].id)).status, "COMMITMENT_STATUS_TRANSFERRED");
+    await ward.chooses("Quitar", 'li:has-text("cerrado")');
   },
 
   async "the operations room sees what is late, and whose it is"({ desk, operator }) {

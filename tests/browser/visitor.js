@@ -76,10 +76,14 @@ export async function visitor(browser, address, { script = true, viewport = DESK
     async reaches(label, within = "body") {
       const controls = page.locator(within).locator("a, button, summary, select, textarea");
       const wanted = controls.filter({ hasText: label, visible: true }).first();
-      await wanted.waitFor();
-      for (let keys = 0; !(await wanted.and(page.locator(":focus")).count()); keys++) {
-        assert.ok(keys < 300, `no key leads to ${label}`);
-        await page.keyboard.press("Tab");
+      for (
+        let tries = 0, keys = await wanted.evaluate(tabsTo);
+        keys;
+        keys = await wanted.evaluate(tabsTo)
+      ) {
+        assert.ok(tries++ < 20, `no key leads to ${label}`);
+        for (let key = 0; key < Math.abs(keys); key++)
+          await page.keyboard.press(keys > 0 ? "Tab" : "Shift+Tab");
       }
     },
     /** @param {string | RegExp} label @param {string} [within] */
@@ -128,6 +132,14 @@ export async function visitor(browser, address, { script = true, viewport = DESK
     leaves: () => context.close(),
   };
   return self;
+}
+
+/** About how many Tabs lead to a control, backwards if negative; 0 once there. @param {Element} to */
+function tabsTo(to) {
+  const all = document.querySelectorAll("a, button, summary, input, select, textarea, [tabindex]");
+  const stops = Array.from(all).filter((one) => one.checkVisibility());
+  const at = stops.indexOf(document.activeElement ?? document.body);
+  return at < 0 ? 1 : stops.indexOf(to) - at;
 }
 
 /** @param {import("playwright-core").Page} page @param {string} name */

@@ -6,7 +6,7 @@ use super::feed::Feed;
 use super::people::OPERATOR;
 use client::{ClientError, Session};
 use ledger::acts::PutFacility;
-use ledger::words::{AgendaShape, Moment, ServiceKind};
+use ledger::words::{Added, AgendaShape, Moment, ServiceKind, Text};
 use nation::{Chance, Establishment, Nation, SimulatedWard, Statement};
 use std::time::{Duration, Instant};
 use terminal::output::progress;
@@ -145,7 +145,11 @@ pub async fn found_nation(
     nation: Nation,
     now: Moment,
 ) -> Result<Founded, DemoError> {
-    let establishments: Vec<Establishment> = nation.establishments().collect();
+    let mut establishments: Vec<Establishment> = nation.establishments().collect();
+    for (one, number) in establishments.iter_mut().zip(1..) {
+        // No area code begins with a zero.
+        one.record.profile.telephone = Added(Text::new(&format!("000 {number:07}")).ok());
+    }
     let codes = establishments.iter().map(|one| one.record.profile.institution).collect();
     put_institutions(session, &codes).await?;
     let bar = progress(u64::from(nation.facilities) * 3);

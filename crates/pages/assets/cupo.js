@@ -3,6 +3,8 @@
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 const [main] = all("main");
+/** When rows last moved. */
+let moved = Date.now();
 
 // Ages run on from the cluster's time, whatever this machine's clock says.
 const skew = Number(main.dataset.now) - Date.now() / 1000;
@@ -34,6 +36,7 @@ function replace(part, next) {
   const active = document.activeElement;
   const had = active && part.contains(active) && control(active);
   const scrolled = all(".table", part).map((one) => one.scrollLeft);
+  if (all("li", part).length !== all("li", next).length) moved = Date.now();
   part.replaceChildren(...next.childNodes);
   for (const [nth, one] of all(".table", part).entries()) one.scrollLeft = scrolled[nth];
   if (!had) return;
@@ -99,8 +102,21 @@ function live(address) {
 addEventListener("keydown", (event) => {
   // A key that is held down takes no second step.
   if (event.key === "Enter" && event.repeat) event.preventDefault();
+  if (!document.body.matches(".desk")) return;
+  // A scanner types, and presses Enter: never on a button of the patient before.
+  const { target, key, ctrlKey, metaKey } = event;
+  if (
+    /^\w$/.test(key) &&
+    !ctrlKey &&
+    !metaKey &&
+    target instanceof HTMLElement &&
+    !target.matches("input")
+  ) {
+    target.blur();
+    all(".line input")[0]?.focus();
+  }
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step || !document.body.matches(".desk")) return;
+  if (!step) return;
   const stops = all(".line, .rows > li");
   const next = stops[stops.findIndex((one) => one.contains(document.activeElement)) + step];
   if (!next) return;
@@ -108,8 +124,12 @@ addEventListener("keydown", (event) => {
   (all("[required], button", next)[0] ?? all("a", next)[0])?.focus();
 });
 
-addEventListener("click", ({ target }) => {
+addEventListener("click", (event) => {
+  const { target, detail } = event;
   if (!(target instanceof HTMLElement)) return;
+  // The second half of a double tap would hit the row that has just taken the first one's place.
+  if (detail && target.matches(".ward main button") && Date.now() - moved < 700)
+    event.preventDefault();
   if ("print" in target.dataset) print();
   const { locate } = target.dataset;
   if (!locate) return;

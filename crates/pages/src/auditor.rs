@@ -200,8 +200,7 @@ async fn last_revision(visit: &Visit<'_>) -> Result<u64, Failure> {
     }
     let until = written::time::time(&visit.fields.text("until").replace('T', " "));
     let until = until.and_then(|time| time.at(Zone::CAPITAL));
-    let until =
-        until.map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+    let until = until.map_err(|error| visit.unread(&error))?;
     let (mut low, mut high) = (0, ask!(visit, Audit.get_head(GetHeadRequest {}))?.revision);
     while low < high {
         let middle = high - (high - low) / 2;
@@ -279,6 +278,7 @@ fn row(visit: &Visit<'_>, one: &v1::Event, directory: &Directory) -> Markup {
     let (booking, person) = match &one.happening {
         Some(Happening::Commitment(change)) => (Some(change.id), &change.person[..]),
         Some(Happening::Person(change)) => (None, &change.person[..]),
+        Some(Happening::Agenda(change)) => (None, &change.person[..]),
         Some(Happening::Referral(change)) => (None, &change.person[..]),
         _ => (None, &[][..]),
     };

@@ -4,8 +4,8 @@ use crate::calls::newest;
 use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::{Visit, capital};
-use crate::{forms, frame, places};
-use client::records::words;
+use crate::{forms, frame, places, when};
+use client::records::{NO_PLACE, words};
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status};
@@ -35,6 +35,7 @@ catalogue! {
         CancelYes: "Sí, cancelar" | "Yes, cancel it";
         CancelNo: "No, conservarla" | "No, keep it";
         Print: "Imprimir" | "Print";
+        Referred: "Falta que el hospital acepte." | "The hospital has yet to accept.";
     }
 }
 
@@ -111,7 +112,7 @@ impl Booking {
                         (visit.clocks(&it.time_zone))
                     }
                 }
-                @if let Some(basis) = it.basis {
+                @if let Some(basis) = it.basis.filter(|_| it.end_time.is_none()) {
                     dt { (visit.say(Text::Right)) }
                     dd { (visit.title(words::basis_kind(basis.kind))) }
                 }
@@ -121,6 +122,9 @@ impl Booking {
 
     /// The buttons of a hold.
     pub fn decide(&self, visit: &Visit<'_>) -> Markup {
+        if !self.it.referral.is_empty() {
+            return html! { @if self.question().is_none() { p { (visit.say(Text::Referred)) } } };
+        }
         let hold = with("id", self.it.id).with("fencing", self.it.fencing);
         let confirm = html! { button.main autofocus { (visit.say(Text::Confirm)) } };
         html! {
@@ -154,6 +158,10 @@ pub fn facts(
             dd {
                 strong { (capital(&visit.when(start, &at.time_zone))) }
                 br; (visit.clocks(&at.time_zone))
+                @let differs = when::hour(start, NO_PLACE) != when::hour(start, &at.time_zone);
+                @if differs && places::is_remote(places::kind_at(at, service)) {
+                    br; (when::hour(start, NO_PLACE)) ", " (visit.clocks(NO_PLACE))
+                }
             }
         }
         dt { (visit.say(Text::Where)) }

@@ -44,7 +44,8 @@ macro_rules! change {
 macro_rules! list {
     ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
         let (mut all, mut page_token) = (Vec::new(), String::new());
-        let page_size = client::limits::PAGE_SIZE_MAX;
+        // The most that every list takes.
+        let page_size = client::limits::HISTORY_PAGE_MAX;
         for read in 1.. {
             let page =
                 ask!($visit, $service.$method($request { page_size, page_token, $($fields)* }))?;
@@ -92,6 +93,9 @@ impl Visit<'_> {
             let bearer = HeaderValue::try_from(format!("Bearer {token}"));
             let malformed = HeaderValue::from_static("Bearer");
             headers.insert(header::AUTHORIZATION, bearer.unwrap_or(malformed));
+        }
+        if let Some(Ok(person)) = self.present.get().map(|one| one.to_string().try_into()) {
+            headers.insert("x-cupo-person", person);
         }
         MetadataMap::from_headers(headers)
     }

@@ -11,7 +11,7 @@ use ledger::words::Moment;
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::time::timestamp;
-use wire::v1::{self, Channel, ErrorReason};
+use wire::v1::{self, Channel};
 
 catalogue! {
     Text {
@@ -27,6 +27,8 @@ catalogue! {
         No: "No lo permito" | "I do not permit it";
         SaysYes: "Dice que sí: confirmar" | "They say yes: confirm";
         SaysNo: "Dice que no" | "They say no";
+        Earlier: "Un no libera este lugar. Un permiso anterior sigue valiendo hasta retirarlo."
+            | "A no gives this place back. An earlier permission holds until it is withdrawn.";
     }
 }
 
@@ -62,6 +64,7 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
                 (forms::main_button("answer", permitted, visit.say(yes)))
                 (forms::button("answer", asked, visit.say(no)))
             }
+            p.hint { (visit.say(Text::Earlier)) }
             @if !is_own { p.hint { (visit.say(Text::OrPhone)) } }
         }
     }
@@ -71,6 +74,9 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
 pub async fn answer(visit: &Visit<'_>) -> Answer {
     let until_time = visit.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
     let granted = until_time.is_some();
+    // The witness need not be who kept the place.
+    let person = uuid::Uuid::from_slice(&Booking::named(visit).await?.it.person);
+    visit.present.get_or_init(|| person.unwrap_or_default());
     change!(
         visit,
         Consents.answer_consent_request(AnswerConsentRequestRequest {
@@ -81,16 +87,10 @@ pub async fn answer(visit: &Visit<'_>) -> Answer {
         })
     )?;
     let hold = Booking::named(visit).await?.it;
-    if granted && hold.status() == v1::CommitmentStatus::Held && hold.author == visit.caller.author
-    {
+    let is_theirs = hold.author == visit.caller.author && hold.referral.is_empty();
+    if granted && is_theirs && hold.status() == v1::CommitmentStatus::Held {
         let (name, fencing, request_id) = (hold.name, hold.fencing, visit.request_id(1)?);
-        match ask!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing, request_id })) {
-            // A referral's place is booked when its facility accepts.
-            Err(failure) if failure.reason() != Some(ErrorReason::OfReferral) => {
-                return Err(failure);
-            }
-            _ => {}
-        }
+        ask!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing, request_id }))?;
     }
     frame::see(&booking::address(hold.id))
 }

@@ -24,6 +24,7 @@ catalogue! {
         OwnData: "son sus propios datos" | "it is their own data";
         Duty: "su función" | "their duty";
         For: "{} para: {}" | "{} for: {}";
+        Care: "reservar y atender" | "booking and care";
     }
 }
 
@@ -47,7 +48,11 @@ pub fn role(visit: &Visit<'_>, author: Option<v1::Author>) -> &'static str {
 
 /// Purposes in words.
 pub fn purposes(visit: &Visit<'_>, all: &[i32]) -> String {
-    visit.word(Cell::List(all.iter().copied().map(words::purpose).collect()))
+    let word = |one: &i32| match v1::Purpose::try_from(*one) {
+        Ok(v1::Purpose::Booking) => Cell::text(visit.say(Text::Care)),
+        _ => words::purpose(*one),
+    };
+    visit.word(Cell::List(all.iter().map(word).collect()))
 }
 
 /// What happened.
@@ -67,6 +72,12 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
     }
     match &change.purposes[..] {
         [] => text,
+        // Those who look in their own right state no purpose.
+        _ if change.kind() == person_change::Kind::Disclosed
+            && change.institution_code.is_empty() =>
+        {
+            text
+        }
         all => visit.fill(Text::For, &[&text, &purposes(visit, all)]),
     }
 }

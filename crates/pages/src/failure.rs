@@ -27,8 +27,8 @@ catalogue! {
             | "Somebody took that place a moment ago. Choose another.";
         Clash: "Ya hay una reserva que choca con esta. Elige otra hora, o cancela antes aquella."
             | "Another booking is in the way. Choose another time, or cancel that one first.";
-        Held: "Ya hay un lugar así apartado. Confírmalo o libéralo primero, desde el inicio."
-            | "Such a place is kept already. Confirm or release it first, from the start page.";
+        Held: "La persona ya tiene un lugar así apartado. Hay que confirmarlo o liberarlo antes."
+            | "Such a place is kept for this person already. Confirm or release that one first.";
         Over: "Esto terminó hace tiempo, y ya no se muestra aquí."
             | "This ended some time ago, and is no longer shown here.";
         Again: "Intentar otra vez" | "Try again";
@@ -53,6 +53,13 @@ pub enum Failure {
     Foreign,
     /// A list has more pages than are read.
     TooLong,
+}
+
+impl Visit<'_> {
+    /// That something they wrote cannot be read.
+    pub fn unread(&self, error: &written::values::ValueError) -> Failure {
+        Failure::Wrong(error.texts().into_language(self.language))
+    }
 }
 
 impl Failure {

@@ -21,7 +21,7 @@ pub const CASES_MAX: usize = 8;
 pub const ROWS_MAX: usize = 200;
 
 /// Pages of a service's list that are read for one page here: 100,000 entries.
-pub const PAGES_MAX: usize = 100;
+pub const PAGES_MAX: usize = 200;
 
 /// Places to choose from: as many as fit a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;

@@ -17,6 +17,7 @@ catalogue! {
         NoTriage: "sin triage" | "no triage";
         Heard: "reportó hace {}" | "reported {} ago";
         Never: "nunca ha reportado" | "has never reported";
+        NoWay: "sin traslado" | "no travel";
     }
 }
 
@@ -39,6 +40,11 @@ pub fn institutions(codes: &[String]) -> String {
 pub fn kind_at(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
     let code = records::code(service);
     facility.services.iter().find(|one| records::code(&one.name) == code)?.kind
+}
+
+/// Whether nobody travels to a service.
+pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
+    matches!(kind.and_then(|kind| kind.kind), Some(Kind::Teleconsultation(_)))
 }
 
 /// A facility with its institution and telephone.
@@ -87,6 +93,9 @@ impl Visit<'_> {
 
     /// How far a place is.
     pub fn way(&self, place: &v1::Candidate) -> String {
+        if is_remote(place.kind) {
+            return self.say(Text::NoWay).to_owned();
+        }
         let time = when::length(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
         self.fill(Text::Way, &[&time, &self.word(Cell::Distance { metres })])

@@ -1,7 +1,7 @@
 //! What an operator says about the pages: their look, and how people sign in.
 
 use crate::limits::LOGO_BYTES_MAX;
-use identity::{Issuer, PublishedKeys, Verifier};
+use identity::{Issuer, PublishedKeys, Spanish, Verifier};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
 use terminal::{Exit, Explain, Explanation};
@@ -101,11 +101,11 @@ impl Settings {
         let verifier = beside(&said.credential_keys).map(|file| {
             PublishedKeys::parse(&text(&file)?)
                 .map(Verifier::new)
-                .map_err(|e| wrong(&file, [&e; 2]))
+                .map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
         });
         let signer = beside(&said.credential_signing_key).map(|file| {
             let text = access::secret_text(&file).map_err(|e| wrong(&file, e.problem.texts()))?;
-            Issuer::parse(&text).map_err(|e| wrong(&file, [&e; 2]))
+            Issuer::parse(&text).map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
         });
         let logo = beside(&said.logo).map(|file| logo(&file)).transpose()?;
         Ok(Self { logo, verifier: verifier.transpose()?, signer: signer.transpose()?, said })

@@ -13,12 +13,13 @@ use ledger::words::Moment;
 use std::fmt::Display;
 use std::net::IpAddr;
 use std::str::FromStr;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 use terminal::catalogue;
 use terminal::language::{Language, Texts};
 use terminal::output::Cell;
 use tonic::body::Body;
 use tonic::service::Routes;
+use uuid::Uuid;
 use wire::v1;
 
 catalogue! {
@@ -50,6 +51,8 @@ pub struct Visit<'a> {
     pub token: String,
     /// Who they proved to be; nobody until `sign_in` has admitted them.
     pub caller: v1::GetCallerResponse,
+    /// The person who is with staff, once that is known: calls from then on say so.
+    pub present: OnceLock<Uuid>,
     cookies: Mutex<Vec<HeaderValue>>,
 }
 
@@ -66,6 +69,7 @@ impl<'a> Visit<'a> {
             now: (site.clock)(),
             token: String::new(),
             caller: v1::GetCallerResponse::default(),
+            present: OnceLock::new(),
             cookies: Mutex::default(),
             site,
             services,

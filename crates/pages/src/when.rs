@@ -96,6 +96,14 @@ impl Visit<'_> {
             Zone::CAPITAL => self.say(Text::Capital).to_owned(),
             zone => records::code(zone.name()).replace('_', " "),
         };
+        let accents = [
+            ("ncun", "ncún"),
+            ("Meri", "Méri"),
+            ("tlan", "tlán"),
+            ("Jua", "Juá"),
+            ("Bahia", "Bahía de"),
+        ];
+        let city = accents.iter().fold(city, |city, (bare, right)| city.replace(bare, right));
         self.fill(Text::Zone, &[&city])
     }
 

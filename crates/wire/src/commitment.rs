@@ -62,6 +62,7 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
         joint_index: found.joint.index.into(),
         joint_count: found.joint.count.into(),
         overdue: found.overdue,
+        referral: found.referral().map(names::referral_name).unwrap_or_default(),
         fencing: found.fencing.0,
         // An ended one keeps in its deadline when it ended.
         deadline_time: live.then(|| time::timestamp(found.deadline)).flatten(),

@@ -6,7 +6,7 @@ use crate::values::{self, ValueError, wrong};
 use std::borrow::Cow;
 use terminal::language::Texts;
 use wire::v1::need::Kind;
-use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed};
+use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
 
 /// Characters of a need.
 pub const CHARACTERS_MAX: usize = 120;
@@ -75,7 +75,13 @@ impl<'a> Said<'a> {
             word => match choices::triage(word) {
                 Ok(triage) => once(&mut self.triage, triage)?,
                 Err(_) => {
-                    let word = if word == "ICU" { "UCI" } else { word };
+                    let word = match word {
+                        "ICU" => "UCI",
+                        "PARTO" => "LABOR",
+                        "TRAUMA" => "TRAUMATOLOGIA",
+                        "NEONATO" | "NEONATALES" => "NEONATAL",
+                        word => word,
+                    };
                     self.name.push(word);
                     self.aged_name.push(word);
                 }
@@ -89,6 +95,7 @@ impl<'a> Said<'a> {
         let is_bed = self.is_bed || self.bed.ventilator || self.bed.isolation;
         let area = match name.as_str() {
             "" if is_bed => Some(BedArea::General.into()),
+            "UCI NEONATAL" | "NEONATAL UCI" | "NICU" => Some(BedArea::NeonatalIntensive.into()),
             name => values::area(name).ok(),
         };
         match area.filter(|_| !self.is_visit && !self.is_remote) {
@@ -102,6 +109,12 @@ impl<'a> Said<'a> {
             // A text made for these words names their several readings.
             if matches!(error.0.es, Cow::Owned(_)) { error } else { unknown(&name) }
         })?;
+        if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
+            return Err(wrong(
+                "rojo y naranja no esperan una cita: pide una cama, como «urgencias rojo»",
+                "red and orange wait for no appointment: ask for a bed, like “emergency red”",
+            ));
+        }
         let slot = SlotNeed { specialty, ..SlotNeed::default() };
         Ok(if self.is_remote { Kind::Teleconsultation(slot) } else { Kind::Outpatient(slot) })
     }
@@ -131,7 +144,7 @@ fn unknown(words: &str) -> ValueError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::{Specialty, Triage};
+    use wire::v1::Specialty;
 
     #[test]
     fn a_need_is_understood_as_clerks_say_it() {
@@ -145,6 +158,7 @@ mod tests {
             ("UCI adulto con ventilador, rojo", bed(icu, adult, false, true), Triage::Red),
             ("naranja: niña, terapia intensiva", bed(icu, child, false, false), Triage::Orange),
             ("ICU bed without ventilator", bed(icu, any, false, false), none),
+            ("UCI neonatal", bed(BedArea::NeonatalIntensive, any, false, false), none),
             ("cama con aislamiento", bed(BedArea::General, any, true, false), none),
             ("cardiologia verde", Kind::Outpatient(slot(Specialty::Cardiology)), Triage::Green),
             ("cardiología niño", Kind::Outpatient(slot(Specialty::PaediatricCardiology)), none),
@@ -165,6 +179,7 @@ mod tests {
             ("uci ventilaodr", "ventilaodr"),
             ("uci rojo verde", "un solo color"),
             ("uci no rojo", "«no»"),
+            ("cardiología rojo", "pide una cama"),
             ("niño 8", "«8»"),
             ("cardiología con ventilador", "cardiologia"),
             ("cirugía", "cirugía general o"),

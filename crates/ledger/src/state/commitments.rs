@@ -103,7 +103,11 @@ impl Step<'_> {
 
     /// Whether somebody may lead a referral on.
     pub fn may_lead(&self, referral: &Referral, mine: Author) -> bool {
+        let is_colleague = self.state.level >= FeatureLevel::HANDING_OVER
+            && mine.role == Role::Desk
+            && referral.origin.is_some_and(|origin| self.presence.facility.0 == Some(origin));
         may_act(referral.author, Some(mine))
+            || is_colleague
             || sees_to(referral.author, Some(mine))
             || self.is_their_own(referral.person)
     }

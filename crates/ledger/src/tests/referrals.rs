@@ -184,6 +184,18 @@ fn a_level_is_a_humans_and_a_rule_set_may_raise_it() {
 }
 
 #[test]
+fn the_next_shift_at_the_same_desk_takes_over() {
+    let mut script = told(
+        "
+        2 d9 exit 0 withdrawn office=OCIMS000015 => NotYours
+        2 c9 exit 0 withdrawn office=OCIMB000023 => NotYours
+        2 d9 exit 1 withdrawn => NotYours
+    ",
+    );
+    assert!(script.line("2 d9 exit 0 withdrawn office=OCIMB000023").contains("Closed"));
+}
+
+#[test]
 fn who_may_end_it_and_what_is_given_back() {
     let script = told(
         "

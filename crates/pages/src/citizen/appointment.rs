@@ -5,7 +5,7 @@ use crate::failure::Answer;
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
-use crate::{consent, forms, frame};
+use crate::{consent, forms, frame, places};
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::v1::{CommitmentStatus as Status, Disposal};
@@ -20,12 +20,18 @@ catalogue! {
         Move: "Cambiar la cita" | "Move the appointment";
         Receipt: "Descargar el comprobante firmado" | "Download the signed receipt";
         Undecided: "Terminó el permiso o la afiliación con que se hizo esta reserva. Dinos antes \
-                    del {} si la conservas."
+                    del {} si la conservas; si no, puedes perderla."
             | "The permission or coverage that this booking rested on has ended. Tell us by {} \
-               whether you keep it.";
+               whether you keep it, or you may lose it.";
         Keep: "La conservo" | "I keep it";
         GiveUp: "Ya no la quiero" | "I give it up";
         Home: "Volver a mis citas" | "Back to my appointments";
+        Remote: "Es a distancia. Llama a la unidad para saber cómo conectarte."
+            | "It is remote. Call the facility to learn how to connect.";
+        Moved: "Sustituye al folio {}. Si lo tenías en tu calendario, bórralo."
+            | "It replaces number {}. If that is in your calendar, delete it.";
+        Attend: "Avisar que sí iré" | "Say that I will come";
+        Attends: "Ya avisaste que sí irás." | "You have said that you will come.";
     }
 }
 
@@ -54,14 +60,23 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
 
 fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
     let calendar = with("id", booking.it.id).to("calendar");
+    let it = &booking.it;
+    let is_remote = places::is_remote(places::kind_at(&booking.at, &it.service));
     html! {
-        p { (visit.say(Text::Bring)) }
+        p { (visit.say(if is_remote { Text::Remote } else { Text::Bring })) }
+        @if !it.transferred_from.is_empty() {
+            p { (visit.fill(Text::Moved, &[&client::records::code(&it.transferred_from)])) }
+        }
+        @if it.attending_time.is_some() { (forms::done(visit.say(Text::Attends))) }
         div.actions {
             @if let Some(to) = super::book::moving(booking) {
                 a.button.main href=(calendar) { (visit.say(Text::Calendar)) }
+                @if it.attending_time.is_none() && !it.stranded {
+                    (forms::button("attend", with("id", it.id), visit.say(Text::Attend)))
+                }
                 a.button href=(to) { (visit.say(Text::Move)) }
             }
-            @if let Some(at) = booking.at.position {
+            @if let Some(at) = booking.at.position.filter(|_| !is_remote) {
                 // A link that they choose to follow; it tells the map nothing but the place.
                 @let map = with("mlat", at.latitude).with("mlon", at.longitude).with("zoom", 16);
                 a.button href=(map.to("https://www.openstreetmap.org/")) { (visit.say(Text::Way)) }
@@ -76,5 +91,12 @@ pub async fn decide(visit: &Visit<'_>) -> Answer {
     let disposal = if visit.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
     let (name, given) = (booking::name(visit)?, consent::given(visit));
     change!(visit, Consents.decide_booking(DecideBookingRequest { name, disposal, given }))?;
+    frame::see(&booking::address(visit.fields.text("id")))
+}
+
+/// Tells the clinic that they will come.
+pub async fn attend(visit: &Visit<'_>) -> Answer {
+    let (name, attending) = (booking::name(visit)?, Some(true));
+    change!(visit, Bookings.confirm_attendance(ConfirmAttendanceRequest { name, attending }))?;
     frame::see(&booking::address(visit.fields.text("id")))
 }

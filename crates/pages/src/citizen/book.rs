@@ -46,7 +46,7 @@ catalogue! {
         Otherwise: "¿Nada te sirve?" | "Nothing suits you?";
         AnyTime: "Buscar a cualquier hora" | "Look at any time";
         Elsewhere: "Buscar cerca de otra ciudad" | "Look near another town";
-        Wait: "Anotarme en la lista de espera" | "Join the waiting list";
+        Wait: "Anotarme en una lista de espera" | "Join a waiting list";
         Check: "Revisa tu cita" | "Check your appointment";
         Instead: "Sustituye a tu cita del {}." | "It replaces your appointment on {}.";
         Take: "Reservar esta cita" | "Book this appointment";
@@ -145,9 +145,10 @@ fn near(visit: &Visit<'_>) -> Answer {
     visit.page(visit.say(Text::Near), body)
 }
 
-fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
+/// What the answers so far ask for.
+pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
     let near = written::values::near(visit.fields.text("near"));
-    let near = near.map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+    let near = near.map_err(|error| visit.unread(&error))?;
     let latest_time = wire::time::timestamp(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
     let slot = v1::SlotNeed { specialty: visit.needs("for")?, latest_time, ..Default::default() };
     let kind = if visit.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
@@ -171,6 +172,7 @@ async fn place(visit: &Visit<'_>) -> Answer {
     )?;
     let mut ways = vec![(visit.say(Text::Elsewhere), next(visit, "near", ""))];
     ways.extend(hours::suiting(visit).map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
+    ways.push((visit.say(Text::Wait), answers(visit).to("wait")));
     ways.extend((!moves).then(|| other_manner(visit)));
     let body = html! {
         p { (wanted) }
@@ -184,7 +186,6 @@ async fn place(visit: &Visit<'_>) -> Answer {
             h2 { (visit.say(Text::Otherwise)) }
         }
         (forms::choices(ways))
-        @if !moves { (forms::button("wait", answers(visit), visit.say(Text::Wait))) }
     };
     visit.page(visit.say(Text::Place), body)
 }
@@ -245,13 +246,6 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
         change!(visit, Bookings.book(BookRequest { legs, person }))
     };
     frame::see(&booking::granted(&taken?))
-}
-
-/// Has the cluster go on looking.
-pub async fn wait(visit: &Visit<'_>) -> Answer {
-    let (need, person) = (Some(need(visit)?), visit.caller.person.clone());
-    change!(visit, Referrals.create_referral(CreateReferralRequest { need, person }))?;
-    frame::see(&visit.home())
 }
 
 /// The address at which another place for an appointment is chosen, beginning with its own.

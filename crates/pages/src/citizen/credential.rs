@@ -30,7 +30,8 @@ catalogue! {
 /// For how long a code from a screen is good: a picture of it is easily passed on.
 const GOOD_DAYS: u32 = 7;
 
-async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
+/// What the register has of the visitor.
+pub async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
     let person = numbered(&visit.caller.person);
     Ok(ask!(visit, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }

@@ -5,12 +5,12 @@ mod book;
 mod calendar_entry;
 mod credential;
 mod permissions;
+mod waiting;
 
 use crate::calls::numbered;
 use crate::failure::{Answer, Failure};
-use crate::fields::with;
 use crate::visit::{Visit, capital};
-use crate::{booking, consent, forms, frame, places, receipt, when};
+use crate::{booking, consent, forms, places, receipt, when};
 use client::records::words;
 use maud::{Markup, html};
 use terminal::catalogue;
@@ -23,8 +23,7 @@ catalogue! {
         Book: "Pedir una cita" | "Book an appointment";
         Answer: "Espera tu respuesta" | "Waits for your answer";
         Move: "Hay que cambiarla" | "Must be moved";
-        Waiting: "En lista de espera" | "On the waiting list";
-        Leave: "Ya no la necesito" | "I no longer need it";
+        Waiting: "Te estamos buscando lugar" | "A place is being sought for you";
         More: "Mis datos" | "My data";
     }
 }
@@ -36,8 +35,10 @@ routes! {
     GET "hours" => book::hours;
     GET "check" => book::check;
     POST "check" => book::take;
-    POST "wait" => book::wait;
-    POST "leave" => leave;
+    GET "wait" => waiting::near;
+    POST "wait" => waiting::change;
+    GET "waiting" => waiting::own;
+    POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
     POST "decide" => appointment::decide;
@@ -64,7 +65,9 @@ async fn own(visit: &Visit<'_>) -> Result<v1::GetPermissionsResponse, Failure> {
 
 /// What a booking asks of its person.
 fn asks(one: &v1::Commitment) -> Option<Text> {
-    let waits = one.status() == Status::Held || one.undecided_time.is_some();
+    let is_asked = one.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
+    let waits = one.status() == Status::Held && (is_asked || one.referral.is_empty())
+        || one.undecided_time.is_some();
     waits.then_some(Text::Answer).or(one.stranded.then_some(Text::Move))
 }
 
@@ -77,6 +80,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
         list!(visit, Referrals.list_referrals(ListReferralsRequest { without_people }).referrals);
     waiting.retain(|one| one.stage() < Stage::Accepted);
     let more = [
+        (visit.say(waiting::Text::Own), "waiting"),
         (visit.say(credential::Text::Title), "credential"),
         (visit.say(permissions::Text::Title), "permissions"),
         (visit.say(permissions::Text::Seen), "seen"),
@@ -92,7 +96,6 @@ async fn home(visit: &Visit<'_>) -> Answer {
                     (visit.need(one.need.as_ref())) ": "
                     (visit.word(words::referral_stage(one.stage)))
                 }
-                (forms::button("leave", with("name", &one.name), visit.say(Text::Leave)))
             }
         }
         p { a.button.main.wide href="book" { (visit.say(Text::Book)) } }
@@ -115,10 +118,4 @@ fn card(visit: &Visit<'_>, one: &v1::Commitment, at: &v1::Facility) -> Markup {
             p { (kind) br; (at.display_name) }
         }
     }
-}
-
-async fn leave(visit: &Visit<'_>) -> Answer {
-    let (name, reason) = (visit.needs("name")?, v1::CloseReason::Withdrawn.into());
-    change!(visit, Referrals.close_referral(CloseReferralRequest { name, reason }))?;
-    frame::see(&visit.home())
 }

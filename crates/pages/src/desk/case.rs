@@ -17,11 +17,11 @@ use wire::v1::{self, BasisKind, ErrorReason};
 
 catalogue! {
     Text {
-        Title: "Buscar lugar" | "Find a place";
+        Title: "Buscar lugar: {}" | "Find a place: {}";
         Covered: "Le atiende {}. Otra institución necesita su permiso, salvo en una urgencia."
             | "Covered by {}. Another institution needs their permission, except in an emergency.";
-        Foreign: "No es de {}, ni le ha dado permiso. Cada lugar dice qué falta."
-            | "Not covered by {}, which has no permission either. Each place says what is missing.";
+        Foreign: "{} no tiene su afiliación ni su permiso. Cada lugar dice qué falta."
+            | "{} neither covers them nor has their permission. Each place says what is missing.";
         Void: "Esta credencial ya no vale. Comprueba quién es con otra identificación."
             | "This credential is no longer good. Check who it is by another document.";
         Unchecked: "No se puede saber aquí si la credencial fue reemplazada."
@@ -51,6 +51,7 @@ catalogue! {
         Later: "Más adelante" | "Later";
         LeftOut: "Quedaron fuera" | "Left out";
         Refer: "Referir: que el sistema busque y pregunte" | "Refer: let the system search and ask";
+        ByCard: "Credencial" | "Credential";
     }
 }
 
@@ -74,6 +75,11 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
         (Person::Temporary(v1::TemporaryIdentifier { kind, clues, label }), 0)
     } else {
         card::read(visit, visit.fields.text("card"))?
+    };
+    let mark = match &person {
+        Person::Curp(curp) => format!("CURP {}…", &curp[..4]),
+        Person::Number(_) => visit.say(Text::ByCard).to_owned(),
+        Person::Temporary(_) => visit.say(super::Text::Unknown).to_owned(),
     };
     let (number, revision) = match person {
         Person::Number(number) => (number, 0),
@@ -103,7 +109,9 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
         (true, false) => "unchecked",
     };
     let covered = places::institutions(&seen.institution_codes);
-    Ok(Case::of(visit, &number).with("covered", &covered).with("card", card))
+    // Enough to tell the people at one desk apart.
+    let mark = format!("{mark} {:02X}{:02X}", number[14], number[15]);
+    Ok(Case::of(visit, &number).with("mark", &mark).with("covered", &covered).with("card", card))
 }
 
 /// The address of the hold, booking or referral that was made for somebody.
@@ -122,8 +130,8 @@ impl Wanted {
     fn read(visit: &Visit<'_>) -> Result<Self, Failure> {
         let forgotten = || Failure::Wrong(visit.say(Text::Forgotten).to_owned());
         let case = Case::named(visit).ok_or_else(forgotten)?;
-        let (need, triage) = written::need::read(visit.fields.text("need"))
-            .map_err(|error| Failure::Wrong(error.texts().into_language(visit.language)))?;
+        let (need, triage) =
+            written::need::read(visit.fields.text("need")).map_err(|error| visit.unread(&error))?;
         Ok(Self { case, need, triage })
     }
 
@@ -167,7 +175,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let body = html! {
         p { @match case.0.text("covered") {
             "" => (visit.fill(Text::Foreign, &[&own])),
-            covered => (visit.fill(Text::Covered, &[&covered])),
+            covered => {
+                (visit.fill(Text::Covered, &[&covered])) " "
+                a href=(case.name().to("bookings")) { (visit.say(super::kept::Text::Theirs)) }
+            }
         } }
         @if case.0.text("card") == "void" { (forms::alarm(visit.say(Text::Void))) }
         @if case.0.text("card") == "unchecked" { p { (visit.say(Text::Unchecked)) } }
@@ -177,7 +188,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         (forms::form("case", case.name(), line.shown(found.is_none() && made(&case).is_none())))
         @if let Some(found) = found { (found) }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(&visit.fill(Text::Title, &[&case.0.text("mark")]), body)
 }
 
 async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {

@@ -1,16 +1,20 @@
 //! A place that the desk has kept or booked, and why an emergency left no time to ask.
 
 use crate::booking::{self, Booking};
-use crate::failure::Answer;
+use crate::calls::numbered;
+use crate::cases::Case;
+use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{consent, forms, frame};
+use client::records;
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 
 catalogue! {
+    /// What is said of places that were taken.
     Text {
         Other: "Esta persona tiene además el folio {}. Cancela lo que no necesite."
             | "This person also has number {}. Cancel what they do not need.";
@@ -23,6 +27,9 @@ catalogue! {
         NoneNearer: "No había un lugar más cerca" | "There was no place nearer";
         OwnFull: "Su institución no tenía lugar" | "Their own institution was full";
         Mistake: "Se declaró urgencia por error" | "It was declared an emergency in error";
+        Theirs: "Sus reservas" | "Their bookings";
+        Search: "Buscar otro lugar para esta persona" | "Find another place for this person";
+        Referral: "Volver a la referencia" | "Back to the referral";
     }
 }
 
@@ -30,7 +37,10 @@ catalogue! {
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let status = booking.it.status();
+    let case = Case::all(visit).into_iter().find(|case| case.person() == booking.it.person);
+    let referral = records::code(&booking.it.referral);
     let body = html! {
+        @if let Some(case) = &case { p { strong { (case.0.text("mark")) } } }
         @if let Some(other) = visit.fields.parsed::<u64>("other") {
             p.alarm { a href=(booking::address(other)) { (visit.fill(Text::Other, &[&other])) } }
         }
@@ -42,11 +52,34 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
                 @if status == Status::Booked { (booking.print_or_cancel(visit)) }
             } }
         }
+        p.screen { @if !referral.is_empty() {
+            a href=(with("id", referral).to("referral")) { (visit.say(Text::Referral)) }
+        } @else if let Some(case) = case {
+            a href=(case.0.only(&["case", "need"]).to("case")) { (visit.say(Text::Search)) }
+        } }
     };
     let stream = with("of", "booking").with("id", booking.it.id).to("live");
     // Each look is in the person's record, so only what waits for somebody is looked at again.
     let stream = booking.question().map(|_| stream);
     Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
+}
+
+/// What somebody at the desk is booked for. This clerk can open what they took themself.
+pub async fn of_person(visit: &Visit<'_>) -> Answer {
+    let case = Case::named(visit).ok_or(Failure::NoPage)?;
+    let person = numbered(&case.person());
+    let all = ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))?.commitments;
+    let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
+    let rows = all.into_iter().map(|it| {
+        let one = Booking { at: directory.of(&it.service).clone(), it };
+        html! { div {
+            @if one.it.author == visit.caller.author {
+                a href=(booking::address(one.it.id)) { (one.title(visit)) }
+            } @else { (one.title(visit)) }
+            (one.slip(visit))
+        } }
+    });
+    visit.page(case.0.text("mark"), forms::counted(visit.say(Text::Theirs), rows))
 }
 
 /// A justification that is owed, as a row.

@@ -44,6 +44,7 @@ routes! {
     POST "keep" => case::keep;
     POST "refer" => case::refer;
     GET "booking" => kept::page;
+    GET "bookings" => kept::of_person;
     GET "justify" => kept::ask_why;
     POST "justify" => kept::justify;
     POST "answer" => consent::answer;
@@ -99,8 +100,9 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
 fn recent(visit: &Visit<'_>, case: &Case, zone: &str) -> Markup {
     let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
     let need = if case.0.has("need") { case.0.text("need") } else { visit.say(Text::NoNeed) };
+    let mark = case.0.text("mark");
     let to = case::made(case).unwrap_or_else(|| case.0.only(&["case", "need"]).to("case"));
-    html! { a href=(to) { (visit.soon(opened, zone)) " · " (need) } }
+    html! { a href=(to) { (visit.soon(opened, zone)) " · " (mark) " · " (need) } }
 }
 
 async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {

@@ -26,6 +26,10 @@ catalogue! {
         Announced: "Llegada anunciada: {}" | "Announced arrival: {}";
         Triage: "Decir el triage" | "Set the triage level";
         Close: "Cerrar la referencia" | "Close the referral";
+        Agreed: "el hospital acepta: falta el permiso de la persona"
+            | "the hospital accepts: the person's permission is missing";
+        Twice: "No se busca: la referencia {} de esta persona ya tiene un lugar así."
+            | "No search is made: this person's referral {} has such a place already.";
     }
 }
 
@@ -39,6 +43,11 @@ pub async fn named(visit: &Visit<'_>) -> Result<v1::Referral, Failure> {
     Ok(found.referral.unwrap_or_default())
 }
 
+/// Whether the person had to be asked for an offer.
+fn asks(offer: &v1::Offer) -> bool {
+    offer.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest
+}
+
 /// A referral in a list: what, since when, and whose turn it is.
 pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&str>) -> Markup {
     let what = format!("{} · {}", one.id, visit.need(one.need.as_ref()));
@@ -49,7 +58,9 @@ pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&st
         @if one.escalate_time.is_some() { " " span.late { (visit.say(Text::Late)) } }
         br; (visit.title(words::referral_stage(one.stage)))
         @if one.close_reason != 0 { ": " (visit.word(words::close_reason(one.close_reason))) }
-        @if one.owner != 0 {
+        @if one.offers.iter().any(|one| one.answer() == v1::OfferAnswer::Agreed && asks(one)) {
+            "; " strong { (visit.say(Text::Agreed)) }
+        } @else if one.owner != 0 {
             "; " (visit.fill(Text::Turn, &[&visit.word(words::referral_owner(one.owner))]))
         }
         @if !one.owner_facility.is_empty() { ": " (places::named(at.of(&one.owner_facility))) }
@@ -73,6 +84,11 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     });
     let body = html! { div id="referral" data-live {
         (row(visit, &it, &directory, None))
+        @if !it.waits_for.is_empty() {
+            @let other = records::code(&it.waits_for);
+            @let to = with("id", other).to("referral");
+            p.alarm { a href=(to) { (visit.fill(Text::Twice, &[&other])) } }
+        }
         @if it.announced_time.is_some() {
             p { (visit.fill(Text::Announced, &[&visit.soon(it.announced_time, &it.time_zone)])) }
         }
@@ -90,10 +106,7 @@ fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
     let levels = (1..=v1::Triage::Blue.into()).map(|one| (one, visit.title(words::triage(one))));
     let reasons = [Withdrawn, Improved, TakenElsewhere, Died].map(i32::from);
     let reasons = reasons.map(|one| (one, visit.title(words::close_reason(one))));
-    let asks = it.offers.iter().any(|offer| {
-        let basis = offer.basis.unwrap_or_default().kind();
-        offer.commitment == it.commitment && basis == v1::BasisKind::ConsentRequest
-    });
+    let asks = it.offers.iter().any(|one| one.commitment == it.commitment && asks(one));
     html! {
         div.actions {
             @if !place.is_empty() { a.button href=(booking::address(place)) {

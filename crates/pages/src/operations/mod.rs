@@ -36,8 +36,8 @@ catalogue! {
         Over: "Reservas sin cama" | "Bookings without a bed";
         Well: "El sistema reserva · dirige el servidor {} de {} · revisión {}"
             | "The system takes bookings · server {} of {} leads · revision {}";
-        Unwell: "El servidor {} no puede reservar: esto es lo último que supo. cupo cluster status"
-            | "Server {} cannot book: this is the last that it knew. Run cupo cluster status";
+        Unwell: "El servidor {} no puede reservar: esto es lo último que supo. Avisa a sistemas."
+            | "Server {} cannot book: this is the last that it knew. Tell who runs it.";
     }
 }
 

@@ -26,7 +26,7 @@ catalogue! {
         Claimed: "Contaste {} y hay {} registradas: corrige, o avisa a quien opera el servicio."
             | "You counted {} and {} are registered: correct it, or tell the operator.";
         Admit: "Ingreso sin reserva" | "Walk-in admitted";
-        Leave: "Se desocupó" | "Vacated";
+        Leave: "Egreso sin reserva" | "Walk-in left";
         Clean: "A limpieza" | "Start cleaning";
         Ready: "Ya está lista" | "Ready";
         Block: "Sin personal u oxígeno" | "No staff or oxygen";
@@ -41,6 +41,15 @@ catalogue! {
                counts as free: the system keeps it for them.";
         Number: "{}: escribe un número entero de 0 a {}." | "{}: write a whole number, 0 to {}.";
         Send: "Reportar" | "Report";
+        Unplaced: "Llegaron sin cama libre: {}. Cuenta de nuevo."
+            | "Arrived without a free bed: {}. Count again.";
+        Overtaken: "Alguien llegó o contó mientras tanto. Abajo están los números de ahora; tú \
+                    habías escrito {}."
+            | "Somebody arrived or counted meanwhile. Below are the numbers as they are now; you \
+               had written {}.";
+        TooFew: "Hay {} pacientes con reserva: cuéntalos en «Ocupadas», o anota antes su egreso."
+            | "{} patients have a booking: count them as occupied, or discharge them first.";
+        Partial: "Contadas: {} de {} registradas" | "Counted: {} of {} registered";
     }
 }
 
@@ -84,8 +93,11 @@ fn card(visit: &Visit<'_>, ward: &v1::Capacity, bookings: &[v1::Commitment]) -> 
             strong { (visit.fill(Text::Offers, &[&offered])) } " · "
             (visit.heard(ward.heard_time, ward.freshness()))
             br; (visit.fill(Text::Kept, &[&kept]))
+            @let all = count.heaps.iter().sum::<u32>() + count.aside;
+            @if all < ward.registered { br; (visit.fill(Text::Partial, &[&all, &ward.registered])) }
             @if count.aside > 0 { br; (visit.fill(Text::Aside, &[&count.aside])) }
         }
+        @if count.unplaced > 0 { p.alarm { (visit.fill(Text::Unplaced, &[&count.unplaced])) } }
         @if ward.overcommitted > 0 { p.alarm { (visit.fill(Text::Over, &[&ward.overcommitted])) } }
         @if let Some(claimed) = ward.claimed_beds {
             p.alarm { (visit.fill(Text::Claimed, &[&claimed, &ward.registered])) }
@@ -162,9 +174,10 @@ fn field(heap: Heap) -> String {
 }
 
 fn numbers(visit: &Visit<'_>, ward: &v1::Capacity, count: Count, wrong: Option<&str>) -> Answer {
-    let value = |heap: Heap| match wrong {
-        Some(_) => visit.fields.text(&field(heap)).to_owned(),
-        None => count.heaps[heap as usize].to_string(),
+    // What they wrote about other numbers than these must not be sent again unseen.
+    let value = |heap: Heap| match count.seen() == visit.fields.text("seen") {
+        true => visit.fields.text(&field(heap)).to_owned(),
+        false => count.heaps[heap as usize].to_string(),
     };
     let inside = html! {
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
@@ -196,7 +209,9 @@ pub async fn counted(visit: &Visit<'_>) -> Answer {
         }
     }
     if count.seen() != visit.fields.text("seen") && count.heaps != heaps {
-        return again(visit.say(Text::Changed));
+        return again(&visit.fill(Text::Overtaken, &[&count.anew(heaps).seen()]));
+    } else if heaps[Heap::Occupied as usize] < count.booked {
+        return again(&visit.fill(Text::TooFew, &[&count.booked]));
     }
     reported(visit, Some(count.anew(heaps))).await.or_else(|failure| again(&failure.told(visit)))
 }

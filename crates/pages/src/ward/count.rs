@@ -22,8 +22,18 @@ pub struct Count {
     pub heaps: [u32; 6],
     /// Empty beds that the last report did not offer, for another reason than being blocked.
     pub aside: u32,
+    /// Patients who arrived since the last report and found no free bed. Nobody knows where they
+    /// lie, so nothing moves until the beds are counted again.
+    pub unplaced: u32,
+    /// Patients with a booking: no tap empties their beds.
+    pub booked: u32,
     surge: u32,
     closed: u32,
+}
+
+/// Whether a ward's last report includes a booking.
+pub fn is_counted(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
+    booking.number <= ward.accounted_through && !ward.exceptions.contains(&booking.number)
 }
 
 impl Count {
@@ -33,25 +43,32 @@ impl Count {
         let beds = ward.beds.unwrap_or_default();
         let free = ward.reported_available.unwrap_or_default().min(beds.free);
         let blocked = beds.blocked.min(beds.free - free);
-        let count = Self {
-            heaps: [free, beds.occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
+        let is_here = |one: &&v1::Commitment| {
+            one.service == ward.name && one.status() == CommitmentStatus::Arrived
+        };
+        let here = bookings.iter().filter(is_here);
+        let since = here.clone().filter(|one| !is_counted(ward, one)).count() as u32;
+        let (left, occupied) = (free.saturating_sub(since), beds.occupied + since);
+        Self {
+            heaps: [left, occupied, beds.dirty, beds.cleaning, blocked, beds.out_of_order],
             aside: beds.free - free - blocked,
+            unplaced: since.saturating_sub(free),
+            booked: here.count() as u32,
             surge: beds.surge,
             closed: beds.closed,
-        };
-        let since = bookings.iter().filter(|one| {
-            let is_new =
-                one.number > ward.accounted_through || ward.exceptions.contains(&one.number);
-            one.service == ward.name && one.status() == CommitmentStatus::Arrived && is_new
-        });
-        since.fold(count, |count, _| count.moved(Heap::Free, Heap::Occupied).unwrap_or(count))
+        }
+    }
+
+    /// The same after a patient with a booking has left.
+    pub fn vacated(self) -> Option<Self> {
+        Self { booked: self.booked.checked_sub(1)?, ..self }.moved(Heap::Occupied, Heap::Dirty)
     }
 
     /// The same with one bed in another heap; nothing where there is none to move.
     pub fn moved(mut self, from: Heap, to: Heap) -> Option<Self> {
         self.heaps[from as usize] = self.heaps[from as usize].checked_sub(1)?;
         self.heaps[to as usize] += 1;
-        Some(self)
+        (self.unplaced == 0 && self.heaps[Heap::Occupied as usize] >= self.booked).then_some(self)
     }
 
     /// The same ward with all its beds counted anew.
@@ -108,6 +125,18 @@ mod tests {
         all.push(one(4, CommitmentStatus::Booked));
         all.push(v1::Commitment { service: "another".into(), ..one(9, CommitmentStatus::Arrived) });
         assert_eq!(Count::of(&ward, &all).heaps, [1, 4, 0, 0, 0, 0]);
+
+        // Three of the four have a booking, and leave by it.
+        let left = Count::of(&ward, &all).moved(Heap::Occupied, Heap::Dirty).unwrap();
+        assert_eq!(left.moved(Heap::Occupied, Heap::Dirty), None);
+        assert_eq!(left.vacated().unwrap().heaps, [1, 2, 2, 0, 0, 0]);
+
+        // One more than there were free beds: the bed that is being cleaned may be theirs.
+        let ward = v1::Capacity { beds: Some(v1::BedCount { cleaning: 1, ..beds }), ..ward };
+        all.extend([5, 6].map(|number| one(number, CommitmentStatus::Arrived)));
+        let count = Count::of(&ward, &all);
+        assert_eq!((count.heaps, count.unplaced), ([0, 6, 0, 1, 0, 0], 1));
+        assert_eq!(count.moved(Heap::Cleaning, Heap::Free), None);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 mod beds;
 mod count;
 mod patients;
+mod schedule;
 
 use crate::calls::Directory;
 use crate::failure::{Answer, Failure};
@@ -39,6 +40,10 @@ routes! {
     GET "patients" => patients::in_beds;
     GET "day" => patients::of_today;
     POST "record" => patients::record;
+    GET "services" => schedule::services;
+    GET "schedule" => schedule::page;
+    POST "schedule" => schedule::change;
+    POST "move" => schedule::transfer;
     GET "live" => stream;
 }
 
@@ -69,7 +74,19 @@ async fn home(visit: &Visit<'_>) -> Answer {
         Referrals.list_offers(ListOffersRequest { parent: here.name.clone(), consistency }).offers
     );
     offers.sort_by_key(|one| (one.urgency, when::moment(one.request_time)));
-    let directory = visit.directory(offers.iter().map(|one| &one.origin).collect()).await?;
+    let sent = list!(
+        visit,
+        Referrals
+            .list_referrals(ListReferralsRequest { asked: here.name.clone(), without_people: true })
+            .referrals
+    );
+    let origins = offers.iter().map(|one| &one.origin).chain(sent.iter().map(|one| &one.origin));
+    let origins = origins.collect();
+    let directory = visit.directory(origins).await?;
+    let sent = |one: &v1::Commitment| {
+        let found = sent.iter().find(|sent| sent.name == one.referral)?;
+        Some((found.urgency, directory.of(&found.origin)))
+    };
     let wards = list!(
         visit,
         Capacities
@@ -77,7 +94,10 @@ async fn home(visit: &Visit<'_>) -> Answer {
             .capacities
     );
     let all = bookings(visit, consistency).await?;
-    let is_coming = |one: &&v1::Commitment| one.number > 0 && one.status() == Status::Booked;
+    let is_coming = |one: &&v1::Commitment| {
+        let is_offer = offers.iter().any(|offer| offer.referral == one.referral);
+        one.number > 0 && one.status() != Status::Arrived && !is_offer
+    };
     let mut coming: Vec<_> = all.iter().filter(is_coming).collect();
     coming.sort_by_key(|one| one.id);
     let body = html! {
@@ -87,13 +107,14 @@ async fn home(visit: &Visit<'_>) -> Answer {
                 (forms::counted(visit.say(Text::Offers), rows))
             }
             div id="coming" data-live {
-                @let rows = coming.iter().map(|one| patients::coming(visit, one, &here));
+                @let rows = coming.iter().map(|one| patients::coming(visit, one, &here, sent(one)));
                 (forms::counted(visit.say(Text::Coming), rows))
             }
         }
         div.actions {
             a.button href="patients" { (visit.say(patients::Text::InBeds)) }
             a.button href="day" { (visit.say(patients::Text::Today)) }
+            a.button href="services" { (visit.say(schedule::Text::Title)) }
         }
         div id="beds" data-live { (beds::board(visit, &wards, &all)) }
     };
@@ -110,13 +131,15 @@ fn offer(visit: &Visit<'_>, one: &v1::AskedOffer, directory: &Directory) -> Mark
             strong {
                 (visit.fill(Text::Until, &[&when::hour(offer.deadline_time, &offer.time_zone)]))
             }
-            @if !one.origin.is_empty() {
-                br; (visit.say(Text::From)) " " (places::named(directory.of(&one.origin)))
-            }
+            (sender(visit, directory.of(&one.origin)))
         }
         a.button href=(named.to("refuse")) { (visit.say(Text::Refuse)) }
         (forms::main_button("offer", named, visit.say(Text::Accept)))
     }
+}
+
+fn sender(visit: &Visit<'_>, of: &v1::Facility) -> Markup {
+    html! { @if !of.name.is_empty() { br; (visit.say(Text::From)) " " (places::named(of)) } }
 }
 
 async fn ask_why(visit: &Visit<'_>) -> Answer {

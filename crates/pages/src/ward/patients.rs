@@ -1,7 +1,7 @@
 //! Who comes, who is here, and who has left.
 
 use super::beds;
-use super::count::Heap;
+use super::count::is_counted;
 use crate::booking::{self, Booking};
 use crate::failure::{Answer, Failure};
 use crate::fields::with;
@@ -27,10 +27,13 @@ catalogue! {
         More: "Egreso o corrección" | "Discharge or correction";
         Discharge: "Egresó: su cama queda sucia" | "Discharged: their bed is dirty";
         Mistake: "La llegada se anotó por error" | "The arrival was recorded by mistake";
+        Held: "aún sin confirmar" | "not confirmed yet";
+        Attends: "confirmó que viene" | "confirmed that they come";
     }
 }
 
-fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
+/// A booking by its number and service.
+pub fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
     html! {
         strong { (visit.say(booking::Text::Folio)) " " (one.id) }
         " · " (visit.kind(places::kind_at(here, &one.service)))
@@ -42,17 +45,26 @@ fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Text) -> M
     forms::button("record", fields, visit.say(label))
 }
 
-/// Somebody for whom a bed waits.
-pub fn coming(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
+/// Somebody for whom a bed waits; if they were referred, how urgently and by whom.
+pub fn coming(
+    visit: &Visit<'_>,
+    one: &v1::Commitment,
+    here: &v1::Facility,
+    sent: Option<(i32, &v1::Facility)>,
+) -> Markup {
+    let is_held = one.status() == Status::Held;
     html! {
         p {
+            @if let Some((urgency, _)) = sent { (visit.triage(urgency)) " " }
             (named(visit, one, here)) br;
             (visit.since(visit.say(Text::Since), one.grant_time)) " · "
-            @if one.overdue { span.late { (visit.say(Text::Overdue)) } }
+            @if is_held { (visit.say(Text::Held)) }
+            @else if one.overdue { span.late { (visit.say(Text::Overdue)) } }
             @else { (visit.fill(Text::Until, &[&visit.soon(one.deadline_time, &one.time_zone)])) }
+            @if let Some((_, origin)) = sent { (super::sender(visit, origin)) }
         }
         @if one.overdue { (button(visit, one, "absent", Text::Absent)) }
-        (button(visit, one, "arrived", Text::Arrive))
+        @if !is_held { (button(visit, one, "arrived", Text::Arrive)) }
     }
 }
 
@@ -87,6 +99,7 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
             p {
                 strong { (visit.soon(one.slot_start_time, &one.time_zone)) } " · "
                 (named(visit, one, &here)) " · " (visit.word(words::commitment_status(one.status)))
+                @if one.attending_time.is_some() { " · " (visit.say(Text::Attends)) }
             }
             @if one.status() == Status::Arrived {
                 (button(visit, one, "seen", Text::Seen))
@@ -108,17 +121,23 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
         "absent" => change!(visit, Bookings.record_no_show(RecordNoShowRequest { name })),
         "seen" => change!(visit, Bookings.record_fulfilment(RecordFulfilmentRequest { name })),
         "discharged" => Box::pin(discharge(visit)).await,
-        "mistake" => change!(
-            visit,
-            Bookings.correct_booking(CorrectBookingRequest {
-                name,
-                recorded: Status::Arrived.into(),
-                reason: visit.say(Text::Mistake).to_owned(),
-            })
-        ),
+        "mistake" => return Box::pin(never_arrived(visit)).await,
         _ => Err(Failure::NoPage),
     };
     frame::see(&with("at", done?.revision).to(&format!("{HOME}{}", visit.fields.text("page"))))
+}
+
+/// Where a count has them in it, only somebody who looks knows whether their bed is empty.
+async fn never_arrived(visit: &Visit<'_>) -> Answer {
+    let it = Booking::named(visit).await?.it;
+    let (name, recorded) = (it.name.clone(), Status::Arrived.into());
+    let reason = visit.say(Text::Mistake).to_owned();
+    let done =
+        change!(visit, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))?;
+    match is_counted(&beds::standing(visit, &it.service).await?.0, &it) {
+        true => frame::see(&with("ward", it.service).to("count")),
+        false => frame::see(&with("at", done.revision).to(HOME)),
+    }
 }
 
 /// The bed is counted as theirs first, so that it is not free for a moment when they have left; and
@@ -128,7 +147,7 @@ async fn discharge(visit: &Visit<'_>) -> Result<v1::ChangeResponse, Failure> {
     let (ward, count) = beds::standing(visit, &it.service).await?;
     // A ward that has fallen silent is not made to speak by it.
     let counts = it.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
-    let after = count.moved(Heap::Occupied, Heap::Dirty).filter(|_| counts);
+    let after = count.vacated().filter(|_| counts);
     if after.is_some() {
         beds::report(visit, &it.service, Some(count)).await?;
     }

@@ -198,6 +198,8 @@ pub struct Commitment {
     pub stranded: bool,
     #[prost(message, optional, tag = "25")]
     pub attending_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "30")]
+    pub referral: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {

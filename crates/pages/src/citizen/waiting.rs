@@ -1,0 +1,123 @@
+//! Waiting lists. A place that is offered is a hold, and stands on the first page as any other.
+
+use super::{book, credential};
+use crate::calls::newest;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::limits::PLACES_SHOWN;
+use crate::visit::Visit;
+use crate::{booking, forms, frame, places};
+use client::records;
+use maud::{Markup, html};
+use nation::STATES;
+use std::collections::BTreeSet;
+use terminal::catalogue;
+use wire::v1::{self, event::Happening};
+
+catalogue! {
+    /// What is said of waiting lists.
+    Text {
+        Title: "¿Dónde quieres esperar?" | "Where do you want to wait?";
+        Own: "Mis listas de espera" | "My waiting lists";
+        About: "Cuando se libere un lugar, sea el día que sea, te lo apartamos una hora. Aparece \
+                en «Mis citas», y ahí lo confirmas."
+            | "When a place comes free, on whatever day, it is kept for you for an hour. It \
+               appears in “My appointments”, where you confirm it.";
+        NoUnit: "Ninguna unidad de tu institución ofrece esto en {}. Tu clínica puede referirte."
+            | "No facility of your institution offers this in {}. Your clinic can refer you.";
+        Book: "Pedir otra cita" | "Book another appointment";
+        None: "No estás en ninguna lista de espera." | "You are on no waiting list.";
+        Join: "Anotarme aquí" | "Wait here";
+        Turn: "Tu turno: {}" | "Your turn: {}";
+        Offered: "Hay un lugar para ti: verlo" | "There is a place for you: see it";
+        Leave: "Ya no la necesito" | "I no longer need it";
+    }
+}
+
+/// Orders positions by their distance from one; good enough within a state.
+fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
+    let east = (longitude - from.longitude) * from.latitude.to_radians().cos();
+    ((latitude - from.latitude).hypot(east) * 1e4) as u64
+}
+
+/// The nearest facilities of their own institution that have the service, with room or without.
+pub async fn near(visit: &Visit<'_>) -> Answer {
+    let need = book::need(visit)?;
+    let (wanted, from) = (visit.need(Some(&need)), need.near.unwrap_or_default());
+    let town = |one: &nation::Town| {
+        apart(from, f64::from(one.north_e2) / 100.0, f64::from(-one.west_e2) / 100.0)
+    };
+    let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());
+    let state = state.ok_or(Failure::NoPage)?;
+    let own = credential::person(visit).await?.institution_codes;
+    let mut all = list!(
+        visit,
+        Catalogue
+            .list_facilities(ListFacilitiesRequest { state: state.letters.to_owned() })
+            .facilities
+    );
+    all.retain(|one| own.is_empty() || own.contains(&records::code(&one.institution).to_owned()));
+    all.sort_by_key(|one| one.position.map(|at| apart(from, at.latitude, at.longitude)));
+    let offers = |one: &&v1::Service| {
+        one.status() == v1::ServiceStatus::Open && visit.kind(one.kind) == wanted
+    };
+    let found = all.iter().filter_map(|at| Some((at, at.services.iter().find(offers)?)));
+    let found: Vec<_> = found.take(PLACES_SHOWN as usize).collect();
+    let body = html! {
+        @if found.is_empty() {
+            p { (visit.fill(Text::NoUnit, &[&state.name])) }
+            p { a href="book" { (visit.say(Text::Book)) } }
+        } @else { p { (visit.say(Text::About)) } }
+        @for (at, service) in found {
+            @let join = with("service", &service.name).with("join", 1);
+            (card(visit, at, &service.name, forms::button("wait", join, visit.say(Text::Join))))
+        }
+    };
+    visit.page(visit.say(Text::Title), body)
+}
+
+fn card(visit: &Visit<'_>, at: &v1::Facility, service: &str, below: Markup) -> Markup {
+    let kind = visit.kind(places::kind_at(at, service));
+    html! { div.card { h2 { (kind) } p { (places::named(at)) } (below) } }
+}
+
+/// The lists that they are on. Their record says which they have ever joined.
+pub async fn own(visit: &Visit<'_>) -> Answer {
+    let events =
+        list!(visit, Audit.who_saw(WhoSawRequest { person: visit.caller.person.clone() }).events);
+    let mut joined = BTreeSet::new();
+    for event in events {
+        if let Some(Happening::Agenda(change)) = event.happening {
+            joined.insert(change.service);
+        }
+    }
+    let mut cards = Vec::new();
+    for name in joined {
+        let (service, consistency) = (name.clone(), newest());
+        let list =
+            ask!(visit, Bookings.get_waiting_list(GetWaitingListRequest { service, consistency }))?;
+        let Some(own) = list.waiters.first() else { continue };
+        let below = html! {
+            p { strong { (visit.fill(Text::Turn, &[&own.position])) } }
+            @if let Some(hold) = &own.offer {
+                p { a.button.main href=(booking::address(hold.id)) { (visit.say(Text::Offered)) } }
+            }
+            (forms::button("wait", with("service", &name), visit.say(Text::Leave)))
+        };
+        cards.push(card(visit, &visit.facility(&name).await?, &name, below));
+    }
+    let about = if cards.is_empty() { Text::None } else { Text::About };
+    let body = html! { p { (visit.say(about)) } @for card in cards { (card) } };
+    visit.page(visit.say(Text::Own), body)
+}
+
+/// Joins the list of `service`, or leaves it.
+pub async fn change(visit: &Visit<'_>) -> Answer {
+    let service = visit.needs("service")?;
+    if visit.fields.has("join") {
+        change!(visit, Bookings.join_waiting_list(JoinWaitingListRequest { service }))?;
+    } else {
+        change!(visit, Bookings.leave_waiting_list(LeaveWaitingListRequest { service }))?;
+    }
+    frame::see("waiting")
+}

@@ -1,0 +1,219 @@
+//! A clinic's weekly hours, its closed days, and who lost their hour by them.
+
+use crate::calls::newest;
+use crate::failure::{Answer, Failure};
+use crate::fields::with;
+use crate::visit::Visit;
+use crate::{booking, calls, forms, frame, places};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
+use client::records::schedules;
+use maud::{Markup, html};
+use prost::Message;
+use terminal::catalogue;
+use terminal::output::{Cell, Column};
+use wire::v1::{self, service_kind::Kind};
+use written::shifts;
+use written::values::{self, ValueError};
+
+catalogue! {
+    /// What is said of hours.
+    Text {
+        Title: "Horarios de consulta" | "Opening hours";
+        Shifts: "Turnos" | "Shifts";
+        Days: "Días (lun-vie)" | "Days (mon-fri)";
+        From: "Desde (8:00)" | "From (8:00)";
+        To: "Hasta (14:00)" | "To (14:00)";
+        Minutes: "Minutos por cita" | "Minutes a visit";
+        Add: "Agregar el turno" | "Add the shift";
+        Remove: "Quitar" | "Remove";
+        Exceptions: "Cierres y sesiones extra" | "Closures and extra sessions";
+        First: "Primer día" | "First day";
+        Last: "Último día" | "Last day";
+        Close: "Cerrar esos días" | "Close those days";
+        Strands: "Hay citas que se quedarían sin su hora"
+            | "Some appointments would lose their hour";
+        StrandsHow: "No se cancelan: aparecerán aquí, cada una con otro lugar."
+            | "They are not cancelled: they will be listed here, each with another place.";
+        Yes: "Sí, hacer el cambio" | "Yes, make the change";
+        No: "No cambiar nada" | "Change nothing";
+        Stranded: "Citas sin su hora: avisa a cada persona"
+            | "Without their hour: tell each person";
+        Move: "Pasar al {}" | "Move to {}";
+    }
+}
+
+/// The services that have appointments.
+pub async fn services(visit: &Visit<'_>) -> Answer {
+    let mut all = visit.facility(&visit.caller.facility).await?.services;
+    all.retain(|one| !matches!(one.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))));
+    let all =
+        all.iter().map(|one| (visit.kind(one.kind), with("service", &one.name).to("schedule")));
+    visit.page(visit.say(Text::Title), forms::choices(all))
+}
+
+/// The hours of `service`; empty ones where it has none yet.
+async fn published(visit: &Visit<'_>) -> Result<v1::Schedule, Failure> {
+    let service: String = visit.needs("service")?;
+    let (parent, consistency) = (calls::facility_of(&service).to_owned(), newest());
+    let all = ask!(visit, Capacities.get_schedules(GetSchedulesRequest { parent, consistency }))?;
+    let found = all.schedules.into_iter().find(|one| one.service == service);
+    Ok(found.unwrap_or(v1::Schedule { service, ..Default::default() }))
+}
+
+/// What names a shift or an exception in a form, wherever it stands in its list by then.
+fn key(of: &impl Message) -> String {
+    BASE64.encode(of.encode_to_vec())
+}
+
+fn address(visit: &Visit<'_>) -> String {
+    visit.fields.only(&["service"]).to("schedule")
+}
+
+/// The page of one service.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    shown(visit, None).await
+}
+
+async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
+    let hours = published(visit).await?;
+    let here = visit.facility(&hours.service).await?;
+    let stranded = stranded(visit, &here).await?;
+    let named = with("service", &hours.service);
+    let row = |columns: &[Column], cells: &[Cell], field: &str, key: String| {
+        let said = columns.iter().zip(cells).skip(1).take_while(|(of, _)| of.key != "open_date");
+        html! {
+            p { @for (column, cell) in said.filter(|(_, cell)| **cell != Cell::Nothing) {
+                (visit.say(column.titles)) ": " strong { (cell.human(visit.language)) } "; "
+            } }
+            (forms::button("schedule", named.clone().with(field, key), visit.say(Text::Remove)))
+        }
+    };
+    let shifts = hours.shifts.iter().map(|one| {
+        row(schedules::SHIFT.columns(), &schedules::shift(&hours, one), "shift", key(one))
+    });
+    let exceptions = hours.exceptions.iter().map(|one| {
+        let cells = schedules::exception(&hours, one, "");
+        row(schedules::EXCEPTION.columns(), &cells, "exception", key(one))
+    });
+    let form = |kind: &str, fields: &[(&str, Text)], button: Text| {
+        let inside = html! {
+            div.numbers { @for (name, label) in fields { label {
+                (visit.say(*label))
+                @let value = visit.fields.text(name);
+                input type=(kind) name=(name) value=(value) required[*name != "last"];
+            } } }
+            p { button { (visit.say(button)) } }
+        };
+        forms::form("schedule", named.clone(), inside)
+    };
+    let shift =
+        [("days", Text::Days), ("from", Text::From), ("to", Text::To), ("minutes", Text::Minutes)];
+    let body = html! {
+        @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
+        p { (here.display_name) ", " (visit.clocks(&here.time_zone)) }
+        (stranded)
+        (forms::counted(visit.say(Text::Shifts), shifts))
+        (form("text", &shift, Text::Add))
+        (forms::counted(visit.say(Text::Exceptions), exceptions))
+        (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))
+    };
+    visit.page(&visit.kind(places::kind_at(&here, &hours.service)), body)
+}
+
+async fn stranded(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
+    let parent = here.name.clone();
+    let all = ask!(visit, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
+    let best = all.bookings.iter().filter_map(|one| Some(&one.places.first()?.service)).collect();
+    let directory = visit.directory(best).await?;
+    let rows = all.bookings.iter().map(|one| {
+        let it = one.booking.clone().unwrap_or_default();
+        html! {
+            p {
+                (super::patients::named(visit, &it, here)) " · "
+                (visit.when(it.slot_start_time, &it.time_zone))
+            }
+            @if let Some(to) = one.places.first() {
+                @let at = &directory.of(&to.service).display_name;
+                @let there = format!("{} · {at}", visit.when(to.start_time, &to.time_zone));
+                @let fields = visit.fields.only(&["service"]).with("id", it.id);
+                @let label = visit.fill(Text::Move, &[&there]);
+                (forms::button("move", fields.with("place", &to.name), &label))
+            }
+        }
+    });
+    Ok(html! { @if all.total > 0 { (forms::counted(visit.say(Text::Stranded), rows)) } })
+}
+
+/// Moves the booking `id` to `place`.
+pub async fn transfer(visit: &Visit<'_>) -> Answer {
+    let (name, candidates) = (booking::name(visit)?, calls::only(visit.fields.text("place")));
+    change!(visit, Bookings.transfer_booking(TransferBookingRequest { name, candidates }))?;
+    frame::see(&address(visit))
+}
+
+/// Adds or removes a shift or a closure. Where somebody would lose their hour, it asks first.
+pub async fn change(visit: &Visit<'_>) -> Answer {
+    match Box::pin(changed(visit)).await {
+        Ok(()) => frame::see(&address(visit)),
+        Err(failure) if failure.reason() == Some(v1::ErrorReason::WouldStrand) => {
+            let agreed = visit.fields.clone().with("strand", 1);
+            let body = html! {
+                p { (visit.say(Text::StrandsHow)) }
+                div.actions {
+                    (forms::main_button("schedule", agreed, visit.say(Text::Yes)))
+                    a.button href=(address(visit)) { (visit.say(Text::No)) }
+                }
+            };
+            visit.page(visit.say(Text::Strands), body)
+        }
+        Err(failure) => shown(visit, Some(&failure.told(visit))).await,
+    }
+}
+
+async fn changed(visit: &Visit<'_>) -> Result<(), Failure> {
+    let v1::Schedule { service, mut shifts, exceptions, .. } = published(visit).await?;
+    let (fields, strand) = (&visit.fields, visit.fields.has("strand"));
+    if fields.has("first") || fields.has("exception") {
+        let remove = fields.has("exception");
+        let exception =
+            match exceptions.into_iter().find(|one| key(one) == fields.text("exception")) {
+                None if remove => return Ok(()),
+                None => Some(closure(visit).map_err(|error| visit.unread(&error))?),
+                known => known,
+            };
+        change!(
+            visit,
+            Capacities.except_schedule(ExceptScheduleRequest {
+                service,
+                exception,
+                remove,
+                strand
+            })
+        )?;
+        return Ok(());
+    }
+    shifts.retain(|one| key(one) != fields.text("shift"));
+    if !fields.has("shift") {
+        shifts.push(shift(visit).map_err(|error| visit.unread(&error))?);
+    }
+    change!(visit, Capacities.publish_schedule(PublishScheduleRequest { service, shifts, strand }))
+        .map(drop)
+}
+
+fn closure(visit: &Visit<'_>) -> Result<v1::ScheduleException, ValueError> {
+    let day = |name| values::day(visit.fields.text(name)).map(|day| day.to_string());
+    let last_date = day(if visit.fields.has("last") { "last" } else { "first" })?;
+    Ok(v1::ScheduleException { first_date: day("first")?, last_date, ..Default::default() })
+}
+
+fn shift(visit: &Visit<'_>) -> Result<v1::Shift, ValueError> {
+    let no_minutes =
+        values::wrong("los minutos son un número, como 20", "minutes are a number: 20");
+    Ok(v1::Shift {
+        weekdays: shifts::days(visit.fields.text("days"))?,
+        from_minute: shifts::minute(visit.fields.text("from"))?,
+        until_minute: shifts::minute(visit.fields.text("to"))?,
+        slot_minutes: visit.fields.parsed("minutes").ok_or(no_minutes)?,
+        ..Default::default()
+    })
+}
