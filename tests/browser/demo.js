@@ -22,6 +22,8 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = once(child, "exit");
+  const end = () => child.kill() && child.kill("SIGCONT");
+  process.on("exit", end);
   let said = "";
   await new Promise((ready, failed) => {
     ended.then(() => failed(new Error(`the demo ended: ${said}`)));
@@ -50,8 +52,11 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
       assert.ok(answer.ok, `${path}: ${text}`);
       return JSON.parse(text);
     },
+    /** Halts the demo's own wards and desks, and its restarting of servers. The servers go on. */
+    pause: () => child.kill("SIGSTOP"),
+    resume: () => child.kill("SIGCONT"),
     async stop() {
-      child.kill();
+      end();
       await ended;
       rmSync(data, { recursive: true, force: true });
     },
@@ -60,6 +65,11 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
 
 export function startBrowser() {
   const found = () =>
-    execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim();
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? found() });
+    execFileSync("sh", ["-c", "command -v chromium-headless-shell || command -v chromium"], {
+      encoding: "utf8",
+    }).trim();
+  return chromium.launch({
+    executablePath: process.env.CHROMIUM ?? found(),
+    args: ["--disable-gpu"],
+  });
 }

@@ -115,6 +115,7 @@ export const guards = {
     try {
       process.kill(demo.servers[0], "SIGKILL");
       await ward.page.locator("#stale").waitFor();
+      demo.resume();
       await ward.page.locator("#stale").waitFor({ state: "hidden" });
       const { facility: name } = await demo.call("ward", "caller");
       const { level, position, municipality, timeZone } = (await demo.call("ward", name)).facility;

@@ -4,7 +4,8 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 missing=()
-command -v "${CHROMIUM:-chromium}" >/dev/null || missing+=(chromium fonts-dejavu-core)
+command -v "${CHROMIUM:-chromium}" chromium-headless-shell >/dev/null ||
+  missing+=(chromium-headless-shell fonts-dejavu-core)
 command -v java >/dev/null || missing+=(default-jre-headless)
 command -v npm >/dev/null || missing+=(nodejs npm)
 if [ "${#missing[@]}" != 0 ]; then

@@ -9,6 +9,7 @@ import { DESK, TELEPHONE, verdict, visitor } from "./visitor.js";
 
 const browser = await startBrowser();
 const demo = await startDemo();
+demo.pause();
 after(() => Promise.all([browser.close(), demo.stop()]));
 
 for (const script of [true, false]) {

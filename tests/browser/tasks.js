@@ -275,8 +275,8 @@ export const tasks = {
     });
     for (const [name, value] of Object.entries({
       days: "domingo",
-      from: "3",
-      to: "4:00",
+      from: "03:00",
+      to: "04:00",
       minutes: "20",
     })) {
       await ward.page.fill(`[name=${name}]`, value);
