@@ -17,6 +17,8 @@ pub enum Outcome {
 }
 
 /// What a command that was carried out answers.
+///
+/// A new answer comes last: the place of each in this list is part of stored digests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Done {
     /// Nothing more to say.
@@ -72,13 +74,6 @@ pub enum Done {
     Order(OrderId),
     /// The policy has this version.
     Policy(PolicyVersion),
-    /// Visits of a series were booked.
-    Series {
-        /// The first booking; the others follow without a gap.
-        first: CommitmentId,
-        /// A bit for each visit that was, the first one's lowest.
-        booked: u64,
-    },
     /// How a referral stands now.
     Referral {
         /// Which.
@@ -89,6 +84,13 @@ pub enum Done {
         round: u32,
         /// The hold or booking it lives from.
         commitment: Option<CommitmentId>,
+    },
+    /// Visits of a series were booked.
+    Series {
+        /// The first booking; the others follow without a gap.
+        first: CommitmentId,
+        /// A bit for each visit that was, the first one's lowest.
+        booked: u64,
     },
 }
 

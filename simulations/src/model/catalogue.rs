@@ -32,7 +32,7 @@ impl Model {
         }
     }
 
-    /// The live commitments at a service, by agenda and then in the order of granting.
+    /// The live commitments at a service: by their ward's numbers, or by agenda and then by age.
     #[must_use]
     pub fn live_at(&self, service: ServiceId) -> Vec<CommitmentId> {
         let mut found: Vec<_> = self
@@ -40,8 +40,8 @@ impl Model {
             .iter()
             .filter(|(_, c)| c.status.is_live() && self.service_of(c.place) == Some(service))
             .map(|(id, c)| match c.place {
-                Place::Bed(_) => (0, *id),
-                Place::Slot(slot) => (slot.agenda.0, *id),
+                Place::Bed(_) => (c.number, *id),
+                Place::Slot(slot) => (u64::from(slot.agenda.0), *id),
             })
             .collect();
         found.sort_unstable();

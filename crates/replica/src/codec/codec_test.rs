@@ -207,7 +207,7 @@ fn what_is_newer_says_so() {
     check(decode_command(&place), &format!("command.act.Hold.legs.candidates 3 {newer}"));
     let role = with(booking, 7, &[0x10, 6]);
     check(decode_command(&role), &format!("command.author.role 6 {newer}"));
-    let outcome = with(vec![0x08, 1], 2, &with(vec![], 2, &[0x8a, 0x01, 0]));
+    let outcome = with(vec![0x08, 1], 2, &with(vec![], 2, &[0x92, 0x01, 0]));
     check(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
     let event = with(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
     check(decode_events(&event), &format!("events.events.happening 49 {newer}"));
