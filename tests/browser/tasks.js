@@ -269,7 +269,17 @@ export const tasks = {
     await ward.opens("/web/ward/services");
     await ward.chooses(/./, ".choices");
     const service = new URL(ward.page.url()).searchParams.get("service");
-    const { date, place } = (await demo.call("desk", `${service}/slots?by_day=true`)).days[2];
+    const shifts = [
+      { weekdays: ["WEEKDAY_TUESDAY"], fromMinute: 480, untilMinute: 840, slotMinutes: 30 },
+    ];
+    await demo.call("ward", `${service}/schedule:publish`, {
+      shifts,
+      horizonDays: 60,
+      strand: true,
+    });
+    const { date, place } = (
+      await demo.call("desk", `${service}/slots?by_day=true&consistency.linearizable=true`)
+    ).days[2];
     const { grants } = await demo.call("desk", "bookings", {
       legs: [{ candidates: [{ name: place }] }],
     });

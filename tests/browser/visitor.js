@@ -120,7 +120,11 @@ export async function visitor(browser, address, { script = true, viewport = DESK
     },
     /** What somebody else did shows by itself, or without script after "Actualizar". @param {string | RegExp} text */
     async learns(text, name = "") {
-      for (let tries = 0; !script && tries < 50; tries++) {
+      for (
+        const until = Date.now() + 60_000;
+        !script && Date.now() < until;
+        await page.waitForTimeout(300)
+      ) {
         await page.reload();
         if (await page.locator("main").filter({ hasText: text }).count()) break;
       }

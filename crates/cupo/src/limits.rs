@@ -11,7 +11,7 @@ pub const STORY_PAGES_MAX: usize = 20;
 pub const OUTBOX_APPOINTMENTS_MAX: usize = 1_000_000;
 
 /// Bytes of its file.
-pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 128;
+pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 192;
 
 /// Reminders that are sent before the outbox is written: so many may come twice after a crash.
 pub const REMINDERS_UNSAVED_MAX: usize = 256;

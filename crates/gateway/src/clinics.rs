@@ -7,11 +7,11 @@
 use crate::edge::Edge;
 use crate::limits::{
     CLINIC_ACTS_AT_ONCE, CLINIC_TRIALS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL,
-    PROPOSAL_TIMEOUT, WAITER_SLOTS_TRIED,
+    PROPOSAL_TIMEOUT, WAITER_APART_SECONDS, WAITER_SLOTS_TRIED, WAKING_HOURS,
 };
 use crate::slots::zone_of;
 use ledger::acts::{LeaveWaiting, OfferPlace, RollSchedule};
-use ledger::words::{Moment, Place, Service, ServiceId, SlotId};
+use ledger::words::{Ending, Moment, Place, Service, ServiceId, SlotId, Status, Waiter};
 use ledger::{Act, Command, Outcome, View};
 use replica::Role;
 use std::sync::Arc;
@@ -82,16 +82,38 @@ fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Ac
         if view.waits_in_vain(service, waiter, now) {
             acts.push(Act::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.opens(id) < waiter.latest && view.held_for(waiter, now).is_none() {
-            let first = free.partition_point(|(start, _)| *start < waiter.wants_from(now));
-            let suit = free[first..].iter().take_while(|(start, _)| *start < waiter.latest);
-            let new = suit.map(|(_, place)| *place).filter(|place| !waiter.offered.contains(place));
-            acts.extend(
-                new.take(WAITER_SLOTS_TRIED)
-                    .map(|place| Act::OfferPlace(OfferPlace { place, person })),
-            );
+            let last = waiter.hold.map(|hold| view.commitment(hold).map(|known| known.status));
+            // One night would use up all offers of somebody who sleeps.
+            let was_silent = last.is_some_and(|last| last != Some(Status::Ended(Ending::Released)));
+            if !(was_silent && is_night(view, service, now)) {
+                let places = suiting(view, waiter, &free, now).into_iter();
+                acts.extend(places.map(|place| Act::OfferPlace(OfferPlace { place, person })));
+            }
         }
     }
     acts
+}
+
+fn is_night(view: &View, service: &Service, now: Moment) -> bool {
+    let hour = zone_of(view, service).map(|zone| zone.local(now).time.second_of_day() / 3_600);
+    hour.is_ok_and(|hour| !WAKING_HOURS.contains(&hour))
+}
+
+/// The free slots to try for somebody. First come those that are not close to one that they let
+/// pass, or to another visit of theirs: the same thing would be against them.
+fn suiting(view: &View, waiter: &Waiter, free: &[(Moment, Place)], now: Moment) -> Vec<Place> {
+    let own = view.owned_by(waiter.person).filter_map(|id| Some(view.commitment(id)?.place));
+    let taken: Vec<Moment> =
+        own.chain(waiter.offered.iter().copied()).map(|place| view.start_of(place)).collect();
+    let is_apart = |start: &Moment| {
+        taken.iter().all(|other| start.seconds().abs_diff(other.seconds()) >= WAITER_APART_SECONDS)
+    };
+    let first = free.partition_point(|(start, _)| *start < waiter.wants_from(now));
+    let suit = free[first..].iter().take_while(|(start, _)| *start < waiter.latest);
+    let new = suit.filter(|(_, place)| !waiter.offered.contains(place));
+    let [apart, close] =
+        [true, false].map(|apart| new.clone().filter(move |(start, _)| is_apart(start) == apart));
+    apart.chain(close).take(WAITER_SLOTS_TRIED).map(|(_, place)| *place).collect()
 }
 
 /// The slots of a service that have room, by time.

@@ -96,7 +96,8 @@ impl Edge {
         let mut against = Vec::new();
         if who.own_only {
             let shares = &self.admission.shares;
-            let taker = who.author.filter(|_| commands.iter().any(|one| Shares::wanted(one) > 0));
+            let taker =
+                who.author.filter(|_| commands.iter().any(|one| Shares::wanted(one).is_some()));
             if taker.is_some() {
                 shares.follow(&self.replica).await;
             }

@@ -191,6 +191,10 @@ pub(crate) const CLINIC_ACTS_AT_ONCE: usize = 64;
 
 /// Free slots tried for somebody who waits. More than one, since they may have a visit at its time.
 pub(crate) const WAITER_SLOTS_TRIED: usize = 4;
+/// How far from a slot that did not suit the next offer lies, if it can: in another shift.
+pub(crate) const WAITER_APART_SECONDS: u64 = 6 * 3_600;
+/// The local hours in which somebody who left an offer unanswered gets the next one.
+pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;
 
 /// Appointments that a change of hours names: what fits into the 4 MiB that clients take.
 pub(crate) const AFFECTED_MAX: usize = 10_000;

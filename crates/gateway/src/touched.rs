@@ -47,7 +47,10 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
             touched
         }
         Act::BookSeries(act) => read.wanted(act.service, act.person)?,
-        Act::JoinWaiting(act) => read.wanted(act.service, Some(act.person))?,
+        // The answer tells whether they wait there already.
+        Act::JoinWaiting(act) => {
+            [read.wanted(act.service, None)?, vec![Touched::Record(act.person)]].concat()
+        }
         Act::LeaveWaiting(act) => vec![waiting(view, act.service, act.person)?],
         Act::RequestReferral(act) => {
             let origin = act.origin.map(Touched::Facility);

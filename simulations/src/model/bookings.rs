@@ -161,8 +161,9 @@ impl Model {
         let hold = self.held(act.commitment, act.fencing)?;
         let together = hold.together(act.commitment);
         let bases = self.all_go_on(&together, Deed::Book)?;
+        let is_closed = self.is_blocked(hold.place);
         for service in self.services.values_mut() {
-            service.waiters.retain(|waiter| waiter.hold != Some(act.commitment));
+            service.waiters.retain(|waiter| is_closed || waiter.hold != Some(act.commitment));
         }
         for (one, basis) in together.into_iter().zip(bases) {
             self.rest(one, basis);

@@ -96,17 +96,22 @@ impl Model {
                 .values()
                 .any(|one| one.status.is_live() && one.place == Place::Slot(*id))
         };
-        let stays = |slot: &Opening| slot.start <= self.moment || slot.start >= replaced;
+        let arrived = self.commitments.values().filter(|one| one.status == Status::Arrived);
+        let arrived: Vec<Place> = arrived.map(|one| one.place).collect();
+        let stays = |(id, slot): &(SlotId, Opening)| {
+            let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
+            slot.start <= self.moment || slot.start >= replaced || attended
+        };
         let meeting = |one: Opening| {
             slots.iter().filter(move |(id, slot)| {
                 slot.start < one.end && one.start < slot.end && !dropped(id)
             })
         };
         let closed = |one| meeting(one).any(|(id, _)| self.is_blocked(Place::Slot(*id)));
-        for one in wanted.iter_mut().filter(|one| meeting(**one).any(|(_, slot)| stays(slot))) {
+        for one in wanted.iter_mut().filter(|one| meeting(**one).any(stays)) {
             one.capacity = 0;
         }
-        let mut open: Vec<_> = slots.iter().filter(|(_, slot)| !stays(slot)).collect();
+        let mut open: Vec<_> = slots.iter().filter(|one| !stays(one)).collect();
         open.sort_by_cached_key(|(id, _)| (!booked(id), dropped(id)));
         for (id, slot) in &open {
             let agenda = after.agendas.get_mut(&id.agenda).expect("its slots were listed");

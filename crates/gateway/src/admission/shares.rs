@@ -57,12 +57,16 @@ impl Shares {
         Self { citizen_places_max, caller_holds_max, known: Mutex::new(known) }
     }
 
-    /// How many places of its author's share a command asks for.
-    pub fn wanted(command: &Command) -> usize {
+    /// How many places of its author's share a command asks for; nothing if shares do not matter.
+    pub fn wanted(command: &Command) -> Option<usize> {
         let is_citizen = command.author.is_some_and(|author| author.role == Role::Citizen);
         match &command.act {
-            Act::Hold(hold) if is_citizen || hold.terms != Terms::Book => hold.legs.len(),
-            _ => 0,
+            Act::Hold(hold) if is_citizen || hold.terms != Terms::Book => Some(hold.legs.len()),
+            Act::BookSeries(series) if is_citizen => Some(series.starts.len()),
+            Act::JoinWaiting(_) if is_citizen => Some(1),
+            // A waiting list may have held it beyond their share.
+            Act::Confirm(_) if is_citizen => Some(0),
+            _ => None,
         }
     }
 
@@ -93,8 +97,10 @@ impl Shares {
         let asked = known.asked(view, author);
         let mut has = taken + asked.iter().map(|one| one.places).sum::<usize>();
         for (command, against) in commands.iter().zip(against) {
-            let (request, wanted) = (command.request, Self::wanted(command));
-            if wanted == 0 || against.is_some() || view.receipt(&request).is_some() {
+            let (request, Some(wanted)) = (command.request, Self::wanted(command)) else {
+                continue;
+            };
+            if against.is_some() || view.receipt(&request).is_some() {
                 continue;
             }
             let mut places = wanted;
@@ -102,7 +108,7 @@ impl Shares {
                 places = places.saturating_sub(before.places);
                 before.until = before.until.max(until);
             }
-            if places > 0 && has + places > max {
+            if (places > 0 || wanted == 0) && has + places > max {
                 let facts: [(&str, &dyn Display); 2] = [("login", &author), ("max", &max)];
                 *against = Some(Complaint::with(ErrorReason::TooManyPlaces, &facts));
             } else if places > 0 {

@@ -44,6 +44,12 @@ pub(super) async fn publish(
     let terms = Terms { service: &asked.service, preview: asked.preview, strand: asked.strand };
     let edit = |before: Before| {
         let schedule = schedule::published(asked, before.schedule)?;
+        if !schedule.shifts.is_empty() && schedule.shifts.iter().all(|one| one.last < before.today)
+        {
+            let es = "todos los turnos ya terminaron; revisa su último día".into();
+            let en = "all shifts are over already; check their last date".into();
+            return Err(FieldError::new("shifts", Problem::Unfit { es, en }).into());
+        }
         apart("shifts", &schedule.shifts, before.today)?;
         Ok(schedule)
     };

@@ -112,6 +112,8 @@ async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
         consistency: None,
     };
     hers.book_series(series(own)).await.expect("there is room");
+    let many = v1::BookSeriesRequest { count: 15, ..series(own) };
+    assert_eq!(reason(&hers.book_series(many).await.expect_err("17 in all")), "TOO_MANY_PLACES");
     hers.confirm_attendance(attend(true)).await.expect("it is hers");
     hers.join_waiting_list(join(own)).await.expect("she may wait");
     his.join_waiting_list(join(own)).await.expect("and so may he");
@@ -128,4 +130,31 @@ async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
         assert_eq!(refused.as_ref().map(reason).as_deref(), Some("NOT_YOURSELF"));
     }
     hers.leave_waiting_list(leave(own)).await.expect("she waits no longer");
+}
+
+#[tokio::test]
+async fn a_morning_that_does_not_suit_is_not_offered_again() {
+    let (world, _) = clinic("America/Mexico_City", 6).await;
+    let mut desk = world.booking().await;
+    let join = asked!(JoinWaitingListRequest {
+        service: ROOM.into(),
+        person: vec![1; 16].into(),
+        author: DESK
+    });
+    desk.join_waiting_list(join).await.expect("the list has room");
+    let offer = async || {
+        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        let list = world.booking().await.get_waiting_list(asked).await.expect("a list");
+        list.into_inner().waiters.remove(0).offer
+    };
+    let first = soon(&offer).await;
+    let release = asked!(ReleaseHoldRequest {
+        name: first.name.clone(),
+        fencing: first.fencing,
+        author: DESK
+    });
+    desk.release_hold(release).await.expect("it does not suit");
+    let second = soon(async || offer().await.filter(|one| one.id != first.id)).await;
+    let [first, second] = [first, second].map(|one| one.slot_start_time.expect("a slot").seconds);
+    assert!(second - first > 12 * 3_600, "{first}, {second}");
 }

@@ -2,7 +2,7 @@
 //!
 //! A slot that the hours still have keeps its name and its bookings. One that somebody has booked
 //! also keeps its room; more room at its time is a second slot. A time that was closed by hand
-//! stays closed, however it is cut into slots.
+//! stays closed, however it is cut into slots, as long as the hours have it.
 
 use super::PublishAgenda;
 use super::block_slots::runs;
@@ -13,7 +13,7 @@ use crate::words::{
     ServiceId, Status,
 };
 use crate::{Bound, Happening, Refusal, Scheduled};
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 /// What has to change so that a service has the slots of its hours.
@@ -60,8 +60,11 @@ impl Fitting {
         let agendas: Vec<_> = known.agendas.iter().filter_map(agenda).collect();
         let mut replaceable = Vec::new();
         for (id, agenda) in &agendas {
+            let attended = attended(step.state, agenda);
             for (index, slot) in (0..).zip(agenda.shape.openings()) {
-                let stays = slot.start <= step.moment || slot.start >= replaced;
+                let stays = slot.start <= step.moment
+                    || slot.start >= replaced
+                    || attended.contains(&index);
                 if !agenda.is_dropped(index) {
                     plan.mind(slot, stays, agenda.blocked.contains(&index));
                 }
@@ -164,6 +167,16 @@ impl Fitting {
             step.block(agenda, &closed.map(|(index, _)| index).collect::<Vec<_>>(), true);
         }
     }
+}
+
+/// The slots whose patient has arrived: they are as good as begun.
+fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
+    let live = agenda.live.iter().filter_map(|id| state.commitments.get(id.0));
+    let slots = live.filter_map(|one| match (one.status, one.place) {
+        (Status::Arrived, Place::Slot(slot)) => Some(slot.index),
+        _ => None,
+    });
+    slots.filter(|index| !agenda.is_dropped(*index)).collect()
 }
 
 /// The slots of these shapes that have not begun.

@@ -47,8 +47,12 @@ impl Step<'_> {
         if may { Ok(()) } else { Err(Refusal::NotYours) }
     }
 
-    /// Who takes the place that was offered to them waits no longer.
+    /// Who takes the place that was offered to them waits no longer, unless it was closed since.
     pub fn taken_by_waiter(&mut self, hold: CommitmentId, place: Place) {
+        let Place::Slot(slot) = place else { return };
+        if self.state.agenda_of(slot).is_ok_and(|agenda| agenda.blocked.contains(&slot.index)) {
+            return;
+        }
         let Ok((service, known)) = self.state.service_of(place) else { return };
         if let Some(waiter) = known.waiters().iter().find(|one| one.hold == Some(hold)) {
             self.scheduled(Scheduled::Left { service, person: waiter.person });

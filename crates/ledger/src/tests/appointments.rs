@@ -102,3 +102,17 @@ fn a_series_is_whole_unless_less_will_do_and_its_visits_end_alone() {
     );
     assert_eq!(script.ledger.live_count(), 2);
 }
+
+#[test]
+fn whoever_takes_an_offer_that_was_closed_keeps_their_turn() {
+    check(
+        "
+        1 f3 hours CARD 2 10 11 => ok
+        1 c1 join-list CARD person=1 => ok
+        2 - offer-place 1-0 person=1 => granted 0 at 0
+        3 f3 block 1 0 1 => ok
+        4 c1 confirm 0 => ok
+        5 - offer-place 1-1 person=1 => granted 1 at 0
+        ",
+    );
+}

@@ -93,3 +93,15 @@ fn the_horizon_moves_once_at_its_time_and_around_what_is_there() {
     );
     assert_eq!(free(&script), [(2, 1), (3, 1), (4, 2)]);
 }
+
+#[test]
+fn the_hour_of_somebody_who_has_arrived_is_not_cut_anew() {
+    let script = check(
+        "
+        1 d1 book 0-0 => granted 0 at 0
+        1 f3 arrive 0 => ok
+        2 f3 hours CARD 1 2 cap=3 => ok
+        ",
+    );
+    assert_eq!(free(&script), [(2, 3)]);
+}

@@ -39,6 +39,8 @@ catalogue! {
         Stranded: "Citas sin su hora: avisa a cada persona"
             | "Without their hour: tell each person";
         Move: "Pasar al {}" | "Move to {}";
+        Replaces: "El primer turno sustituye a todas las citas que se publicaron de otro modo."
+            | "The first shift replaces all slots that were published in another way.";
     }
 }
 
@@ -113,6 +115,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         p { (here.display_name) ", " (visit.clocks(&here.time_zone)) }
         (stranded)
         (forms::counted(visit.say(Text::Shifts), shifts))
+        @if hours.shifts.is_empty() { p { (visit.say(Text::Replaces)) } }
         (form("text", &shift, Text::Add))
         (forms::counted(visit.say(Text::Exceptions), exceptions))
         (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))

@@ -128,7 +128,7 @@ async fn round(
     let due = outbox.due(&wanted.before, wanted.quiet, records::now());
     let (mut sent, mut unsent) = (0, due.len());
     for (booking, hours) in due {
-        let Some(reminder) = reminder(context, wanted, booking, hours).await? else {
+        let Some(reminder) = reminder(context, wanted, outbox, booking, hours).await? else {
             unsent -= 1;
             continue;
         };
@@ -171,6 +171,7 @@ async fn feed(context: &Context, outbox: &mut Outbox, first: u64) -> Result<(), 
 async fn reminder(
     context: &Context,
     wanted: &Remind,
+    outbox: &mut Outbox,
     booking: u64,
     hours: u16,
 ) -> Result<Option<Reminder>, Failure> {
@@ -183,8 +184,15 @@ async fn reminder(
     };
     let is_quiet = wanted.quiet.covers(timing::zone(&found.time_zone), records::now());
     let clues = found.service.split('/').nth(1).and_then(|code| Clues::parse(code).ok());
-    let Some(clues) = clues.filter(|_| found.status() == CommitmentStatus::Booked && !is_quiet)
-    else {
+    let stands = match found.status() {
+        CommitmentStatus::Booked => hours != outbox::NEWS || found.stranded,
+        CommitmentStatus::Held => hours == outbox::NEWS && !found.stranded,
+        _ => false,
+    };
+    if !stands && hours == outbox::NEWS {
+        outbox.sent(booking, hours);
+    }
+    let Some(clues) = clues.filter(|_| stands && !is_quiet) else {
         return Ok(None);
     };
     let facility = context.facility(clues).await?;

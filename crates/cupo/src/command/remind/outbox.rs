@@ -6,13 +6,13 @@ use crate::command::{PeopleError, files};
 use crate::limits::{OUTBOX_APPOINTMENTS_MAX, OUTBOX_BYTES_MAX};
 use ledger::words::{Clues, Moment};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 use wire::v1::commitment_change::Kind;
 use wire::v1::event::Happening;
-use wire::v1::{CommitmentChange, CommitmentStatus as Status, TailEventsResponse};
+use wire::v1::{CommitmentChange, CommitmentStatus as Status, TailEventsResponse, agenda_change};
 
 /// An outbox that no other process has open.
 #[derive(Debug)]
@@ -41,7 +41,14 @@ struct Appointment {
     booked: bool,
     /// The last reminder that was sent, by its hours before the start.
     sent: Option<u16>,
+    /// `{agenda}-{index}`.
+    slot: String,
+    /// Whether a waiting list offered it, or its hour may have been closed, and nobody was told.
+    news: bool,
 }
+
+/// Stands for the hours of a reminder where there is news: that is due at once.
+pub const NEWS: u16 = 0;
 
 impl Outbox {
     /// Opens the outbox of a facility, or of all; makes it where there is none.
@@ -87,7 +94,7 @@ impl Outbox {
         self.kept.appointments.retain(|_, one| one.start > now.seconds());
     }
 
-    /// Takes in a piece of the journal. Taking it twice changes nothing.
+    /// Takes in a piece of the journal. Taking it twice repeats no reminder.
     pub fn take(&mut self, told: &TailEventsResponse, now: Moment) -> Result<(), PeopleError> {
         if self.kept.appointments.len() + told.events.len() > OUTBOX_APPOINTMENTS_MAX {
             let max = OUTBOX_APPOINTMENTS_MAX;
@@ -96,9 +103,20 @@ impl Outbox {
                 format!("--outbox takes {max} appointments; use one for each --facility"),
             ]));
         }
+        let mut closed = BTreeSet::new();
         for event in &told.events {
-            if let Some(Happening::Commitment(change)) = &event.happening {
-                self.change(change, &event.time_zone, now);
+            match &event.happening {
+                Some(Happening::Commitment(change)) => self.change(change, &event.time_zone, now),
+                Some(Happening::Agenda(of)) if of.kind() == agenda_change::Kind::Blocked => {
+                    let slots = of.first..of.first + of.count;
+                    closed.extend(slots.map(|index| format!("{}-{index}", of.agenda)));
+                }
+                _ => {}
+            }
+        }
+        if !closed.is_empty() {
+            for one in self.kept.appointments.values_mut() {
+                one.news |= closed.contains(&one.slot);
             }
         }
         self.kept.next = told.revision + 1;
@@ -120,13 +138,15 @@ impl Outbox {
             all.remove(&id);
         } else if let Some(known) = all.get_mut(&id) {
             known.booked = booked;
+            known.news |= change.kind() == Kind::Offered;
         } else if change.kind() == Kind::Granted {
             let start = change.slot_start_time.and_then(|time| u64::try_from(time.seconds).ok());
             let Some(start) = start.filter(|start| *start > now.seconds()) else { return };
             // Both ends of a teleconsultation are one appointment.
             let mut joined = all.range(id.saturating_sub(change.joint_index.into())..id);
             if !change.person.is_empty() && !joined.any(|(_, other)| other.start == start) {
-                all.insert(id, Appointment { start, zone: zone.to_owned(), booked, sent: None });
+                let (zone, slot) = (zone.to_owned(), client::records::code(&change.place).into());
+                all.insert(id, Appointment { start, zone, booked, sent: None, slot, news: false });
             }
         }
     }
@@ -134,18 +154,23 @@ impl Outbox {
     /// The bookings that have a reminder due, each with its hours; the nearest first.
     pub fn due(&self, before: &[u16], quiet: Quiet, now: Moment) -> Vec<(u64, u16)> {
         let booked = self.kept.appointments.iter().filter(|(_, one)| one.booked);
+        let news = self.kept.appointments.iter();
+        let news = news.filter(|(_, one)| one.news && !quiet.covers(zone(&one.zone), now));
         let due = booked.filter_map(|(id, one)| {
             let hours = quiet.due(before, zone(&one.zone), Moment::from_seconds(one.start), now)?;
             one.sent.is_none_or(|sent| hours < sent).then_some((*id, hours))
         });
-        let mut due: Vec<_> = due.collect();
+        let mut due: Vec<_> = news.map(|(id, _)| (*id, NEWS)).chain(due).collect();
         due.sort_by_key(|(id, _)| self.kept.appointments[id].start);
         due
     }
 
     /// Notes that a channel has a reminder.
     pub fn sent(&mut self, booking: u64, hours: u16) {
-        self.kept.appointments.entry(booking).and_modify(|one| one.sent = Some(hours));
+        self.kept.appointments.entry(booking).and_modify(|one| match hours {
+            NEWS => one.news = false,
+            hours => one.sent = Some(hours),
+        });
     }
 }
 
@@ -218,6 +243,26 @@ mod tests {
         assert_eq!(due(&outbox, 2), [(1, 3), (6, 3), (8, 3)]);
         outbox.forget_past(before(0));
         assert_eq!(outbox.appointments(), 0);
+    }
+
+    #[test]
+    fn an_offer_and_a_closed_hour_are_due_at_once() {
+        let at = |id, status| CommitmentChange {
+            place: format!("facilities/OCIMB000011/slots/4-{id}"),
+            ..change(id, Kind::Granted, status)
+        };
+        let (booked, held) = (Status::Booked, Status::Held);
+        let changes = [at(1, booked), at(2, booked), at(3, held), change(3, Kind::Offered, held)];
+        let kind = agenda_change::Kind::Blocked.into();
+        let closed = wire::v1::AgendaChange { kind, agenda: 4, count: 2, ..Default::default() };
+        let all = changes.map(Happening::Commitment).into_iter().chain([Happening::Agenda(closed)]);
+        let events = all.map(|one| Event { happening: Some(one), ..Event::default() }).collect();
+        let folder = tempfile::tempdir().expect("a temporary directory");
+        let mut outbox = Outbox::open(&folder.path().join("outbox"), None).expect("it is new");
+        outbox.take(&TailEventsResponse { events, revision: 9 }, before(99)).expect("they are few");
+        assert_eq!(outbox.due(&[48], Quiet::default(), before(99)), [(1, NEWS), (3, NEWS)]);
+        outbox.sent(1, NEWS);
+        assert_eq!(outbox.due(&[48], Quiet::default(), before(48)), [(3, NEWS), (1, 48), (2, 48)]);
     }
 
     #[test]

@@ -5,7 +5,7 @@ use super::timing::zone;
 use calendar::rfc3339;
 use serde::Serialize;
 use uuid::Uuid;
-use wire::v1::{Commitment, Facility};
+use wire::v1::{Commitment, CommitmentStatus, Facility};
 
 /// One message for one person.
 #[derive(Debug, Serialize)]
@@ -28,7 +28,11 @@ impl Reminder {
         let start_time = rfc3339::format_local(start, zone(&booking.time_zone));
         let [text_es, text_en] = texts(booking, &start_time, &at.telephone, cost)?;
         Some(Self {
-            id: format!("{}-{hours}", booking.id),
+            id: match booking.status() {
+                _ if booking.stranded => format!("{}-{hours}-closed", booking.id),
+                CommitmentStatus::Held => format!("{}-offer", booking.id),
+                _ => format!("{}-{hours}", booking.id),
+            },
             booking: booking.name.clone(),
             person: Uuid::from_slice(&booking.person).ok()?.to_string(),
             facility: at.name.clone(),
@@ -59,6 +63,15 @@ fn texts(
         return Some([
             format!("Tu cita del {es} debe cambiarse. Antes de ir, {call_es}."),
             format!("Your appointment on {en} has to be moved. Before you go, {call_en}."),
+        ]);
+    }
+    if booking.status() == CommitmentStatus::Held {
+        let until = wire::time::moment("", booking.deadline_time.as_ref()?).ok()?;
+        let until = rfc3339::format_local(until, zone(&booking.time_zone));
+        let until = until.get(11..16)?;
+        return Some([
+            format!("Hay lugar el {es}. Confírmalo antes de las {until}, o {call_es}."),
+            format!("There is a place on {en}. Confirm it before {until}, or {call_en}."),
         ]);
     }
     let [cost_es, cost_en] = match cost {
