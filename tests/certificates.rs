@@ -78,6 +78,12 @@ async fn is_answered(client: &Client, at: usize) -> bool {
     ClusterServiceClient::new(client.channel(at)).get_status(request).await.is_ok()
 }
 
+/// How often every node has taken up new files, at least.
+fn changes(cluster: &Cluster) -> usize {
+    let of = |node: &Node| node.words().matches("the files of TLS have changed").count();
+    cluster.nodes.iter().map(of).min().unwrap_or_default()
+}
+
 /// Waits until something is so.
 async fn comes<F: Future<Output = bool>>(what: &str, mut is: impl FnMut() -> F) {
     let until = Instant::now() + SEEN_WITHIN;
@@ -114,6 +120,8 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
 
     let given = desk.notes.given();
     certificates.nodes(90);
+    // Two renewals between two looks at the files would count as one.
+    comes("every node has its new files", async || changes(&cluster) >= 1).await;
     certificates.make("author operator:1");
     let follower = (cluster.leader().await + 1) % 3;
     certificates.make("revoke facility:OCIMB000011");
@@ -125,10 +133,7 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
     certificates.nodes(90);
     comes("the node is back with a new certificate", is_ready).await;
     assert!(desk.notes.given() > given, "nothing was booked meanwhile");
-    for node in &cluster.nodes {
-        let changed = node.words().matches("the files of TLS have changed").count();
-        assert!(changed >= 2, "node {}: {}", node.number, node.last_words());
-    }
+    comes("every node has new files again", async || changes(&cluster) >= 2).await;
     more.stop().await;
     verdict(&mut cluster, &desk, load, "certificates renewed and revoked").await;
 }

@@ -89,6 +89,7 @@ impl Interest {
             Some(v1::event::Happening::Person(change)) => {
                 self.people.contains(&change.person) || self.people.contains(&change.into)
             }
+            Some(v1::event::Happening::Agenda(change)) => self.people.contains(&change.person),
             Some(v1::event::Happening::Referral(change)) => self.people.contains(&change.person),
             _ => false,
         };

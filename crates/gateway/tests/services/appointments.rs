@@ -134,7 +134,7 @@ async fn citizens_do_all_of_it_for_themselves_and_for_nobody_else() {
 
 #[tokio::test]
 async fn a_morning_that_does_not_suit_is_not_offered_again() {
-    let (world, _) = clinic("America/Mexico_City", 6).await;
+    let (world, _) = clinic("America/Mexico_City", 8).await;
     let mut desk = world.booking().await;
     let join = asked!(JoinWaitingListRequest {
         service: ROOM.into(),

@@ -187,6 +187,9 @@ fn a_level_is_a_humans_and_a_rule_set_may_raise_it() {
 fn the_next_shift_at_the_same_desk_takes_over() {
     let mut script = told(
         "
+        2 o1 level 4 => ok
+        2 d9 exit 0 withdrawn office=OCIMB000023 => NotYours
+        2 o1 level 5 => ok
         2 d9 exit 0 withdrawn office=OCIMS000015 => NotYours
         2 c9 exit 0 withdrawn office=OCIMB000023 => NotYours
         2 d9 exit 1 withdrawn => NotYours
