@@ -9,6 +9,8 @@ import { TELEPHONE, visitor, weight } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
 const demo = await startDemo();
+// Its own load varies more than what is measured.
+demo.pause();
 
 /** @param {string} path @returns {Promise<import("node:http").IncomingMessage>} */
 async function open(path) {
