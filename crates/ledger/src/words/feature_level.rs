@@ -32,7 +32,7 @@ impl FeatureLevel {
     pub const HANDING_OVER: Self = Self(5);
     /// The highest one that this program knows. It grows by one with the first act, field or rule
     /// that comes after a release.
-    pub const NEWEST: Self = Self(5);
+    pub const NEWEST: Self = Self(6);
 }
 
 impl Default for FeatureLevel {
