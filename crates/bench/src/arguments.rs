@@ -26,6 +26,9 @@ pub enum Bench {
     /// One search per call.
     #[command(about = say(Help::Search))]
     Search(BenchUnary),
+    /// Hours, moves and the morning's rush.
+    #[command(about = say(Help::Appointments))]
+    Appointments(BenchAppointments),
     /// One referral per call.
     #[command(about = say(Help::Refer))]
     Refer(BenchUnary),
@@ -85,6 +88,28 @@ pub struct BenchUnary {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
         help = say(Help::Rate))]
     pub rate: Option<u32>,
+}
+
+/// Hours, moves and the morning's rush.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct BenchAppointments {
+    /// How many facilities.
+    #[arg(long, default_value_t = 3_000, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(32..=99_999),
+        help = say(Help::Facilities))]
+    pub facilities: u32,
+    /// How long each measurement takes.
+    #[arg(long = "for", default_value = "10s", value_parser = values::duration,
+        value_name = "10s", help = say(Help::For))]
+    pub seconds: Duration,
+    /// How many days ahead slots are open.
+    #[arg(long, default_value_t = 30, value_name = "N",
+        value_parser = clap::value_parser!(u16).range(14..=365), help = say(Help::Days))]
+    pub days: u16,
+    /// Bookings a second.
+    #[arg(long, default_value_t = 330, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(1..=10_000), help = say(Help::Rush))]
+    pub rate: u32,
 }
 
 /// A register of people.

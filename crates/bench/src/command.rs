@@ -30,7 +30,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::mpsc;
 
 /// The nation's seed: measurements of two days are of the same nation.
-const SEED: u64 = 1;
+pub(super) const SEED: u64 = 1;
 
 /// Connections to each server.
 const CONNECTIONS: usize = 4;
@@ -72,6 +72,10 @@ pub async fn run(wanted: &Bench, now: Moment) -> Result<Exit, DemoError> {
         Bench::Search(wanted) => {
             let measure = async |field: &Field| field.search(wanted).await;
             on(wanted.scale.facilities, now, measure).await.map(|()| Exit::Done)
+        }
+        Bench::Appointments(wanted) => {
+            let measure = async |field: &Field| field.appointments(*wanted, now).await;
+            on(wanted.facilities, now, measure).await.map(|()| Exit::Done)
         }
         Bench::Refer(wanted) => {
             let measure = async |field: &Field| field.refer(wanted).await;
@@ -125,12 +129,12 @@ async fn on<T>(
 /// Three servers with a nation, and an echo beside them.
 pub(super) struct Field {
     directory: TempDir,
-    servers: Servers,
+    pub(super) servers: Servers,
     pub(super) addresses: Vec<String>,
     /// Under whose login calls are made, where they are secured.
     logins: Option<Logins>,
     disks: Vec<PathBuf>,
-    founded: Founded,
+    pub(super) founded: Founded,
     pub(super) pool: Arc<Pool>,
     echo: Child,
     pub(super) echo_doors: Doors,

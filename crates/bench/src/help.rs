@@ -12,6 +12,11 @@ terminal::catalogue! {
         Bulk: "Muchas reservas por mensaje" | "Many bookings per message";
         Reports: "Reportes de camas" | "Reports of beds";
         Search: "Una búsqueda por llamada" | "One search per call";
+        Appointments: "Citas: publicar horarios, cambiarlas, y la demanda de las 8:00"
+            | "Appointments: publishing hours, moves, and the rush at 8:00";
+        Days: "Con cuántos días de anticipación se reserva" | "How many days ahead slots are open";
+        Rush: "Reservas por segundo, con diez búsquedas cada una"
+            | "Bookings a second, with ten searches each";
         Refer: "Una referencia por llamada, hasta que se le ofrece una cama apartada"
             | "One referral per call, until a bed is held and offered";
         Verify: "Una verificación por llamada, comparada con un servidor que solo responde"

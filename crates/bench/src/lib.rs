@@ -6,6 +6,7 @@
 //! confirmation at once; in a steady state as many operations are cancellations. The echo is the
 //! same calls, of the same sizes, to a process that decides nothing.
 
+mod appointments;
 mod arguments;
 mod bulk;
 mod command;
@@ -23,6 +24,7 @@ mod pool;
 mod refer;
 mod registered;
 mod reports;
+mod rush;
 mod search;
 mod turns;
 mod unary;

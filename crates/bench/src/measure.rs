@@ -1,8 +1,10 @@
 //! What a measurement counted, as one line of JSON.
 
+use client::{reason_of, settles};
 use hdrhistogram::Histogram;
 use serde_json::{Value, json};
-use std::time::Duration;
+use std::time::{Duration, Instant};
+use tonic::{Response, Status};
 
 /// The longest latency told apart, in microseconds: a minute.
 const LATENCY_MICROS_MAX: u64 = 60_000_000;
@@ -38,6 +40,23 @@ impl Measure {
     pub fn answered(&mut self, after: Duration) {
         let micros = u64::try_from(after.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
         self.latency.saturating_record(micros);
+    }
+
+    /// Counts a call that was made at this instant, and gives its answer if it was carried out.
+    pub fn count<T>(&mut self, asked: Instant, answer: Result<Response<T>, Status>) -> Option<T> {
+        let answer = answer.inspect_err(|status| self.count_error(status)).ok()?;
+        self.answered(asked.elapsed());
+        self.operations += 1;
+        self.counted += 1;
+        Some(answer.into_inner())
+    }
+
+    /// Counts a call that was not carried out.
+    pub fn count_error(&mut self, status: &Status) {
+        match reason_of(status).is_some_and(settles) {
+            true => self.refused += 1,
+            false => self.failed += 1,
+        }
     }
 
     /// Adds what was counted after this.

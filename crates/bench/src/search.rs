@@ -64,7 +64,7 @@ impl Field {
 
 /// Measures from one thread, as `pgbench` measures the peers: the processors are for those who are
 /// measured.
-async fn on_one_thread<T: Send + 'static>(
+pub(super) async fn on_one_thread<T: Send + 'static>(
     measure: impl AsyncFnOnce() -> Result<T, DemoError> + Send + 'static,
 ) -> Result<T, DemoError> {
     let measured = tokio::task::spawn_blocking(|| {
@@ -104,15 +104,8 @@ async fn work(
         let mut request = Request::new(asking(*chance.pick(&places), need));
         request.set_timeout(TIMEOUT);
         let asked = Instant::now();
-        match client.search_places(request).await {
-            Ok(found) => {
-                measure.answered(asked.elapsed());
-                measure.operations += 1;
-                measure.counted += 1;
-                measure.refused += u64::from(found.get_ref().candidates.is_empty());
-            }
-            Err(_) => measure.failed += 1,
-        }
+        let found = measure.count(asked, client.search_places(request).await);
+        measure.refused += u64::from(found.is_some_and(|found| found.candidates.is_empty()));
     }
     measure.took = began.elapsed();
     measure

@@ -6,7 +6,6 @@ use super::measure::Measure;
 use super::people::turn;
 use super::pool::Pool;
 use bytes::Bytes;
-use client::{reason_of, settles};
 use demo::Doors;
 use demo::people::DESK;
 use std::collections::VecDeque;
@@ -15,7 +14,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
-use tonic::{Request, Status};
+use tonic::{Request, Response};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::place::Place as PlaceName;
@@ -95,20 +94,12 @@ async fn work(
             let answer = client.book(doors.signed(book(place, whom))).await;
             answer.map(|granted| granted.into_inner().grants.first().map(|grant| grant.id))
         };
-        match answer {
-            Ok(granted) => {
-                measure.answered(asked.elapsed());
-                measure.operations += 1;
-                measure.counted += 1;
-                live.extend(granted);
-            }
-            Err(status) => count_error(&mut measure, &status),
-        }
+        live.extend(measure.count(asked, answer.map(Response::new)).flatten());
         if calls.steady && live.len() > KEPT {
             let oldest = live.pop_front().unwrap_or_default();
             match client.cancel_booking(doors.signed(cancel(oldest))).await {
                 Ok(_) => measure.operations += 1,
-                Err(status) => count_error(&mut measure, &status),
+                Err(status) => measure.count_error(&status),
             }
         }
     }
@@ -144,18 +135,9 @@ pub async fn open_loop(
             under_way.spawn(async move {
                 let mut measure = Measure::new();
                 let Ok(_permit) = room.acquire_owned().await else { return (measure, None) };
-                match client.book(book(place, person(u64::MAX - 1, number))).await {
-                    Ok(granted) => {
-                        measure.answered(due.elapsed());
-                        measure.operations += 1;
-                        measure.counted += 1;
-                        (measure, granted.into_inner().grants.first().map(|grant| grant.id))
-                    }
-                    Err(status) => {
-                        count_error(&mut measure, &status);
-                        (measure, None)
-                    }
-                }
+                let answer = client.book(book(place, person(u64::MAX - 1, number))).await;
+                let granted = measure.count(due, answer).unwrap_or_default();
+                (measure, granted.grants.first().map(|grant| grant.id))
             });
         }
         while let Some(Ok((measure, live))) = under_way.try_join_next() {
@@ -201,11 +183,4 @@ fn cancel(id: u64) -> Request<CancelBookingRequest> {
     });
     request.set_timeout(TIMEOUT);
     request
-}
-
-fn count_error(measure: &mut Measure, status: &Status) {
-    match reason_of(status).is_some_and(settles) {
-        true => measure.refused += 1,
-        false => measure.failed += 1,
-    }
 }

@@ -46,29 +46,16 @@ async fn of_clinic(
     founded: Moment,
 ) -> Result<(), ClientError> {
     let parent = format!("facilities/{}", one.record.clues);
-    let first = one.zone.local(founded).date.plus_days(1).map(|day| day.to_string());
-    let mut services = BTreeMap::<_, Vec<_>>::new();
-    for pattern in &one.patterns {
-        let shifts = services.entry(format!("{parent}/services/{}", pattern.service)).or_default();
-        shifts.push(shift(&pattern.weekly, first.clone().unwrap_or_default()));
-    }
     let known = session.read(|asked: Asked| {
         let request =
             asked.request(GetSchedulesRequest { parent: parent.clone(), consistency: None });
         async move { CapacityServiceClient::new(asked.channel).get_schedules(request).await }
     });
     // What a visitor or an earlier demo has said stands.
-    for known in known.await?.schedules {
-        services.remove(&known.service);
-    }
-    for (service, shifts) in services {
-        let request = PublishScheduleRequest {
-            service,
-            shifts,
-            horizon_days: Some(AGENDA_DAYS.into()),
-            request_id: uuid::Uuid::now_v7().to_string(),
-            ..Default::default()
-        };
+    let known = known.await?.schedules;
+    let mut wanted = requests(one, founded, AGENDA_DAYS);
+    wanted.retain(|request| known.iter().all(|known| known.service != request.service));
+    for request in wanted {
         let published = session.ask(|asked: Asked| {
             let request = asked.request(request.clone());
             async move { CapacityServiceClient::new(asked.channel).publish_schedule(request).await }
@@ -76,6 +63,26 @@ async fn of_clinic(
         published.await?;
     }
     Ok(())
+}
+
+/// The hours of each service of a clinic that was founded at this moment, open so many days ahead.
+#[must_use]
+pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishScheduleRequest> {
+    let first = one.zone.local(founded).date.plus_days(1).map(|day| day.to_string());
+    let mut services = BTreeMap::<_, Vec<_>>::new();
+    for pattern in &one.patterns {
+        let name = format!("facilities/{}/services/{}", one.record.clues, pattern.service);
+        let shifts = services.entry(name).or_default();
+        shifts.push(shift(&pattern.weekly, first.clone().unwrap_or_default()));
+    }
+    let request = |(service, shifts)| PublishScheduleRequest {
+        service,
+        shifts,
+        horizon_days: Some(days.into()),
+        request_id: uuid::Uuid::now_v7().to_string(),
+        ..Default::default()
+    };
+    services.into_iter().map(request).collect()
 }
 
 fn shift(weekly: &WeeklyPattern, first_date: String) -> Shift {

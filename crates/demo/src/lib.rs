@@ -16,7 +16,7 @@ pub mod feed;
 mod figures;
 pub mod founding;
 mod help;
-mod hours;
+pub mod hours;
 mod layout;
 mod logins;
 pub mod notebook;

@@ -1,0 +1,143 @@
+//! The nation at eight in the morning: people search at every server as the citizen's page does, at
+//! a steady rate, and one in ten books what was found.
+
+use super::command::{Field, SEED, say};
+use super::echo::person;
+use super::measure::Measure;
+use super::refer::positions;
+use super::search::on_one_thread;
+use super::unary::book;
+use crate::arguments::BenchAppointments;
+use demo::{DemoError, Doors};
+use futures::stream::{FuturesUnordered, StreamExt};
+use ledger::words::Moment;
+use nation::Chance;
+use serde_json::json;
+use std::cell::RefCell;
+use std::time::{Duration, Instant};
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::{self, Specialty};
+
+/// Searches for each booking.
+const SEARCHES: u32 = 10;
+
+/// Calls that may be under way; what is due beyond them counts as failed.
+const IN_FLIGHT_MAX: usize = 2_048;
+
+/// What people look for, each as often.
+const SOUGHT: [Specialty; 4] = [
+    Specialty::GeneralPractice,
+    Specialty::FamilyMedicine,
+    Specialty::Dentistry,
+    Specialty::Cardiology,
+];
+
+impl Field {
+    /// Measures the rush on a cluster that has so many bookings already.
+    pub(super) async fn rush(
+        &self,
+        wanted: BenchAppointments,
+        now: Moment,
+        booked: u64,
+    ) -> Result<(), DemoError> {
+        let places = positions(&self.everybody()?).await?;
+        self.settle(&search(&mut Chance::new(SEED, 0), &places, now)).await?;
+        let (addresses, before) = (self.addresses.clone(), self.processor_seconds());
+        let [searches, bookings] = on_one_thread(async move || {
+            let mut chance = Chance::new(SEED, booked);
+            let doors = Doors::new(&addresses, 1)?;
+            Ok(ask(&doors, wanted, booked, || search(&mut chance, &places, now)).await)
+        })
+        .await?;
+        let used = self.processor_seconds().into_iter().zip(before).map(|(after, before)| {
+            ((after - before) / searches.took.as_secs_f64() * 100.0).round() / 100.0
+        });
+        let what = json!({ "booked_before": booked, "cores_by_server": used.collect::<Vec<_>>() });
+        say(&searches.line("rush-search", &what));
+        say(&bookings.line("rush-booking", &what));
+        Ok(())
+    }
+
+    /// Waits until every server has drawn its map, and its history has taken in what was prepared
+    /// in bulk: a real morning comes after neither.
+    async fn settle(&self, search: &v1::SearchPlacesRequest) -> Result<(), DemoError> {
+        let doors = Doors::new(&self.addresses, 1)?;
+        for door in (0..self.addresses.len()).map(|turn| doors.door(turn)) {
+            let found = BookingServiceClient::new(door.clone()).search_places(search.clone()).await;
+            let revision = found?.get_ref().revision;
+            let mut audit = v1::audit_service_client::AuditServiceClient::new(door);
+            while audit.get_head(v1::GetHeadRequest::default()).await?.get_ref().revision < revision
+            {
+                tokio::time::sleep(Duration::from_millis(200)).await;
+            }
+        }
+        Ok(())
+    }
+
+    /// The processor time that each server has used; none where the system does not tell it.
+    fn processor_seconds(&self) -> Vec<f64> {
+        let of = |process: u32| {
+            let told = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+            // proc_pid_stat(5): utime and stime, in hundredths of a second.
+            let ticks = told.rsplit_once(')')?.1.split_whitespace().skip(11).take(2);
+            ticks.map(|ticks| Some(ticks.parse::<f64>().ok()? / 100.0)).sum::<Option<f64>>()
+        };
+        self.servers.lives().into_iter().filter_map(|(_, life)| of(life.process?)).collect()
+    }
+}
+
+/// Searches and bookings, whether or not earlier ones are answered.
+async fn ask(
+    doors: &Doors,
+    wanted: BenchAppointments,
+    round: u64,
+    mut search: impl FnMut() -> v1::SearchPlacesRequest,
+) -> [Measure; 2] {
+    let measures = RefCell::new([Measure::new(), Measure::new()]);
+    let visit = async |number: u32, search| {
+        let mut client = BookingServiceClient::new(doors.door(number as usize));
+        let (asked, found) = (Instant::now(), client.search_places(search).await);
+        let found = measures.borrow_mut()[0].count(asked, found).unwrap_or_default();
+        if let Some(best) = found.candidates.first().filter(|_| number.is_multiple_of(SEARCHES)) {
+            let request = book(best.place_number, person(!round - 1, number.into()));
+            let (asked, booked) = (Instant::now(), client.book(request).await);
+            measures.borrow_mut()[1].count(asked, booked);
+        }
+    };
+    let mut timer = tokio::time::interval(Duration::from_secs(1) / (wanted.rate * SEARCHES));
+    let (began, mut under_way, mut number) = (Instant::now(), FuturesUnordered::new(), 0);
+    while began.elapsed() < wanted.seconds {
+        tokio::select! {
+            Some(()) = under_way.next() => {}
+            _ = timer.tick() => if under_way.len() < IN_FLIGHT_MAX {
+                number += 1;
+                under_way.push(visit(number, search()));
+            } else {
+                measures.borrow_mut()[0].failed += 1;
+            },
+        }
+    }
+    under_way.collect::<()>().await;
+    measures.into_inner().map(|mut measure| {
+        measure.took = began.elapsed();
+        measure
+    })
+}
+
+/// Six places with three days each, within half a year; every other person comes in the morning.
+fn search(chance: &mut Chance, places: &[v1::Position], now: Moment) -> v1::SearchPlacesRequest {
+    let slot = v1::SlotNeed {
+        specialty: (*chance.pick(&SOUGHT)).into(),
+        latest_time: wire::time::timestamp(now.plus_seconds(180 * 86_400)),
+        ..Default::default()
+    };
+    let (kind, near) = (Some(v1::need::Kind::Outpatient(slot)), Some(*chance.pick(places)));
+    let morning = v1::Hours { until_minute: 14 * 60, ..Default::default() };
+    v1::SearchPlacesRequest {
+        need: Some(v1::Need { kind, near, ..Default::default() }),
+        hours: chance.pick(&[None, Some(morning)]).clone(),
+        limit: 6,
+        days: 3,
+        ..Default::default()
+    }
+}
