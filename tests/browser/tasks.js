@@ -9,15 +9,18 @@ import assert from "node:assert/strict";
  */
 
 const CURP = "xexa-400101-hdfbbb01";
+const MOTHER = "XEXA200101MDFBBB09";
 const HOUR = /^\d\d:\d\d$/;
 const OWN = '.card:not(:has-text("otra institución"))';
 /** The last day shown: today's last hour may pass while it is chosen. */
 const LAST_DAY = "li:last-child";
 
 /** @param {Visitor} citizen @param {string} card */
-async function books(citizen, card) {
+async function books(citizen, card, whom = "Para mí") {
   await citizen.opens("/web/citizen/");
   await citizen.chooses("Pedir una cita");
+  await citizen.sees("¿Para quién", "citizen-whom");
+  await citizen.chooses(whom);
   await citizen.sees("¿Para qué", "citizen-what");
   await citizen.chooses("Pediatría");
   await citizen.sees("¿Cerca de dónde?", "citizen-near");
@@ -43,8 +46,8 @@ async function cancels(who) {
 }
 
 /** @param {Visitor} citizen */
-async function withdraws(citizen) {
-  await citizen.opens("/web/citizen/permissions");
+async function withdraws(citizen, home = "/web/citizen/") {
+  await citizen.opens(`${home}permissions`);
   await citizen.sees("Reservas que dependen de él: 1", "citizen-permissions");
   await citizen.chooses("Retirar este permiso");
   await citizen.sees("Espera tu respuesta", "citizen-home");
@@ -118,6 +121,69 @@ export const tasks = {
     await citizen.sees("Cita confirmada");
     assert.equal((await booking(demo, citizen.id())).basis.kind, "BASIS_KIND_CONSENT");
     await withdraws(citizen);
+  },
+
+  async "a parent books and permits for their child"({ citizen, demo }) {
+    await books(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
+    await citizen.chooses("Sí, lo permito");
+    await citizen.sees(/nació en 2020.*Cita confirmada/, "citizen-child");
+    const { represents } = await demo.call("citizen", "caller");
+    assert.equal((await booking(demo, citizen.id())).person, represents[0].person);
+    const theirs = new URL(".", citizen.page.url()).pathname;
+    await citizen.opens(`${theirs}credential`);
+    assert.ok(!citizen.page.url().includes("for-"), "a credential is its holder's alone");
+    await withdraws(citizen, theirs);
+  },
+
+  async "a desk records a helper, and cancels what they booked"({ desk, citizen }) {
+    await desk.opens("/web/desk/");
+    await desk.enters(MOTHER);
+    const her = desk.page.url();
+    await desk.chooses("Sus representantes");
+    await desk.page.selectOption("#kind", { index: 1 });
+    await desk.page.fill("#card", CURP);
+    await desk.page.fill("#curp", MOTHER);
+    await desk.enters();
+    await desk.sees("18 años");
+    await desk.page.selectOption("#kind", { index: 3 });
+    await desk.chooses("Registrar");
+    await desk.sees("Ayudante (clave", "desk-representatives");
+    await books(citizen, OWN, "a quien ayudas");
+    await citizen.sees("Cita confirmada");
+    const booked = citizen.page.url();
+    await desk.opens(her);
+    await desk.chooses("Sus reservas");
+    await desk.chooses("Cita confirmada");
+    await cancels(desk);
+    await citizen.opens("/web/citizen/family");
+    await citizen.unfolds("Terminar", '.card:has-text("ayudas")');
+    await citizen.sees("Por quién actúas", "citizen-family");
+    await citizen.chooses("Sí, terminarla");
+    await citizen.opens(booked);
+    await citizen.sees("No representas a esa persona");
+  },
+
+  async "two visits on one day, and one that is sooner"({ citizen, demo }) {
+    await citizen.opens("/web/citizen/book?for=1&near=19.36,-99.09&part=0");
+    await citizen.chooses("otra consulta el mismo día");
+    await citizen.chooses("Estomatología");
+    await citizen.sees("Elegir estas dos", "citizen-same-day");
+    await citizen.chooses("Elegir estas dos");
+    await citizen.chooses("Reservar esta cita");
+    await citizen.sees("Tu primera cita ya está");
+    await citizen.chooses("Reservar esta cita");
+    const both = [];
+    while (both.length < 2) {
+      await citizen.chooses(/./, ".card");
+      both.push(await booking(demo, citizen.id()));
+      await citizen.chooses("más pronto");
+      await citizen.sees("¿Dónde y qué día?");
+      await citizen.page.goBack();
+      await cancels(citizen);
+      await citizen.opens("/web/citizen/");
+    }
+    const minutes = (Date.parse(both[1].slotStartTime) - Date.parse(both[0].slotEndTime)) / 60_000;
+    assert.ok(minutes >= 15 && minutes < 12 * 60, `${minutes} minutes lie between them`);
   },
 
   async "nothing free is no dead end"({ citizen }) {

@@ -14,7 +14,7 @@ trap 'rm -rf "$work"' EXIT
   "$program" --lang en server run --help | sed -n 's/^ *\(CUPO_[A-Z_]*\)$/variable \1/p'
 } >"$work/commands.txt"
 mv "$work/commands.txt" commands.txt
-CUPO_RELEASE=1 cargo test --manifest-path ../../Cargo.toml -p wire -p client released
+CUPO_RELEASE=1 cargo test --manifest-path ../../Cargo.toml --workspace --lib released
 if [ -n "$format" ]; then
   tar --sort=name --owner=0 --group=0 --mtime=@0 -C "$work" -c data answers end |
     gzip -9n >"format-$format.tar.gz"

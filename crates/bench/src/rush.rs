@@ -41,11 +41,15 @@ impl Field {
         booked: u64,
     ) -> Result<(), DemoError> {
         let places = positions(&self.everybody()?).await?;
-        self.settle(&search(&mut Chance::new(SEED, 0), &places, now)).await?;
         let (addresses, before) = (self.addresses.clone(), self.processor_seconds());
         let [searches, bookings] = on_one_thread(async move || {
             let mut chance = Chance::new(SEED, booked);
             let doors = Doors::new(&addresses, 1)?;
+            // Each server connects and draws its map before it is timed.
+            for door in (0..addresses.len()).map(|turn| doors.door(turn)) {
+                let first = search(&mut chance, &places, now);
+                BookingServiceClient::new(door).search_places(first).await?;
+            }
             Ok(ask(&doors, wanted, booked, || search(&mut chance, &places, now)).await)
         })
         .await?;
@@ -55,22 +59,6 @@ impl Field {
         let what = json!({ "booked_before": booked, "cores_by_server": used.collect::<Vec<_>>() });
         say(&searches.line("rush-search", &what));
         say(&bookings.line("rush-booking", &what));
-        Ok(())
-    }
-
-    /// Waits until every server has drawn its map, and its history has taken in what was prepared
-    /// in bulk: a real morning comes after neither.
-    async fn settle(&self, search: &v1::SearchPlacesRequest) -> Result<(), DemoError> {
-        let doors = Doors::new(&self.addresses, 1)?;
-        for door in (0..self.addresses.len()).map(|turn| doors.door(turn)) {
-            let found = BookingServiceClient::new(door.clone()).search_places(search.clone()).await;
-            let revision = found?.get_ref().revision;
-            let mut audit = v1::audit_service_client::AuditServiceClient::new(door);
-            while audit.get_head(v1::GetHeadRequest::default()).await?.get_ref().revision < revision
-            {
-                tokio::time::sleep(Duration::from_millis(200)).await;
-            }
-        }
         Ok(())
     }
 

@@ -36,11 +36,15 @@ impl Hours {
 
     /// The stretches between two moments that suit, a day each and in order; of at most
     /// [`PATTERN_DAYS_MAX`] days from the first moment on.
-    #[must_use]
-    pub fn stretches(&self, zone: Zone, earliest: Moment, latest: Moment) -> Vec<Stretch> {
+    pub fn stretches(
+        self,
+        zone: Zone,
+        earliest: Moment,
+        latest: Moment,
+    ) -> impl Iterator<Item = Stretch> {
         let first = zone.local(earliest).date;
-        let days = (0..PATTERN_DAYS_MAX).map_while(|day| first.plus_days(day));
-        let all = days.map_while(|date| {
+        let days = (0..PATTERN_DAYS_MAX).map_while(move |day| first.plus_days(day));
+        let all = days.map_while(move |date| {
             let (from, until) = self.of_day(zone, date)?;
             (from < latest).then_some(Stretch {
                 date,
@@ -48,7 +52,7 @@ impl Hours {
                 until: until.min(latest),
             })
         });
-        all.filter(|one| self.days.has(one.date.weekday()) && one.from < one.until).collect()
+        all.filter(move |one| self.days.has(one.date.weekday()) && one.from < one.until)
     }
 
     fn of_day(&self, zone: Zone, date: LocalDate) -> Option<(Moment, Moment)> {
@@ -78,7 +82,7 @@ mod tests {
         let told = |from: &str, until: &str| -> Vec<String> {
             let found = mornings.stretches(tijuana, at(from), at(until));
             let shown = |at| rfc3339::format_local(at, tijuana);
-            found.iter().map(|one| format!("{} {}", shown(one.from), shown(one.until))).collect()
+            found.map(|one| format!("{} {}", shown(one.from), shown(one.until))).collect()
         };
         // Clocks change on Sunday, 14 March.
         assert_eq!(
@@ -100,10 +104,10 @@ mod tests {
     fn all_hours_leave_nothing_out() {
         let zone = Zone::CAPITAL;
         let (from, until) = (at("2027-01-05T23:00:00-06:00"), at("2027-01-08T01:00:00-06:00"));
-        let found = Hours::ALL.stretches(zone, from, until);
+        let found: Vec<_> = Hours::ALL.stretches(zone, from, until).collect();
         assert_eq!((found.len(), found[0].from, found[3].until), (4, from, until));
         assert!(found.windows(2).all(|pair| pair[0].until == pair[1].from));
         let years = Hours::ALL.stretches(zone, from, Moment::MAX);
-        assert_eq!(years.len(), usize::from(PATTERN_DAYS_MAX));
+        assert_eq!(years.count(), usize::from(PATTERN_DAYS_MAX));
     }
 }

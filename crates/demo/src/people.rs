@@ -105,15 +105,32 @@ async fn register(
 /// The CURP of nobody: the citizen who is signed in.
 const CITIZEN: &str = "XEXA400101HDFBBB01";
 
-/// Enters the citizen who is signed in, with a credential. They have permitted nothing yet.
+/// That of their child.
+const CHILD: &str = "XEXA200101MDFBBBA9";
+
+/// Enters the citizen who is signed in, with a credential and a child. They have permitted nothing.
 ///
 /// # Errors
 /// When the cluster refuses, or nobody answers however often it is asked.
 pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
-    let number = register(session, v1::person_reference::Person::Curp(CITIZEN.to_owned())).await?;
-    let person = Some(v1::person_reference::Person::Curp(CITIZEN.to_owned()));
+    let curp = |curp: &str| v1::person_reference::Person::Curp(curp.to_owned());
+    let named = |who| Some(v1::PersonReference { person: Some(curp(who)), ..Default::default() });
+    let number = register(session, curp(CITIZEN)).await?;
+    register(session, curp(CHILD)).await?;
+    let parent = v1::AddRepresentativeRequest {
+        person: named(CHILD),
+        representative: named(CITIZEN),
+        kind: v1::RepresentationKind::Parent.into(),
+        author: Some(DESK),
+        request_id: Uuid::now_v7().to_string(),
+        ..Default::default()
+    };
+    let added = session.ask(|asked: Asked| {
+        let request = asked.request(parent.clone());
+        async move { PeopleServiceClient::new(asked.channel).add_representative(request).await }
+    });
     let issue = v1::ChangeCredentialRequest {
-        person: Some(v1::PersonReference { person, ..Default::default() }),
+        person: named(CITIZEN),
         change: v1::change_credential_request::Change::Issue.into(),
         author: Some(DESK),
         request_id: Uuid::now_v7().to_string(),
@@ -123,8 +140,8 @@ pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
         let request = asked.request(issue.clone());
         async move { PeopleServiceClient::new(asked.channel).change_credential(request).await }
     });
-    // On the data of an earlier demo they have one; and without one, their page says so.
-    drop(issued.await);
+    // On the data of an earlier demo they have both; and without them, their pages say so.
+    drop((issued.await, added.await));
     Ok(number)
 }
 

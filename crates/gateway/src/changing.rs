@@ -74,6 +74,8 @@ changing! {
     MergePersonsRequest,
     ErasePersonRequest,
     RecordDeathRequest,
+    AddRepresentativeRequest,
+    RemoveRepresentativeRequest,
     FeedAffiliationsRequest,
     ChangeCredentialRequest,
     GrantConsentRequest,

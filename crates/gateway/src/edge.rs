@@ -80,7 +80,8 @@ impl Edge {
             };
             let known = |code: &Clues| view.resolve(code).ok_or_else(|| unknown(code));
             let facility = facility.as_ref().map(known).transpose()?;
-            Ok(Presence { facility: Added(facility), person: Added(person) })
+            let representative = Added(call.who.representative);
+            Ok(Presence { facility: Added(facility), person: Added(person), representative })
         })
     }
 

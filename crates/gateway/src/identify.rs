@@ -30,12 +30,20 @@ pub(crate) struct Identified {
     pub all: Vec<Link>,
     /// How somebody stands who is known by it.
     pub standing: Standing,
-    /// The year of birth it tells, for the calendar of enrolment.
-    pub birth_year: Option<u16>,
+    /// The year and month of birth that it tells.
+    born: Option<(u16, u8)>,
     token: Token,
 }
 
 impl Named {
+    /// The year and month of birth, where they are named by a CURP.
+    pub const fn born(&self) -> Option<(u16, u8)> {
+        match self {
+            Self::Identified(known) => known.born,
+            Self::Number(_) => None,
+        }
+    }
+
     /// The person in a picture of the ledger.
     ///
     /// # Errors
@@ -107,15 +115,16 @@ pub(crate) fn named(
     let token = tokens.iter().find(|token| token.version == keys.current_version());
     let token = *token.expect("the current key is one of all");
     let all = tokens.into_iter().map(link).collect();
-    let (standing, birth_year) = match &identifier {
+    let (standing, born) = match &identifier {
         Identifier::Curp(curp) => {
-            (Standing::Registered, u16::try_from(curp.birth().civil().0).ok())
+            let (year, month, _) = curp.birth().civil();
+            (Standing::Registered, u16::try_from(year).ok().map(|year| (year, month)))
         }
         Identifier::Nss(_) => (Standing::Registered, None),
         Identifier::Temporary(temporary) => (standing(temporary.kind()), None),
     };
     let current = link(token);
-    Ok(Named::Identified(Identified { current, all, standing, birth_year, token }))
+    Ok(Named::Identified(Identified { current, all, standing, born, token }))
 }
 
 fn link(token: Token) -> Link {

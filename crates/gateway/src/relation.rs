@@ -7,6 +7,7 @@
 //! | more than there is room for | never | with a reason | with a reason |
 //! | for whom | for themself | anybody | anybody |
 //! | what is kept of somebody | of themself | of their institution's people | the same |
+//! | who acts for somebody | as one of the two | of their institution's people alone | the same |
 //! | an institution's list | never | of their own | of their own |
 //! | a booking, a referral | their own | at their own, or theirs | theirs, or at their own |
 //!
@@ -36,6 +37,8 @@ pub(crate) enum Touched {
     Patient(PersonId),
     /// What is kept of somebody.
     Record(PersonId),
+    /// That the second acts for the first.
+    Representation(PersonId, PersonId),
     /// The list of an institution's people.
     Institution(InstitutionCode),
     /// A booking or a referral.
@@ -147,6 +150,9 @@ impl Who {
             Touched::Place(_) => true,
             Touched::Overcapacity => return Err(for_others(author, "desk, facility, operator")),
             Touched::Patient(person) | Touched::Record(person) => self.is_for(view, *person),
+            Touched::Representation(one, other) => {
+                self.is_for(view, *one) || self.is_for(view, *other)
+            }
             // Without a name it is whose who took it.
             Touched::Care(Care { person: None, author: taken, .. }) => {
                 taken.is_some_and(|theirs| theirs == author)
@@ -172,6 +178,10 @@ impl Who {
                 Err(self.elsewhere(author, asked.trim_start_matches("facilities/")))
             }
             Touched::Record(person) => self.judge_record(view, author, *person),
+            // Saying that the person is there would open the record of anybody's patient.
+            Touched::Representation(person, _) => {
+                Self { person: None, ..*self }.judge_record(view, author, *person)
+            }
             Touched::Institution(code) => self.on_behalf_of(view, Some(*code)).map(drop),
             Touched::Care(care) => {
                 let took = care.author == Some(author);

@@ -251,7 +251,9 @@ fn whoever_is_with_staff_is_named_and_nobody_speaks_for_another() {
     assert_eq!(with_beto.judge(&view, &Touched::Record(person(2))), Ok(()));
     let refused = |who, said: &[_]| read(who, said).expect_err("it is another's").reason();
     use wire::v1::ErrorReason as Why;
-    assert_eq!(refused(of(ana), &[beto]), Why::NotYourself);
+    let for_beto = read(Caller { until: 1, ..of(ana) }, &[beto]).expect("she might act for him");
+    let held = for_beto.holds(&view, Moment::ZERO).expect_err("she does not");
+    assert_eq!(held.reason(), Why::NotYourself);
     assert_eq!(refused(of(clerk), &[("x-cupo-author", "desk:17")]), Why::OtherAuthor);
     assert_eq!(refused(of(clerk), &[("x-cupo-facility", FACILITIES[1])]), Why::NotYourFacility);
     read(of(clerk), &[("x-cupo-author", "desk:21")]).expect("so they are");

@@ -37,6 +37,8 @@ pub(crate) struct Right {
     said: Roles,
     /// Whether a citizen's account must be verified.
     verified: bool,
+    /// Whether a helper may call it for the person whom they help.
+    pub helpers: bool,
 }
 
 /// Methods that are alike.
@@ -45,7 +47,7 @@ type Row = (Right, &'static [&'static str]);
 use Reach::{All as A, Never as N, Own as O};
 
 const fn row(reach: [Reach; COLUMNS]) -> Right {
-    Right { reach, said: Roles::ANYBODY, verified: false }
+    Right { reach, said: Roles::ANYBODY, verified: false, helpers: true }
 }
 
 /// Changes which servers there are, or looks through one.
@@ -63,6 +65,8 @@ const OPERATORS: Right = row([N, N, N, N, A, N]);
 const REGISTER: Right = row([N, N, N, N, A, A]);
 /// Tells what is kept of somebody.
 const RECORDS: Right = row([N, O, O, O, A, A]);
+/// Tells what happened to them.
+const HISTORY: Right = Right { helpers: false, ..RECORDS };
 /// What a facility says, and nobody else for it.
 const FACILITY: Right = row([N, N, O, N, A, N]);
 /// What patients do, and those who see to them.
@@ -83,8 +87,8 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("AuditService", &[
         (EVERYBODY, &["GetHead", "Prove"]),
-        (REGISTER, &["Export"]),
-        (RECORDS, &["TailEvents", "WhoSaw"]),
+        (REGISTER, &["Export", "SearchEvents"]),
+        (HISTORY, &["TailEvents", "WhoSaw"]),
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
@@ -97,7 +101,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (FACILITY, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
         (STAFF, &["CorrectBooking", "ExchangeBookings", "StreamBookings"]),
-        (RECORDS, &["GetBooking", "ListBookingHistory", "GetStrandedBookings"]),
+        (RECORDS, &["GetBooking", "GetStrandedBookings"]),
+        (HISTORY, &["ListBookingHistory"]),
         (IN_HAND, &["ListBookings"]),
     ]),
     ("CapacityService", &[
@@ -132,7 +137,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (NAMED, &["GetFeeds"]),
         (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
-        (STAFF, &["ChangeCredential", "RecordDeath"]),
+        (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
+        (CONSENTING, &["RemoveRepresentative"]),
         // An institution's own list is its own, whoever sends it.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (row([N, N, N, O, A, N]), &["ErasePerson"]),
@@ -154,7 +160,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (PATIENTS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
         (STAFF, &["TriageReferral", "ReturnReferral"]),
         (FACILITY, &["AnswerOffer", "SetIntake"]),
-        (RECORDS, &["GetReferral", "ListReferralHistory", "ListReferrals"]),
+        (RECORDS, &["GetReferral", "ListReferrals"]),
+        (HISTORY, &["ListReferralHistory"]),
         (IN_HAND, &["ListOffers", "ListReturns"]),
     ]),
 ];

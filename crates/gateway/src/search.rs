@@ -7,9 +7,10 @@ use crate::limits::{CANDIDATES_DEFAULT, DAYS_TOLD_MAX};
 use crate::relation::Touched;
 use crate::slots::{self, Suiting};
 use calendar::Hours;
+use ledger::words::ServiceKind;
 use ledger::words::{Moment, NeedKind, Place, Purpose, Role};
 use ledger::{Crossroad, Seeker, View};
-use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX};
+use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_MAX};
 use router::{Candidate, Cost, Exclusion, Query, Ranking, Suits};
 use std::sync::Arc;
 use v1::CandidateView;
@@ -58,6 +59,11 @@ impl Edge {
         let remedies = router::remedies(&atlas, view, &query, now, &ranking);
         let whole = |found: &Candidate| candidate(view, found, now);
         let with_days = |found: &Candidate| {
+            let mut with_others = ranking.candidates.iter().zip(&ranking.also);
+            if let Some((_, others)) = with_others.find(|(one, _)| one.place == found.place) {
+                let same_day = others.iter().map(whole).collect();
+                return v1::Candidate { same_day, free: 1, ..whole(found) };
+            }
             let mut days = days(view, asked, &query, found, now);
             // Of an appointment it is told how many there are on its day.
             let free = days.first().map_or(found.free, |first| first.free);
@@ -124,7 +130,9 @@ fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
             Problem::Range { given: asked.days.into(), min: 0, max: DAYS_TOLD_MAX.into() };
         return Err(FieldError::new("days", problem).into());
     }
-    let suits = slots::hours(asked.hours.as_ref())?.map(Suiting::new);
+    let also = same_day(asked, given)?;
+    let by_day = (!also.is_empty()).then_some(Hours::ALL);
+    let suits = slots::hours(asked.hours.as_ref())?.or(by_day).map(Suiting::new);
     let read = || {
         let count = given.institutions.len();
         if count > INSTITUTIONS_MAX {
@@ -146,11 +154,30 @@ fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
             asks: asked.ask,
         },
         suits: suits.map(|suits| Arc::new(suits) as Arc<dyn Suits>),
+        also,
         radius_metres: given.radius_metres,
         institutions,
         known_at: known_at.map(|name| names::facility(view, "known_at", name)).transpose()?,
         ..Query::of(need, limit)
     })
+}
+
+/// The further visits that are wanted on the same day.
+fn same_day(
+    asked: &v1::SearchPlacesRequest,
+    need: &v1::Need,
+) -> Result<Vec<ServiceKind>, FieldError> {
+    let (given, wrong) = (asked.same_day.len(), |problem| FieldError::new("same_day", problem));
+    let in_person = matches!(need.kind, Some(v1::need::Kind::Outpatient(_)));
+    if given > SAME_DAY_MAX {
+        return Err(wrong(Problem::Count { given, max: SAME_DAY_MAX }));
+    } else if given > 0 && (!in_person || asked.view() == CandidateView::Basic) {
+        let es = "es para consultas en persona, con la vista completa".into();
+        let en = "is for consultations in person, with the full view".into();
+        return Err(wrong(Problem::Unfit { es, en }));
+    }
+    let kind = |given: &i32| service::specialty("same_day", *given).map(ServiceKind::Outpatient);
+    asked.same_day.iter().map(kind).collect()
 }
 
 /// How much is told of each place.

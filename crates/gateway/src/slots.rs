@@ -73,8 +73,7 @@ impl Suits for Suiting {
             return found.clone();
         }
         let found = Zone::parse(zone).map(|zone| self.hours.stretches(zone, earliest, latest));
-        let found: Vec<_> =
-            found.unwrap_or_default().iter().map(|one| (one.from, one.until)).collect();
+        let found: Vec<_> = found.into_iter().flatten().map(|one| (one.from, one.until)).collect();
         known.push((zone.to_owned(), window, found.clone()));
         found
     }

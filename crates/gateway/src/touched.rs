@@ -76,6 +76,10 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         | Act::UnlinkPerson(UnlinkPerson { person, .. })
         | Act::ErasePerson(ErasePerson { person })
         | Act::ChangeCredential(ChangeCredential { person, .. }) => vec![Touched::Record(*person)],
+        Act::Represent(act) => vec![Touched::Representation(act.person, act.representative)],
+        Act::EndRepresentation(act) => {
+            vec![Touched::Representation(act.person, act.representative)]
+        }
         Act::MergePersons(act) => [act.duplicate, act.into].map(Touched::Record).into(),
         Act::FeedAffiliations(act) => vec![Touched::Institution(act.institution)],
         Act::EndLogins(act) => vec![Touched::Login(act.author)],

@@ -46,6 +46,8 @@ impl Happening {
             | Self::PersonLinked { .. }
             | Self::PersonUnlinked { .. }
             | Self::PersonDied { .. }
+            | Self::Represented(_)
+            | Self::RepresentationEnded(_)
             | Self::PersonErased { .. }
             | Self::PersonsMerged { .. }
             | Self::AffiliationChanged { .. }
@@ -79,6 +81,7 @@ impl Happening {
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
             Self::Scheduled(what) => what.person(),
+            Self::Represented(one) | Self::RepresentationEnded(one) => Some(one.person),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
             | Self::PersonRegistered { person, .. }

@@ -56,6 +56,10 @@ pub enum Bound {
     Links = 24,
     /// How many were merged into one person.
     Merges = 25,
+    /// How many act for a person, or for how many one does.
+    Representatives = 70,
+    /// Until when one acts for another.
+    RepresentationDays = 71,
     /// How many lines a command of a feed has, at least one.
     FeedLines = 26,
     /// A first day after the last.
@@ -121,6 +125,7 @@ numbered!(Bound:
     Institutions, Facilities, Services, Aliases, Position, Municipality, Beds, Exceptions,
     BedTotals, Available, Slots, SlotLength, RowLength, AgendaTime, SlotCapacity, Agendas, Legs,
     Candidates, HoldSeconds, ArrivalSeconds, WardCommitments, People, Affiliations, Links, Merges,
+    Representatives, RepresentationDays,
     FeedLines, Days, Consents, Purposes, ScopeInstitutions, ScopeTime, Orders, ConsentRequests,
     PerBasis, Policies, Rules, Cohorts, PolicySeconds, CredentialDays, Generations, Envelopes,
     Weights, ReferralTimes, Need, Referrals, Decision, Invitations, JournalDays, ReportSequence,

@@ -4,16 +4,18 @@ use crate::acts::{
     Acknowledge, AdvanceReferral, AnswerConsentRequest, AnswerOffer, Arrive, AttachEnvelope,
     Attend, BlockSlots, BookSeries, Cancel, ChangeCredential, CloseFacility, CloseReferral,
     CloseService, Confirm, ConfirmCapacity, Correct, CountBeds, CountersignOrder, DecideBooking,
-    Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend,
-    FeedAffiliations, Fulfil, GrantConsent, HandOut, Heartbeat, Hold, JoinWaiting, Justify,
-    LeaveWaiting, LinkPerson, MakeOffers, MergeFacility, MergePersons, NoShow, OfferPlace,
-    PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutSchedule,
-    RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
+    Discharge, Disclose, Dispute, EndLogins, EndOrder, EndRepresentation, EnterOrder, ErasePerson,
+    Exchange, Extend, FeedAffiliations, Fulfil, GrantConsent, HandOut, Heartbeat, Hold,
+    JoinWaiting, Justify, LeaveWaiting, LinkPerson, MakeOffers, MergeFacility, MergePersons,
+    NoShow, OfferPlace, PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy,
+    PutSchedule, RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
     ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking, RevokeConsent,
     RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral, UnlinkPerson,
     WithdrawAgenda,
 };
-use crate::words::{Added, Author, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
+use crate::words::{
+    Author, FeatureLevel, Moment, PolicyVersion, Presence, Representation, RequestId,
+};
 
 /// A command: everything the ledger needs to decide, and nothing it would have to look up outside.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,7 +42,7 @@ impl Command {
             request: RequestId::Natural,
             not_after: Moment::ZERO,
             author: None,
-            presence: Presence { facility: Added(None), person: Added(None) },
+            presence: Presence::NONE,
             policy: None,
             act,
         }
@@ -50,8 +52,11 @@ impl Command {
     /// of who asks.
     #[must_use]
     pub fn level(&self) -> FeatureLevel {
-        let said =
-            if self.presence.is_empty() { FeatureLevel::FIRST } else { FeatureLevel::OWNING };
+        let said = match self.presence {
+            Presence::NONE => FeatureLevel::FIRST,
+            said if said.representative.0.is_some() => FeatureLevel::REPRESENTING,
+            _ => FeatureLevel::OWNING,
+        };
         self.act.level().max(said)
     }
 
@@ -147,6 +152,10 @@ pub enum Act {
     UnlinkPerson(UnlinkPerson) = 66,
     /// Somebody has died, or that was recorded by mistake.
     RecordDeath(RecordDeath) = 67,
+    /// Let somebody act for another.
+    Represent(Representation) = 68,
+    /// Let them do so no longer.
+    EndRepresentation(EndRepresentation) = 69,
     /// Give a permission.
     GrantConsent(GrantConsent) = 70,
     /// Withdraw a permission.

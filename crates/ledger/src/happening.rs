@@ -300,6 +300,10 @@ pub enum Happening {
         /// Why it was recorded, where that was a mistake.
         mistake: Option<Text<REASON_BYTES_MAX>>,
     } = 58,
+    /// Somebody acts for another.
+    Represented(Representation) = 59,
+    /// They do so no longer.
+    RepresentationEnded(Representation) = 49,
     /// Somebody gave a permission.
     ConsentGranted {
         /// Under this number.

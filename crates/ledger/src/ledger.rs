@@ -414,6 +414,8 @@ impl Step<'_> {
             Refusal::UpgradeUnfinished { level }.into()
         } else if !command.act.roles(self.state.level).cover(command.author) {
             Refusal::RoleMissing.into()
+        } else if let Err(refusal) = self.judge_representative(&command.act) {
+            refusal.into()
         } else {
             command.act.apply(self).map_or_else(
                 |refusal| {

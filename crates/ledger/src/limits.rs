@@ -211,6 +211,15 @@ pub const LINKS_PER_PERSON_MAX: usize = 32;
 /// People merged into one.
 pub const MERGED_PER_PERSON_MAX: usize = 32;
 
+/// Those who act for one person: two parents, and two more.
+pub const REPRESENTATIVES_MAX: usize = 4;
+
+/// Those for whom one person acts: a large family, and no business in appointments.
+pub const REPRESENTED_MAX: usize = 16;
+
+/// For how many days one may act for another without new proof: a childhood.
+pub const REPRESENTATION_DAYS_MAX: u16 = 6_575;
+
 /// Lines of one command of an institution's feed.
 pub const FEED_LINES_MAX: usize = 256;
 

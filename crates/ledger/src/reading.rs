@@ -6,7 +6,8 @@ use crate::state::{Feed, Wish};
 use crate::words::{
     Affiliation, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
     ConsentRequestId, Day, Deed, Envelope, InstitutionCode, Justification, JustificationId, Link,
-    Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Purpose, Triage,
+    Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Purpose, Representation,
+    ServiceId, Triage,
 };
 use alloc::vec::Vec;
 
@@ -56,6 +57,35 @@ impl Ledger {
     pub fn numbers_of(&self, id: PersonId) -> Vec<PersonId> {
         let now = self.person(id).map_or(id, |(now, _)| now);
         self.state().people.numbers_of(now).collect()
+    }
+
+    /// The services on whose waiting list somebody is.
+    pub fn waited_for(&self, person: PersonId) -> impl Iterator<Item = ServiceId> {
+        let of = |id| self.state().waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX)));
+        self.numbers_of(person).into_iter().flat_map(of).map(|(_, service)| *service)
+    }
+
+    /// Who acts for somebody at this moment.
+    #[must_use]
+    pub fn representatives(&self, person: PersonId, now: Moment) -> Vec<Representation> {
+        self.state().people.representatives(person, Day::of(now)).collect()
+    }
+
+    /// For whom somebody acts at this moment.
+    #[must_use]
+    pub fn represented(&self, representative: PersonId, now: Moment) -> Vec<Representation> {
+        self.state().people.represented(representative, Day::of(now)).collect()
+    }
+
+    /// By what one acts for the other at this moment.
+    #[must_use]
+    pub fn representation(
+        &self,
+        person: PersonId,
+        representative: PersonId,
+        now: Moment,
+    ) -> Option<Representation> {
+        self.state().people.representation(person, representative, Day::of(now))
     }
 
     /// To whom a link leads.

@@ -5,9 +5,9 @@
 //! to whoever asks. Places that were taken, changed and given up come back.
 
 use crate::acts::{
-    BlockSlots, CloseFacility, CloseService, ConfirmCapacity, EndLogins, ErasePerson,
-    MergeFacility, MergePersons, PublishAgenda, PutInstitution, RaiseLevel, ReopenFacility,
-    ReopenService, SetIntake, WithdrawAgenda,
+    BlockSlots, CloseFacility, CloseService, ConfirmCapacity, EndLogins, EndRepresentation,
+    ErasePerson, MergeFacility, MergePersons, PublishAgenda, PutInstitution, RaiseLevel,
+    ReopenFacility, ReopenService, SetIntake, WithdrawAgenda,
 };
 use crate::command::Act;
 use crate::event::{Event, Happening};
@@ -53,7 +53,11 @@ impl Ledger {
             moment: event.moment,
             author: event.author,
             // Whoever asked was judged then.
-            presence: Presence { facility: event.office, person: Added(event.happening.person()) },
+            presence: Presence {
+                facility: event.office,
+                person: Added(event.happening.person()),
+                ..Presence::NONE
+            },
             policy: event.policy,
         };
         match act {
@@ -100,6 +104,11 @@ impl Ledger {
             Happening::LoginsEnded { of } => Act::EndLogins(EndLogins { author: *of }),
             Happening::LevelRaised { level } => Act::RaiseLevel(RaiseLevel { to: *level }),
             Happening::PersonErased { person } => Act::ErasePerson(ErasePerson { person: *person }),
+            Happening::Represented(one) => Act::Represent(*one),
+            Happening::RepresentationEnded(one) => {
+                let (person, representative) = (one.person, one.representative);
+                Act::EndRepresentation(EndRepresentation { person, representative })
+            }
             Happening::PersonsMerged { person, into } => {
                 Act::MergePersons(MergePersons { duplicate: *person, into: *into })
             }

@@ -253,6 +253,10 @@ pub enum Refusal {
     },
     /// The person has died.
     119 PersonDied,
+    /// The one does not act for the other, or no longer.
+    120 NotRepresented,
+    /// A representative asks for what the person alone decides.
+    121 OnlyThePerson,
 
     // Permission.
     /// The facility is of another institution than the person's, and nothing permits it: ask

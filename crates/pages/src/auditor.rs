@@ -5,7 +5,7 @@ use crate::cases::Case;
 use crate::failure::{Answer, Failure};
 use crate::fields::{Fields, with};
 use crate::forms::{self, Line};
-use crate::limits::{EVENTS_SHOWN, REVISIONS_READ};
+use crate::limits::EVENTS_SHOWN;
 use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{card, events, frame, receipt, when};
@@ -15,7 +15,7 @@ use maud::{Markup, html};
 use terminal::catalogue;
 use wire::request::author_text;
 use wire::v1::event::Happening;
-use wire::v1::{self, person_change};
+use wire::v1::{self, search_events_request::Of};
 use written::values;
 
 catalogue! {
@@ -37,7 +37,6 @@ catalogue! {
         Person: "Una persona" | "A person";
         Booking: "Folio {}" | "Booking {}";
         Newest: "Lo más reciente primero" | "The newest first";
-        Read: "Se leyeron los asientos {} a {}." | "Entries {} to {} were read.";
         Nothing: "No se encontró nada." | "Nothing was found.";
         Until: "Hasta (hora de la Ciudad de México)" | "Until (Mexico City time)";
         Older: "Ver lo anterior" | "See older ones";
@@ -138,39 +137,30 @@ async fn booking(visit: &Visit<'_>) -> Answer {
 }
 
 /// What happened at a `facility`, what an `author` did, or else which permissions were withdrawn.
-/// These have no index, so one page reads a stretch of the journal.
 async fn journal(visit: &Visit<'_>) -> Answer {
     let asked = visit.fields.only(&["facility", "author"]);
     let author = asked.has("author").then(|| values::author(asked.text("author")));
     let author = author.transpose().map_err(|_| Failure::NoPage)?;
-    let (title, facility) = match (asked.text("facility"), &author) {
-        ("", None) => (visit.say(Text::Withdrawn).to_owned(), String::new()),
-        ("", Some(author)) => (author_text(author), String::new()),
+    let (title, of) = match (asked.text("facility"), author) {
+        ("", None) => (visit.say(Text::Withdrawn).to_owned(), Of::Withdrawals(true)),
+        ("", Some(author)) => (author_text(&author), Of::Staff(author)),
         (clues, _) => {
             let found = visit.facility(&format!("facilities/{clues}")).await?;
-            (found.display_name, found.name)
+            (found.display_name, Of::Facility(found.name))
         }
     };
-    let wants_all = author.is_some() || !facility.is_empty();
-    let last = last_revision(visit).await?;
-    let mut first = last.saturating_sub(REVISIONS_READ) + 1;
-    let mut stream = ask!(visit, Audit.tail_events(TailEventsRequest { first, facility, author }))?;
-    let mut all: Vec<v1::Event> = Vec::new();
-    while let Some(part) = stream.message().await.map_err(Failure::Refused)? {
-        let wanted = |one: &v1::Event| one.revision <= last && (wants_all || is_withdrawal(one));
-        all.extend(part.events.into_iter().filter(wanted));
-        if all.len() > EVENTS_SHOWN {
-            // A revision is never divided between two pages.
-            first = all[all.len() - EVENTS_SHOWN].revision;
-            all.retain(|one| one.revision >= first);
-        }
-        if part.revision >= last {
-            break;
-        }
-    }
-    all.reverse();
-    let table =
-        table(visit, &all, (first > 1).then(|| asked.clone().with("last", first - 1))).await?;
+    let found = ask!(
+        visit,
+        Audit.search_events(SearchEventsRequest {
+            of: Some(of),
+            last: last_revision(visit).await?,
+            page_size: EVENTS_SHOWN as i32,
+            page_token: visit.fields.text("from").to_owned(),
+        })
+    )?;
+    let older = Some(found.next_page_token).filter(|token| !token.is_empty());
+    let older = older.map(|token| asked.clone().with("from", token));
+    let table = table(visit, &found.events, older).await?;
     let body = html! {
         form action="journal" {
             (forms::hidden(&asked))
@@ -181,22 +171,15 @@ async fn journal(visit: &Visit<'_>) -> Answer {
                 button { (visit.say(Text::Search)) }
             }
         }
-        p.hint { (visit.fill(Text::Read, &[&first, &last])) }
         (table)
     };
     visit.page(&title, body)
 }
 
-fn is_withdrawal(event: &v1::Event) -> bool {
-    let revoked = person_change::Kind::ConsentRevoked;
-    matches!(&event.happening, Some(Happening::Person(change)) if change.kind() == revoked)
-}
-
-/// The revision `last`, or the last one of the minute `until`, or the newest.
-async fn last_revision(visit: &Visit<'_>) -> Result<u64, Failure> {
+/// The revision `last`, or the last one of the minute `until`.
+async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
     if !visit.fields.has("until") {
-        let newest = ask!(visit, Cluster.get_status(GetStatusRequest {}))?.revision;
-        return Ok(visit.fields.parsed("last").unwrap_or(newest).min(newest));
+        return Ok(visit.fields.parsed("last"));
     }
     let until = written::time::time(&visit.fields.text("until").replace('T', " "));
     let until = until.and_then(|time| time.at(Zone::CAPITAL));
@@ -211,7 +194,7 @@ async fn last_revision(visit: &Visit<'_>) -> Result<u64, Failure> {
         let is_before = when::moment(time) < until.plus_seconds(60);
         (low, high) = if is_before { (middle, high) } else { (low, middle - 1) };
     }
-    Ok(low)
+    Ok(Some(low))
 }
 
 async fn owed(visit: &Visit<'_>) -> Answer {

@@ -48,6 +48,11 @@ pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
     Ok((Person::Number(wire::request::person_bytes(Some(said.person))), said.generation.into()))
 }
 
+/// The end of a person's number: enough to tell the people of one desk or family apart.
+pub fn mark(number: &[u8]) -> String {
+    number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
+}
+
 /// The number of a demo's citizen: whoever tries a demo has no card.
 pub async fn of_trial(visit: &Visit<'_>) -> Option<Uuid> {
     let token = sign_in::trial_token(visit, Workplace::Citizen).await?;

@@ -14,14 +14,14 @@ catalogue! {
     Text {
         Desk: "Mesa de referencia" | "Referral desk";
         Facility: "Personal del hospital" | "Hospital staff";
-        Citizen: "La persona" | "The person";
+        Citizen: "La persona o su representante" | "The person or their representative";
         Operator: "Operación del servicio" | "The service's operator";
         Auditor: "Auditoría" | "Auditor";
         Nobody: "El sistema" | "The system";
         Looked: "Consultó datos" | "Looked at data";
         Denied: "Se le negó el acceso" | "Was refused access";
         Own: "institución propia de la persona" | "the person's own institution";
-        OwnData: "son sus propios datos" | "it is their own data";
+        OwnData: "datos propios o de quien representa" | "their own data, or of whom they represent";
         Duty: "su función" | "their duty";
         For: "{} para: {}" | "{} for: {}";
         Care: "reservar y atender" | "booking and care";

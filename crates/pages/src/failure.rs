@@ -123,7 +123,8 @@ pub fn page(visit: &Visit<'_>, failure: &Failure) -> Response<Body> {
         } @else if failure.passes() {
             p { a.button.main href="" { (visit.say(Text::Again)) } }
         } @else if visit.posts() {
-            p { a.button.main href=(visit.before()) autofocus { (visit.say(Text::Back)) } }
+            @let back = visit.home() + &visit.back();
+            p { a.button.main href=(back) autofocus { (visit.say(Text::Back)) } }
         }
         p { a href=(visit.home()) { (visit.say(Text::Start)) } }
     };

@@ -41,7 +41,7 @@ impl Visit<'_> {
         let asset = |name| format!("{ROOT}{name}?v={}", self.site.version);
         let page = html! {
             (DOCTYPE)
-            html lang=(self.language.tag()) {
+            html lang=(self.tag()) {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
@@ -53,6 +53,7 @@ impl Visit<'_> {
                 body class=[self.workplace.map(Workplace::code)] {
                     (self.heading(&asset("logo.svg")))
                     main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
+                        @if let Some(acting) = &self.acting { p.done { strong { (acting) } } }
                         h1 id="title" data-live { (title) }
                         @if stream.is_some() {
                             @let refresh = html! { a href="" { (self.say(Text::Refresh)) } };
@@ -83,7 +84,10 @@ impl Visit<'_> {
             true => (self.home(), Fields::default()),
             false => (String::new(), self.fields.clone()),
         };
-        let others = [Language::Es, Language::En].into_iter().filter(|one| *one != self.language);
+        let built_in = [Language::Es, Language::En]
+            .map(|one| (one.tag(), Text::Own.texts().into_language(one)));
+        let added = self.site.settings.translations.iter().map(|one| (&*one.tag, &*one.name));
+        let others = built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.tag());
         html! {
             header {
                 a.skip href="#main" { (self.say(Text::Skip)) }
@@ -92,9 +96,8 @@ impl Visit<'_> {
                     a href=(self.home()) { (self.say(workplace)) }
                 }
                 div {
-                    @for other in others {
-                        @let to = fields.clone().with("lang", other.code()).to(&here);
-                        a href=(to) lang=(other.tag()) { (Text::Own.texts().into_language(other)) }
+                    @for (tag, name) in others {
+                        a href=(fields.clone().with("lang", tag).to(&here)) lang=(tag) { (name) }
                     }
                     @if !self.token.is_empty() {
                         form method="post" action={ (self.home()) "sign-out" } {

@@ -32,9 +32,6 @@ pub const AHEAD_DAYS: u64 = 180;
 /// Events on one page.
 pub const EVENTS_SHOWN: usize = 50;
 
-/// Revisions of the journal that one search without an index reads.
-pub const REVISIONS_READ: u64 = 50_000;
-
 /// The shortest time between two updates of a live screen.
 pub const LIVE_PAUSE: Duration = Duration::from_millis(500);
 

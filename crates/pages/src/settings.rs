@@ -1,6 +1,7 @@
 //! What an operator says about the pages: their look, and how people sign in.
 
 use crate::limits::LOGO_BYTES_MAX;
+use crate::translation::Translation;
 use identity::{Issuer, PublishedKeys, Spanish, Verifier};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
@@ -13,6 +14,7 @@ pub struct Settings {
     pub(crate) logo: Option<String>,
     pub(crate) verifier: Option<Verifier>,
     pub(crate) signer: Option<Issuer>,
+    pub(crate) translations: Vec<Translation>,
 }
 
 /// The file, which `README.md` explains. Its paths are seen from its own directory.
@@ -23,6 +25,7 @@ pub(crate) struct File {
     pub colour: String,
     pub telephone: String,
     logo: Option<PathBuf>,
+    translations: Vec<PathBuf>,
     credential_keys: Option<PathBuf>,
     credential_signing_key: Option<PathBuf>,
     pub trial_logins: Option<PathBuf>,
@@ -47,6 +50,7 @@ impl Default for File {
             colour: "#1f3a4d".to_owned(),
             telephone: String::new(),
             logo: None,
+            translations: Vec::new(),
             credential_keys: None,
             credential_signing_key: None,
             trial_logins: None,
@@ -108,7 +112,17 @@ impl Settings {
             Issuer::parse(&text).map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
         });
         let logo = beside(&said.logo).map(|file| logo(&file)).transpose()?;
-        Ok(Self { logo, verifier: verifier.transpose()?, signer: signer.transpose()?, said })
+        let translations = said.translations.iter().map(|one| file.with_file_name(one));
+        let translations = translations
+            .map(|file| Translation::parse(&text(&file)?).map_err(|why| wrong(&file, why)))
+            .collect::<Result<_, _>>()?;
+        Ok(Self {
+            translations,
+            logo,
+            verifier: verifier.transpose()?,
+            signer: signer.transpose()?,
+            said,
+        })
     }
 }
 
@@ -143,12 +157,22 @@ mod tests {
         let file = folder.path().join("pages.toml");
         std::fs::write(folder.path().join("small.svg"), "<svg/>").unwrap();
         std::fs::write(folder.path().join("large.svg"), "<svg/>".repeat(2_000)).unwrap();
+        for (name, tag, own) in
+            [("good", "qaa", "N {}"), ("tag", "a;b", "N {}"), ("gap", "qaa", "N")]
+        {
+            let text = format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{own}'");
+            std::fs::write(folder.path().join(name), text).unwrap();
+        }
         let read = |text: &str| {
             std::fs::write(&file, text).unwrap();
             Settings::read(&file)
         };
         assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
+        let own = &read("translations = ['good']").unwrap().translations[0];
+        assert_eq!([own.of("Folio {}"), own.of("Salir")], [Some("N {}"), None]);
         for (text, told) in [
+            ("translations = ['tag']", "BCP 47"),
+            ("translations = ['gap']", "Folio {}"),
             ("colour = '#ffcc00'", "contrast"),
             ("colour = 'red;}body{display:none'", "is written #"),
             ("color = '#611232'", "`colour`"),

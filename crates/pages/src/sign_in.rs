@@ -82,8 +82,8 @@ pub async fn admit(
         known => Some(known?).filter(|known| works_in(known, workplace)),
     };
     let Some(known) = known else {
-        let next = if visit.posts() { visit.before() } else { visit.fields.to(&visit.page) };
-        let asked = with("next", next).with("ended", if token.is_empty() { "" } else { "1" });
+        let asked =
+            with("next", visit.back()).with("ended", if token.is_empty() { "" } else { "1" });
         return frame::see(&asked.to(&(visit.home() + "sign-in"))).map(Some);
     };
     (visit.token, visit.caller) = (token, known);

@@ -115,6 +115,16 @@ impl Pages {
         if let Some(answer) = Box::pin(sign_in::admit(visit, workplace)).await? {
             return Ok(answer);
         }
+        let stays = match workplace {
+            _ if visit.whom.is_empty() => true,
+            Workplace::Citizen => citizen::act_for(visit)?,
+            Workplace::Desk => desk::serve(visit),
+            _ => return Err(Failure::NoPage),
+        };
+        if !stays {
+            let own = visit.home() + &visit.fields.to(&visit.page);
+            return if visit.posts() { Err(Failure::NoPage) } else { frame::see(&own) };
+        }
         match workplace {
             Workplace::Citizen => citizen::route(visit),
             Workplace::Desk => desk::route(visit),

@@ -4,7 +4,8 @@ use crate::failure::Failure;
 use crate::fields::Fields;
 use crate::limits::{FORM_BYTES_MAX, FORM_PATIENCE};
 use crate::site::Pages;
-use crate::workplace::{HOME, ROOT, Workplace};
+use crate::translation::Translation;
+use crate::workplace::{ROOT, Workplace};
 use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderValue, Method, header};
@@ -41,10 +42,17 @@ pub struct Visit<'a> {
     pub workplace: Option<Workplace>,
     /// The last part of its path.
     pub page: String,
+    /// The `X` of a path `for-X/page`, which stands for whom the page is about; else empty. Links
+    /// are relative, so they stay with that person, and two tabs never mix two people up.
+    pub whom: String,
+    /// What every page says first, where a citizen acts for another.
+    pub acting: Option<String>,
     /// What its form says, or its address where there is no form.
     pub fields: Fields,
     /// Spanish, unless they chose another.
     pub language: Language,
+    /// The operator's translation from Spanish, where they chose one.
+    pub translation: Option<&'a Translation>,
     /// The cluster's time when it came.
     pub now: Moment,
     /// Their token; empty for none.
@@ -61,9 +69,15 @@ impl<'a> Visit<'a> {
     pub fn new(site: &'a Pages, services: Routes, head: Parts) -> Self {
         let path = head.uri.path().strip_prefix(ROOT).unwrap_or_default();
         let within = path.split_once('/').and_then(|(at, page)| Some((Workplace::of(at)?, page)));
+        let page = within.map_or(path, |(_, page)| page);
+        let whom = page.strip_prefix("for-").and_then(|rest| rest.split_once('/'));
+        let (whom, page) = whom.unwrap_or(("", page));
         let mut visit = Self {
             workplace: within.map(|(workplace, _)| workplace),
-            page: within.map_or(path, |(_, page)| page).to_owned(),
+            page: page.to_owned(),
+            whom: whom.to_owned(),
+            acting: None,
+            translation: None,
             fields: Fields::read(head.uri.query().unwrap_or_default().as_bytes()),
             language: Language::default(),
             now: (site.clock)(),
@@ -75,11 +89,16 @@ impl<'a> Visit<'a> {
             services,
             head,
         };
-        let chosen = Language::of_tag(visit.fields.text("lang"));
-        if let Some(chosen) = chosen {
-            visit.keep("/", "lang", chosen.code());
+        let known = |tag: &str| match site.settings.translations.iter().find(|one| one.tag == tag) {
+            Some(own) => Some((Language::Es, Some(own))),
+            None => Language::of_tag(tag).map(|language| (language, None)),
+        };
+        let chosen = known(visit.fields.text("lang"));
+        (visit.language, visit.translation) =
+            chosen.or(known(visit.cookie("lang"))).unwrap_or_default();
+        if chosen.is_some() {
+            visit.keep("/", "lang", visit.tag());
         }
-        visit.language = chosen.or(Language::of_tag(visit.cookie("lang"))).unwrap_or_default();
         visit
     }
 
@@ -139,11 +158,19 @@ impl<'a> Visit<'a> {
         self.workplace.map_or_else(|| ROOT.to_owned(), Workplace::path)
     }
 
-    /// The page of this workplace that they come from, with its query; else the first one.
-    pub fn before(&self) -> String {
+    /// The tag of their language.
+    pub fn tag(&self) -> &str {
+        self.translation.map_or(self.language.tag(), |own| &own.tag)
+    }
+
+    /// The page to go back to, seen from [`Visit::home`]: this one, or that of its form.
+    pub fn back(&self) -> String {
+        if !self.posts() {
+            let path = self.head.uri.path().strip_prefix(&self.home());
+            return self.fields.to(path.unwrap_or_default());
+        }
         let own = format!("://{}{}", self.host(), self.home());
-        let page = self.header("referer").split_once(&own).map_or("", |(_, page)| page);
-        format!("{HOME}{page}")
+        self.header("referer").split_once(&own).map_or("", |(_, page)| page).to_owned()
     }
 
     /// A cookie; empty for none.
@@ -173,7 +200,8 @@ impl<'a> Visit<'a> {
 
     /// A text in their language.
     pub fn say(&self, text: impl Into<Texts<&'static str>>) -> &'static str {
-        text.into().into_language(self.language)
+        let text = text.into().into_language(self.language);
+        self.translation.and_then(|own| own.of(text)).unwrap_or(text)
     }
 
     /// The same with a value for each `{}`.
@@ -186,7 +214,8 @@ impl<'a> Visit<'a> {
 
     /// A value as the command line's tables show it.
     pub fn word(&self, cell: Cell) -> String {
-        cell.human(self.language)
+        let word = cell.human(self.language);
+        self.translation.and_then(|own| own.of(&word)).map_or(word, str::to_owned)
     }
 
     /// The same at the beginning of a line.

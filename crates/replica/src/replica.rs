@@ -7,7 +7,9 @@ use crate::error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
     WatchError,
 };
-use crate::history::{EventPage, HistoryError, HistoryPage, HistoryQuery, HistoryToken, Tree};
+use crate::history::{
+    EventPage, HistoryError, HistoryPage, HistoryQuery, HistoryToken, Trail, Tree,
+};
 use crate::inner::Inner;
 use crate::leaves::Leaves;
 use crate::levels::{self, MemberLevel};
@@ -210,6 +212,20 @@ impl Replica {
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         self.inner.history.seen(person, also, after, limit)
+    }
+
+    /// The events of a trail up to revision `last`, newest first, a page at a time.
+    ///
+    /// # Errors
+    /// As [`Replica::history`].
+    pub fn trail(
+        &self,
+        trail: Trail,
+        last: Revision,
+        after: Option<&HistoryToken>,
+        limit: usize,
+    ) -> Result<EventPage, HistoryError> {
+        self.inner.history.trail(trail, last, after, limit)
     }
 
     /// What happened to a referral, oldest first, a page at a time.

@@ -133,7 +133,12 @@ impl<'a> Judge<'a> {
             NeedKind::Slot { earliest, latest, .. } => {
                 // A slot that begins now has begun.
                 let next = Moment::from_micros(self.now.micros().saturating_add(1));
-                let (slot, start) = self.first_slot(service, earliest.max(next), latest)?;
+                let window = [earliest.max(next), latest];
+                let (slot, start) = if self.query.also.is_empty() {
+                    self.first_slot(service, &self.query.stretches(self.view, service, window))?
+                } else {
+                    self.same_day(service, window)?[0]
+                };
                 Ok((Place::Slot(slot), Some(start)))
             }
         }
@@ -145,17 +150,15 @@ impl<'a> Judge<'a> {
         self.query.turn.is_some_and(|turn| self.view.is_promised(place, person, turn, self.now))
     }
 
-    /// The first slot with room of those that begin from `earliest` on and before `latest`.
-    fn first_slot(
+    /// The first slot with room of those that begin within these stretches.
+    pub fn first_slot(
         &self,
         service: &Service,
-        earliest: Moment,
-        latest: Moment,
+        stretches: &[(Moment, Moment)],
     ) -> Result<(SlotId, Moment), Exclusion> {
-        let (mut first, mut looked_at) = (None::<(SlotId, Moment)>, 0);
-        let stretches = self.query.stretches(self.view, service, earliest, latest);
-        for (id, agenda, slots) in agendas(self.view, service, &stretches) {
-            looked_at = slots;
+        let (mut first, mut none) = (None::<(SlotId, Moment)>, Exclusion::NoSlots);
+        for (id, agenda, stretches) in agendas(self.view, service, stretches) {
+            none = Exclusion::Full;
             let before = first.map_or(Moment::MAX, |(_, start)| start);
             let mut slots = stretches
                 .iter()
@@ -164,7 +167,6 @@ impl<'a> Judge<'a> {
             let free = |(slot, _): &(SlotId, Moment)| !self.is_promised(Place::Slot(*slot));
             first = slots.find(free).or(first);
         }
-        let none = if looked_at == 0 { Exclusion::NoSlots } else { Exclusion::Full };
         first.ok_or(none)
     }
 
@@ -279,18 +281,22 @@ fn narrow(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
-/// The agendas of a service, each with how many slots within these stretches it and those before it
-/// have; as long as these are at most [`SLOTS_LOOKED_AT_MAX`].
+/// The agendas of a service that have slots within these stretches, each with the stretches that
+/// it meets; as long as those slots are at most [`SLOTS_LOOKED_AT_MAX`] together.
 pub(crate) fn agendas<'a>(
     view: &'a View,
     service: &'a Service,
     stretches: &'a [(Moment, Moment)],
-) -> impl Iterator<Item = (AgendaId, &'a Agenda, u32)> {
+) -> impl Iterator<Item = (AgendaId, &'a Agenda, &'a [(Moment, Moment)])> {
     let all = service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)));
-    let mut slots = 0_u32;
-    all.map_while(move |(id, agenda)| {
-        let between = |(from, until): &_| agenda.shape.between(*from, *until);
-        slots += stretches.iter().map(between).sum::<u32>();
-        (slots <= SLOTS_LOOKED_AT_MAX).then_some((id, agenda, slots))
-    })
+    let mut looked_at = 0_u32;
+    let counted = all.map_while(move |(id, agenda)| {
+        let (shape, end) = (&agenda.shape, agenda.shape.end());
+        let later = &stretches[stretches.partition_point(|(_, until)| *until <= shape.start)..];
+        let met = &later[..later.iter().take_while(|(from, _)| *from < end).count()];
+        let slots: u32 = met.iter().map(|(from, until)| shape.between(*from, *until)).sum();
+        looked_at += slots;
+        (looked_at <= SLOTS_LOOKED_AT_MAX).then_some((slots > 0).then_some((id, agenda, met)))
+    });
+    counted.flatten()
 }

@@ -38,6 +38,7 @@ mod remedy;
 mod rivals;
 #[cfg(test)]
 mod rivals_test;
+mod same_day;
 mod sphere;
 mod turns;
 #[cfg(test)]

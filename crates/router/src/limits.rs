@@ -6,6 +6,12 @@ pub const CANDIDATES_MAX: usize = ledger::limits::CANDIDATES_MAX;
 /// Institutions a need may name. There are about twenty.
 pub const INSTITUTIONS_MAX: usize = 32;
 
+/// Further visits that one search finds on the same day.
+pub const SAME_DAY_MAX: usize = 3;
+
+/// Seconds between two such visits, to get from one room to the next.
+pub const SAME_DAY_APART_SECONDS: u64 = 15 * 60;
+
 /// Free places counted in one service; beyond it the exact number does not matter.
 pub const FREE_COUNTED_MAX: u32 = 1_000;
 

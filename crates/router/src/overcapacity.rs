@@ -36,7 +36,7 @@ impl Crowding<'_> {
             let too_far = |nearest: u32| free.is_none_or(|free| free > self.reach(nearest));
             if full.first().map(way).is_some_and(too_far) {
                 reason = Some(self.policy.reason.clone());
-                *ranking = Ranking { candidates: full, excluded: any.excluded };
+                *ranking = Ranking { also: Vec::new(), candidates: full, excluded: any.excluded };
             } else if free.is_none() {
                 ranking.excluded = any.excluded;
             }

@@ -1,7 +1,8 @@
 //! A search: what is needed, and for whom.
 
 use ledger::words::{
-    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, Turn,
+    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, ServiceKind,
+    Turn,
 };
 use ledger::{Seeker, View};
 use std::fmt::Debug;
@@ -9,7 +10,7 @@ use std::sync::Arc;
 
 /// When slots suit somebody, by the clocks of the place where they are.
 pub trait Suits: Debug + Send + Sync {
-    /// The stretches between two moments in which slots of a zone may begin, in order.
+    /// The stretches of a window in which slots of a zone may begin: a day each, in order.
     fn stretches(&self, zone: &str, earliest: Moment, latest: Moment) -> Vec<(Moment, Moment)>;
 }
 
@@ -25,6 +26,8 @@ pub struct Query {
     pub turn: Option<Turn>,
     /// When slots suit; at any time without it.
     pub suits: Option<Arc<dyn Suits>>,
+    /// Further visits that are wanted at the same facility, within the same stretch that suits.
+    pub also: Vec<ServiceKind>,
     /// Maximum distance in a straight line, in metres; 0 for any.
     pub radius_metres: u32,
     /// Maximum travel time, in seconds; 0 for any.
@@ -55,6 +58,7 @@ impl Query {
             seeker: Seeker::default(),
             turn: None,
             suits: None,
+            also: Vec::new(),
             radius_metres: 0,
             way_seconds: 0,
             institutions: Vec::new(),
@@ -79,8 +83,7 @@ impl Query {
         &self,
         view: &View,
         service: &Service,
-        earliest: Moment,
-        latest: Moment,
+        [earliest, latest]: [Moment; 2],
     ) -> Vec<(Moment, Moment)> {
         let Some(suits) = &self.suits else { return vec![(earliest, latest)] };
         let facility = view.facility(service.facility);

@@ -22,6 +22,8 @@ const PASSED: usize = 256;
 pub struct Ranking {
     /// Best first.
     pub candidates: Vec<Candidate>,
+    /// For each of them the places of [`Query::also`]; empty where none were asked for.
+    pub also: Vec<Vec<Candidate>>,
     /// Services that were left out, by reason, as far as the search reached.
     pub excluded: Excluded,
 }
@@ -101,7 +103,9 @@ pub(crate) fn search(
     for candidate in &mut candidates {
         candidate.free = free(view, query, candidate, now);
     }
-    Ranking { candidates, excluded: search.excluded }
+    let with_others = candidates.iter().filter(|_| !query.also.is_empty());
+    let also = with_others.map(|found| search.judge.others(found)).collect();
+    Ranking { candidates, also, excluded: search.excluded }
 }
 
 /// Whether a service is suitable for this query at this moment.
@@ -342,8 +346,8 @@ fn free(view: &View, query: &Query, found: &Candidate, now: Moment) -> u32 {
         return found.free;
     };
     let from = earliest.max(Moment::from_micros(now.micros().saturating_add(1)));
-    let stretches = query.stretches(view, service, from, latest);
-    let slots = agendas(view, service, &stretches).flat_map(|(_, agenda, _)| {
+    let stretches = query.stretches(view, service, [from, latest]);
+    let slots = agendas(view, service, &stretches).flat_map(|(_, agenda, stretches)| {
         stretches.iter().flat_map(|(from, until)| agenda.open(*from, *until))
     });
     let (most, mut free) = (usize::try_from(FREE_COUNTED_MAX).unwrap_or(usize::MAX), 0_u32);

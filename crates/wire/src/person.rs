@@ -8,7 +8,7 @@ use ledger::words::{
     Affiliation, BasisKind, Channel, CommitmentId, Consent, ConsentId, ConsentRequest,
     ConsentRequestId, Coverage, Credential, CredentialStatus, Disposal, InstitutionCode,
     Justification, JustificationId, JustificationReason, Moment, Order, OrderId, PersonId, Purpose,
-    Purposes, Scope, Standing,
+    Purposes, Representation, Scope, Standing,
 };
 use v1::person_reference::Person as Named;
 
@@ -222,12 +222,25 @@ pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, led
         institution_codes: answering.iter().map(|(code, _)| code.to_string()).collect(),
         credential: person.credential.as_ref().map(credential_message),
         links: u32::try_from(person.links().count()).unwrap_or(u32::MAX),
+        representatives: view.representatives(id, now).iter().map(representation).collect(),
         merged_from: person
             .merged_from()
             .iter()
             .map(|id| request::person_bytes(Some(*id)))
             .collect(),
     })
+}
+
+/// A representation as a message.
+#[must_use]
+pub fn representation(known: &Representation) -> v1::Representation {
+    v1::Representation {
+        person: request::person_bytes(Some(known.person)),
+        representative: request::person_bytes(Some(known.representative)),
+        kind: known.kind as i32,
+        until_date: time::day_text(known.until),
+        birth_year: known.born.into(),
+    }
 }
 
 /// A consent as a message.

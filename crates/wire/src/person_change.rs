@@ -15,6 +15,10 @@ pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
         ..Default::default()
     };
     let numbered = |kind, number| v1::PersonChange { number, ..about(kind) };
+    let acting = |kind, one| v1::PersonChange {
+        representation: Some(person::representation(one)),
+        ..about(kind)
+    };
     Some(match happening {
         Happening::PersonRegistered { standing, .. } => {
             v1::PersonChange { standing: *standing as i32, ..about(Kind::PersonRegistered) }
@@ -25,6 +29,8 @@ pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
         }
         Happening::PersonDied { mistake: None, .. } => about(Kind::PersonDied),
         Happening::PersonDied { mistake: Some(_), .. } => about(Kind::PersonLives),
+        Happening::Represented(one) => acting(Kind::RepresentativeAdded, one),
+        Happening::RepresentationEnded(one) => acting(Kind::RepresentativeRemoved, one),
         Happening::PersonErased { .. } => about(Kind::PersonErased),
         Happening::PersonsMerged { into, .. } => {
             v1::PersonChange { into: bytes(*into), ..about(Kind::PersonsMerged) }

@@ -89,6 +89,11 @@ fn stems(text: &str) -> Vec<String> {
 }
 
 choices! {
+    /// As what somebody acts for another.
+    representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
+        client::records::representation_kind;
+        "debe ser parent (madre o padre), guardian (tutor) o helper (ayudante)"
+            | "it must be parent, guardian or helper");
     /// What something is done for.
     purpose(v1::Purpose, "PURPOSE", words::purpose;
         "un fin es availability, booking, teleconsultation, referral-documents o prescription"

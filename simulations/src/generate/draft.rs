@@ -117,6 +117,7 @@ impl Draft<'_> {
             Act::LeaveWaiting(act) => Some(act.person),
             Act::GrantConsent(act) => Some(act.person),
             Act::ErasePerson(act) => Some(act.person),
+            Act::EndRepresentation(act) => Some(act.person),
             _ => subject(act).and_then(|id| taken(&id)?.person),
         };
         let people: Vec<_> = self.model.people.keys().copied().collect();
@@ -127,7 +128,10 @@ impl Draft<'_> {
         };
         let facility = self.chance.once_in(12).then(|| self.facility());
         let known = facility.filter(|id| self.model.facilities.contains_key(id));
-        Presence { facility: Added(known), person: Added(person) }
+        let mut acting = self.model.representations.iter();
+        let acting = acting.rfind(|one| Some(one.person) == person).map(|one| one.representative);
+        let representative = Added(acting.filter(|_| self.chance.once_in(3)));
+        Presence { facility: Added(known), person: Added(person), representative }
     }
 
     /// Mostly none; otherwise just past, now, or just ahead.
@@ -163,6 +167,7 @@ const fn suited(act: &Act) -> Option<Role> {
         Act::ReleaseEnvelope(_)
         | Act::Correct(_)
         | Act::RecordDeath(_)
+        | Act::Represent(_)
         | Act::SetIntake(_)
         | Act::PublishEnvelopeKey(_)
         | Act::AnswerOffer(_)

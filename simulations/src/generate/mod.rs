@@ -68,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 69] = [
+const ACTS: [(u32, Draw); 71] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -106,6 +106,8 @@ const ACTS: [(u32, Draw); 69] = [
     (30, |draft| draft.correct()),
     (24, |draft| draft.exchange()),
     (40, |draft| draft.record_death()),
+    (24, |draft| draft.represent()),
+    (12, |draft| draft.end_representation()),
     (18, |draft| draft.register_person()),
     (15, |draft| draft.link_person()),
     (10, |draft| draft.unlink_person()),

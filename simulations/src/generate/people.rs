@@ -4,11 +4,13 @@ use super::catalogue::institution_code;
 use super::draft::Draft;
 use ledger::Act;
 use ledger::acts::{
-    AffiliationLine, ChangeCredential, CredentialChange, ErasePerson, FeedAffiliations, LinkPerson,
-    MergePersons, RegisterPerson, UnlinkPerson,
+    AffiliationLine, ChangeCredential, CredentialChange, EndRepresentation, ErasePerson,
+    FeedAffiliations, LinkPerson, MergePersons, RegisterPerson, UnlinkPerson,
 };
 use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
-use ledger::words::{Coverage, Day, InstitutionCode, Link, PersonId, Standing};
+use ledger::words::{
+    Coverage, Day, InstitutionCode, Link, PersonId, Representation, RepresentationKind, Standing,
+};
 use std::num::{NonZeroU8, NonZeroU128};
 
 /// People of whom most is said: the newest, so that what is permitted meets what is wanted.
@@ -57,6 +59,22 @@ impl Draft<'_> {
         };
         let link = self.chance.once_in(3).then(|| self.link());
         Act::RegisterPerson(RegisterPerson { person: self.somebody_new(), standing, link })
+    }
+
+    pub fn represent(&mut self) -> Act {
+        let (person, representative) = (self.somebody(), self.somebody());
+        let kind = self.chance.one_of(RepresentationKind::ALL);
+        let days = self.chance.one_of([0, 1, 30, 365, 6_575, 6_576]);
+        let until = Day(Day::of(self.now).0.saturating_add(days));
+        Act::Represent(Representation { person, representative, kind, until, born: 0 })
+    }
+
+    pub fn end_representation(&mut self) -> Act {
+        let known =
+            self.chance.pick(&self.model.representations).filter(|_| !self.chance.once_in(4));
+        let pair = known.map(|one| (one.person, one.representative));
+        let (person, representative) = pair.unwrap_or_else(|| (self.somebody(), self.somebody()));
+        Act::EndRepresentation(EndRepresentation { person, representative })
     }
 
     pub fn link_person(&mut self) -> Act {

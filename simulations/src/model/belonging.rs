@@ -24,6 +24,17 @@ impl Model {
         citizen && said && !self.names_another(person)
     }
 
+    /// Whether the person is with a desk of an institution that covers them, under a policy.
+    pub(super) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+        let desk = self.author.is_some_and(|author| author.role == Role::Desk);
+        let there = self.presence.person.0.is_some() && !self.names_another(person);
+        let office = self.presence.facility.0.and_then(|id| self.facilities.get(&id));
+        let known = office.zip(self.patient(person).ok().flatten());
+        let own =
+            known.is_some_and(|(at, id)| self.answering(id).contains(&at.profile.institution));
+        self.level >= FeatureLevel::REPRESENTING && desk && there && own
+    }
+
     /// Whether somebody brings a person's word about these places.
     pub(super) fn word_of(
         &self,

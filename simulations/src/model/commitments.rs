@@ -16,6 +16,7 @@ impl Model {
         let here = service.map(|service| service.facility);
         let elsewhere = self.presence.facility.0.is_some_and(|office| Some(office) != here);
         let may = self.is_own(commitment.person)
+            || self.is_at_own_desk(commitment.person)
             || self.author.is_some_and(|asker| {
                 asker.principal == owner.principal
                     || asker.role == Role::Facility && !elsewhere

@@ -31,6 +31,7 @@ mod places;
 mod policies;
 mod records;
 mod referrals;
+mod representations;
 mod requests;
 mod schedules;
 mod searches;
@@ -54,7 +55,7 @@ use ledger::words::{
     AgendaId, Author, Clues, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId,
     Day, Envelope, Extract, FacilityId, FeatureLevel, InstitutionCode, Justification,
     JustificationId, Moment, Order, OrderId, PersonId, Policy, Presence, Referral, ReferralId,
-    Revision, Role, ServiceId,
+    Representation, Revision, Role, ServiceId,
 };
 use ledger::{Act, Command, Done, Outcome, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
@@ -94,6 +95,8 @@ pub struct Model {
     pub ended_count: u64,
     /// Everybody who was ever entered, by number.
     pub people: BTreeMap<PersonId, Person>,
+    /// Who acts for whom, as it was recorded.
+    pub representations: Vec<Representation>,
     /// Where the institutions' feeds stand.
     pub feeds: BTreeMap<InstitutionCode, Feed>,
     /// Credentials that are void, by the day on which they would have run out.
@@ -188,6 +191,7 @@ impl Model {
         if self.level < level {
             return Err(Refusal::UpgradeUnfinished { level });
         }
+        self.may_represent(act)?;
         self.act(act)
     }
 
@@ -203,6 +207,7 @@ impl Model {
             Fulfil fulfil, NoShow no_show, Transfer transfer, Dispute dispute, Correct correct,
             RegisterPerson register_person, LinkPerson link_person, UnlinkPerson unlink_person,
             MergePersons merge_persons, ErasePerson erase_person, RecordDeath record_death,
+            Represent represent, EndRepresentation end_representation,
             FeedAffiliations feed_affiliations, ChangeCredential change_credential,
             GrantConsent grant_consent, RevokeConsent revoke_consent,
             AnswerConsentRequest answer_request, DecideBooking decide_booking,
@@ -260,6 +265,7 @@ impl Model {
 const fn level_of(act: &Act) -> u16 {
     match act {
         Act::Report(act) if act.counted.0.is_some() => 3,
+        Act::Represent(_) | Act::EndRepresentation(_) => 6,
         Act::CountBeds(_) => 3,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,

@@ -28,6 +28,8 @@ const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
 /// What is said of a service that ought to have appointments, and of acts that came with hours.
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
+/// What is said of an act about two people.
+const OF_TWO: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
 /// What is said of the hold by which another act takes a slot; it is demanded of `Hold` itself.
 const OF_ITS_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
@@ -46,7 +48,7 @@ const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBou
                      UnknownInstitution";
 
 /// Each act with its own outcomes; a bound stands after a colon.
-const ACTS: [(&str, &[&str]); 69] = [
+const ACTS: &[(&str, &[&str])] = &[
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
@@ -177,6 +179,8 @@ const ACTS: [(&str, &[&str]); 69] = [
         "RecordDeath",
         &["Person UpgradeUnfinished RoleMissing UnknownPerson PersonErased ReasonMissing"],
     ),
+    ("Represent", &["Person SamePerson OutOfBounds:RepresentationDays", OF_TWO]),
+    ("EndRepresentation", &["Person", OF_TWO]),
     ("RegisterPerson", &["Person PersonErased PersonTaken"]),
     ("LinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
     ("UnlinkPerson", &["Person UnknownPerson PersonErased PersonTaken OutOfBounds:Links"]),
@@ -308,7 +312,9 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// are nobody's in particular move to another institution; and few places are kept by a right that
 /// no longer suffices while their person is not being asked, or are offered to who has one there.
 /// And few say that a visit is over which is days ahead.
-const SELDOM: [(&str, &str); 17] = [
+const SELDOM: &[(&str, &str)] = &[
+    ("Represent", "PersonErased PersonDied OutOfBounds:Representatives"),
+    ("EndRepresentation", "PersonErased OtherPerson"),
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Correct", ROOM_OF_OFFERS),
@@ -346,7 +352,14 @@ const SELDOM: [(&str, &str); 17] = [
 pub fn seldom() -> BTreeSet<Pair> {
     let others = ACTS.iter().filter(|(_, lists)| !lists.contains(&CROWDED));
     let others = others.map(|(act, _)| (*act, CROWDED));
-    SELDOM.into_iter().chain(others).flat_map(|(act, list)| pairs(act, list)).collect()
+    let for_another = ACTS.iter().map(|(act, _)| (*act, "NotRepresented OnlyThePerson"));
+    SELDOM
+        .iter()
+        .copied()
+        .chain(others)
+        .chain(for_another)
+        .flat_map(|(act, list)| pairs(act, list))
+        .collect()
 }
 
 /// Every act and outcome that can be reached, often enough to be demanded.

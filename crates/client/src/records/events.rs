@@ -144,6 +144,8 @@ fn subject(change: &v1::PersonChange) -> String {
         | Kind::PersonErased
         | Kind::PersonsMerged
         | Kind::CredentialChanged
+        | Kind::RepresentativeAdded
+        | Kind::RepresentativeRemoved
         | Kind::PersonDied
         | Kind::PersonLives => String::new(),
     }

@@ -1,6 +1,7 @@
 //! People, what institutions say of them, and their credentials.
 
 use super::{bookings, words};
+use terminal::language::Texts;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -29,6 +30,29 @@ sheet! {
         "credential_until_date" "vence la credencial" | "credential ends" => until;
         "links" "identificadores" | "identifiers" => Cell::Whole(person.links.into());
         "merged_from" "unida de" | "merged from" => list(merged);
+        "representatives" "representantes" | "representatives" =>
+            Cell::Records(REPRESENTATION.with(person.representatives.iter().map(representation)));
+    }
+}
+
+words::words! {
+    /// As what somebody acts for another.
+    representation_kind(v1::RepresentationKind) {
+        Unspecified: "unspecified", "sin decir" | "not said";
+        Parent: "parent", "madre o padre" | "parent";
+        Guardian: "guardian", "tutor" | "guardian";
+        Helper: "helper", "ayudante" | "helper";
+    }
+}
+
+sheet! {
+    /// That one acts for another.
+    pub REPRESENTATION representation(known: &v1::Representation) {
+        "representative" "representante" | "representative" =>
+            bookings::person(&known.representative);
+        "kind" "como" | "as" => representation_kind(known.kind);
+        "person" "de" | "for" => bookings::person(&known.person);
+        "until_date" "hasta" | "until" => Cell::text(&known.until_date);
     }
 }
 

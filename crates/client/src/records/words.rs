@@ -293,6 +293,9 @@ words! {
         PersonUnlinked: "person_unlinked", "identificador retirado" | "identifier unlinked";
         PersonDied: "person_died", "murió" | "died";
         PersonLives: "person_lives", "vive: se registró por error" | "lives: recorded by mistake";
+        RepresentativeAdded: "representative_added", "nuevo representante" | "representative added";
+        RepresentativeRemoved:
+            "representative_removed", "representante retirado" | "representative removed";
         PersonErased: "person_erased", "persona borrada" | "person erased";
         PersonsMerged: "persons_merged", "personas unidas" | "persons merged";
         AffiliationChanged: "affiliation_changed", "afiliación" | "affiliation changed";

@@ -7,14 +7,16 @@ use super::{Context, Failure, audit_file, audit_tail};
 use crate::messages::{Help, Notice};
 use audit::SignedHead;
 use bytes::Bytes;
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use client::proof::{holds, read};
 use client::{Asked, ClientError, records};
+use ledger::words::Clues;
 use std::path::PathBuf;
 use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::search_events_request::Of;
 use written::values;
 
 /// The journal, for those who audit it.
@@ -33,6 +35,20 @@ pub enum Audit {
         "Show what happened from a revision on",
     ]))]
     Tail(AuditTail),
+    #[command(about = say([
+        "Busca quién consultó o decidió qué, por establecimiento o personal",
+        "Search who looked at or decided what, by facility or member of staff",
+    ]))]
+    Search {
+        /// Which events.
+        #[command(flatten)]
+        of: Trail,
+        #[arg(long, value_name = "N", help = say(["Hasta esta revisión", "Up to this revision"]))]
+        to: Option<u64>,
+        /// Which part.
+        #[command(flatten)]
+        page: Page,
+    },
     #[command(about = say([
         "Muestra quién consultó o decidió algo de una persona, y con qué fundamento",
         "Show who looked at or decided about a person, and on what legal basis",
@@ -84,6 +100,19 @@ pub enum Audit {
     },
 }
 
+/// Which events are searched for.
+#[derive(Clone, Debug, Args)]
+#[group(required = true, multiple = false)]
+pub struct Trail {
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    facility: Option<Clues>,
+    #[arg(long, value_parser = values::author, value_name = "ROLE:N",
+        help = say(["De este personal, como desk:17", "Of this member of staff, like desk:17"]))]
+    by: Option<v1::Author>,
+    #[arg(long, help = say(["Permisos retirados", "Permissions that were withdrawn"]))]
+    withdrawals: bool,
+}
+
 /// Does what an auditor asks for.
 ///
 /// # Errors
@@ -92,6 +121,7 @@ pub async fn run(context: &Context, wanted: Audit) -> Result<Exit, Failure> {
     match wanted {
         Audit::Head { revision } => head(context, revision).await,
         Audit::Tail(wanted) => audit_tail::run(context, &wanted).await,
+        Audit::Search { of, to, page } => search(context, &of, to, &page).await,
         Audit::WhoSaw { person, page } => who_saw(context, person, &page).await,
         Audit::Prove { revision, since } => prove(context, revision, since).await,
         Audit::Export(wanted) => audit_file::export(context, &wanted).await,
@@ -152,18 +182,37 @@ async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, F
         author: context.session.author(),
         institution_code: context.session.institution(),
     };
-    let ask = |asked: Asked| {
-        let request = asked.request(request.clone());
-        async move { AuditServiceClient::new(asked.channel).who_saw(request).await }
+    let found = asked!(context, read, AuditServiceClient::who_saw, request)?;
+    context.rows(&records::SEEN.with(found.events.iter().map(records::seen)))?;
+    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+}
+
+async fn search(
+    context: &Context,
+    of: &Trail,
+    last: Option<u64>,
+    page: &Page,
+) -> Result<Exit, Failure> {
+    let facility = of.facility.map(|clues| Of::Facility(format!("facilities/{clues}")));
+    let request = v1::SearchEventsRequest {
+        of: facility.or(of.by.map(Of::Staff)).or(Some(Of::Withdrawals(of.withdrawals))),
+        last,
+        page_size: page.page_size.min(client::limits::HISTORY_PAGE_MAX),
+        page_token: page.page_token.clone(),
+        author: context.session.author(),
     };
-    let found: v1::WhoSawResponse = context.session.read(ask).await?;
-    let rows: Vec<_> = found.events.iter().map(records::seen).collect();
-    context.records(&records::SEEN, &rows)?;
-    context.ends(rows.len(), found.next_page_token);
-    if found.first_revision > 1 {
-        Notice::KeptFrom { first: found.first_revision }.tell(context.language);
+    let found = asked!(context, read, AuditServiceClient::search_events, request)?;
+    context.rows(&records::EVENT.with(found.events.iter().map(|one| records::event(one, ""))))?;
+    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+}
+
+/// Says where the next page begins, and from which revision on the journal is kept.
+fn page_ends(context: &Context, rows: usize, next: String, first: u64) -> Exit {
+    context.ends(rows, next);
+    if first > 1 {
+        Notice::KeptFrom { first }.tell(context.language);
     }
-    Ok(Exit::Done)
+    Exit::Done
 }
 
 async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<Exit, Failure> {

@@ -91,8 +91,8 @@ pub struct Common {
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
         value_parser = values::person,
         help = say([
-            "Persona en cuyo nombre se pide: quien llama, o quien está presente",
-            "The person in whose name it is asked: who calls, or who is present",
+            "Persona en cuyo nombre se pide: quien llama, está presente o es representada",
+            "The person in whose name it is asked: who calls, is present or is represented",
         ]))]
     pub for_person: Option<Uuid>,
     #[arg(short, long, global = true, action = ArgAction::Help,

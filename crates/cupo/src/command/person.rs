@@ -4,17 +4,19 @@ use super::named::{Named, numbered, reference};
 use super::verify::PersonVerify;
 use super::{Context, Failure, verify};
 use crate::messages::{Help, Notice};
-use clap::Subcommand;
+use calendar::LocalDate;
+use clap::{Args, Subcommand};
 use client::{ClientError, records};
 use terminal::output::Cell;
 use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{
-    ErasePersonRequest, GetPersonRequest, LinkPersonRequest, MergePersonsRequest, PersonResponse,
-    RecordDeathRequest, RegisterPersonRequest, UnlinkPersonRequest,
+    AddRepresentativeRequest, ErasePersonRequest, GetPersonRequest, LinkPersonRequest,
+    MergePersonsRequest, PersonResponse, RecordDeathRequest, RegisterPersonRequest,
+    RemoveRepresentativeRequest, UnlinkPersonRequest,
 };
-use written::values;
+use written::{choices, values};
 
 /// The register of people.
 #[derive(Debug, Subcommand)]
@@ -90,6 +92,36 @@ pub enum Person {
         "Say whether an institution may see a person now",
     ]))]
     Verify(PersonVerify),
+    #[command(about = say([
+        "Registra quién actúa por una persona: madre o padre, tutor o ayudante",
+        "Record who acts for a person: a parent, a guardian or a helper",
+    ]))]
+    Represent(Represent),
+}
+
+/// Who acts for whom.
+#[derive(Debug, Args)]
+pub struct Represent {
+    /// For whom.
+    #[command(flatten)]
+    person: Named,
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(["Número del representante", "The representative's number"]))]
+    by: Uuid,
+    #[arg(long = "as", value_parser = choices::representation_kind,
+        value_name = "parent|guardian|helper", required_unless_present = "end", help = say([
+            "Según el acta de nacimiento, la resolución judicial o la palabra de la persona",
+            "By the birth certificate, the court's decision, or the person's own word",
+        ]))]
+    kind: Option<i32>,
+    #[arg(long, value_parser = values::day, value_name = "DATE", help = say([
+        "Primer día en que ya no vale [si falta: en un año; con la CURP de un hijo, a sus 18]",
+        "The first day on which it no longer holds [default: in a year; by a child's CURP, at 18]",
+    ]))]
+    until: Option<LocalDate>,
+    #[arg(long, conflicts_with_all = ["kind", "until"],
+        help = say(["Termina la representación", "End the representation"]))]
+    end: bool,
 }
 
 sheet! {
@@ -117,6 +149,7 @@ pub(super) async fn run(context: &Context, about: &Person) -> Result<Exit, Failu
         Person::Show(named) => return show(context, named).await,
         Person::Verify(asked) => return verify::run(context, asked).await,
         Person::Erase(named) => return erase(context, named).await,
+        Person::Represent(asked) => Ok(represent(context, asked).await?),
         Person::Register(named) => {
             let person = Some(reference(named)?);
             let request =
@@ -167,6 +200,32 @@ pub(super) async fn run(context: &Context, about: &Person) -> Result<Exit, Failu
     let answer = answer?;
     context.thing(&KNOWN, &known(&answer.number, answer.revision))?;
     Ok(Exit::Done)
+}
+
+async fn represent(context: &Context, asked: &Represent) -> Result<PersonResponse, Failure> {
+    let ((author, request_id), policy_version) = (context.said(), None);
+    let (person, representative) = (Some(reference(&asked.person)?), Some(numbered(asked.by)));
+    let Some(kind) = asked.kind else {
+        let request = RemoveRepresentativeRequest {
+            person,
+            representative,
+            author,
+            request_id,
+            policy_version,
+        };
+        return Ok(asked!(context, ask, PeopleServiceClient::remove_representative, request)?);
+    };
+    let until_date = asked.until.map(|day| day.to_string()).unwrap_or_default();
+    let request = AddRepresentativeRequest {
+        person,
+        representative,
+        kind,
+        until_date,
+        author,
+        request_id,
+        policy_version,
+    };
+    Ok(asked!(context, ask, PeopleServiceClient::add_representative, request)?)
 }
 
 async fn show(context: &Context, named: &Named) -> Result<Exit, Failure> {

@@ -15,9 +15,10 @@ use terminal::{Exit, say, tell};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::need::Kind;
 use wire::v1::{
-    CandidateView, GetFacilityRequest, Need, ReferralChangeResponse, ReferralStage, Remedies,
-    SearchPlacesRequest, SearchPlacesResponse,
+    CandidateView, GetBookingRequest, GetFacilityRequest, Need, ReferralChangeResponse,
+    ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
 };
 use written::{choices, values};
 
@@ -36,6 +37,15 @@ pub struct PlaceFind {
             "The next N days with room of each service",
         ]))]
     pub days: u32,
+    #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
+        help = say([
+            "También esta especialidad, el mismo día y en el mismo lugar; hasta tres veces",
+            "This specialty too, on the same day and at the same place; up to three times",
+        ]))]
+    pub same_day: Vec<i32>,
+    #[arg(long, value_name = "BOOKING", value_parser = values::commitment, conflicts_with = "until",
+        help = say(["Solo antes que esta cita", "Only earlier than this appointment"]))]
+    pub earlier_than: Option<u64>,
     #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",
         help = say(["Distancia máxima en kilómetros", "Maximum distance in kilometres"]))]
     pub within: Option<u32>,
@@ -76,10 +86,18 @@ pub struct PlaceFind {
 /// # Errors
 /// Why nothing could be looked for.
 pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure> {
-    let request = request(context, wanted);
+    let mut request = request(context, wanted);
+    if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
+        (wanted.earlier_than, request.need.as_mut().and_then(|need| need.kind.as_mut()))
+    {
+        let known = GetBookingRequest { name: format!("bookings/{id}"), ..Default::default() };
+        let known = asked!(context, read, BookingServiceClient::get_booking, known)?.commitment;
+        slot.latest_time = known.and_then(|known| known.slot_start_time.or(known.grant_time));
+    }
     let found = asked!(context, read, BookingServiceClient::search_places, request)?;
     let now = records::now();
-    let rows: Vec<_> = found.candidates.iter().map(|place| records::place(place, now)).collect();
+    let places = found.candidates.iter().flat_map(|one| [one].into_iter().chain(&one.same_day));
+    let rows: Vec<_> = places.map(|place| records::place(place, now)).collect();
     context.records(&records::PLACE, &rows)?;
     let days = found
         .candidates
@@ -174,6 +192,7 @@ fn request(context: &Context, wanted: &PlaceFind) -> SearchPlacesRequest {
         author: context.session.author(),
         hours: wanted.suiting.message(),
         days: wanted.days,
+        same_day: wanted.same_day.clone(),
     }
 }
 

@@ -42,6 +42,10 @@ sheet! {
         "expire_time" "hasta" | "until" => {
             records::moment(found.expire_time.as_ref(), records::NO_PLACE)
         };
+        "represents" "representa a" | "represents" => {
+            let all = found.represents.iter().map(records::representation);
+            Cell::Records(records::REPRESENTATION.with(all))
+        };
     }
 }
 

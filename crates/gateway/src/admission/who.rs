@@ -7,7 +7,7 @@ use super::proof::{ENDED, unproven};
 use crate::complaint::Complaint;
 use crate::rights::{Reach, Right};
 use access::Unproven;
-use ledger::words::{Author, Clues, InstitutionCode, Moment, PersonId, Role};
+use ledger::words::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
 use ledger::{Refusal, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
@@ -28,6 +28,10 @@ pub(crate) struct Who {
     pub institution: Option<InstitutionCode>,
     /// The person they are, or who is with them.
     pub person: Option<PersonId>,
+    /// The person they are, where a citizen names another. [`Who::holds`] says whether they may.
+    pub representative: Option<PersonId>,
+    /// Whether being that other's helper is enough for this call.
+    pub helpers: bool,
     /// How that is known.
     pub proof: Proof,
     /// Whether they may do what the call does with what is theirs alone.
@@ -50,7 +54,7 @@ impl Who {
         }
         let who = said.proven_by(proof)?;
         right.judge(proof.caller())?;
-        Ok(Self { own_only: right.reach(who.author) == Reach::Own, ..who })
+        Ok(Self { own_only: right.reach(who.author) == Reach::Own, helpers: right.helpers, ..who })
     }
 
     /// What the call says by itself.
@@ -90,27 +94,37 @@ impl Who {
             return Err(Complaint::with(ErrorReason::NotYourFacility, &facts));
         }
         let is_citizen = mine.role == Role::Citizen;
-        if is_citizen && self.person.is_some() && self.person != caller.person {
+        let for_another = is_citizen && self.person.is_some() && self.person != caller.person;
+        if for_another && !(caller.verified && caller.person.is_some()) {
             return Err(Complaint::with(ErrorReason::NotYourself, &[("login", &mine)]));
         }
         Ok(Self {
             author: Some(mine),
             facility: caller.facility.or(self.facility),
             institution: caller.institution,
-            person: if is_citizen { caller.person } else { self.person },
+            person: if is_citizen { self.person.or(caller.person) } else { self.person },
+            representative: caller.person.filter(|_| for_another),
             proof,
-            own_only: false,
+            ..Self::default()
         })
     }
 
     /// Whether their login still holds: a token may be ended, and a stream go on beyond its time.
     ///
     /// # Errors
-    /// [`ErrorReason::LoginUnproven`].
+    /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Refusal::OnlyThePerson`]
+    /// where it does not reach to the person whom they name.
     pub fn holds(&self, view: &View, now: Moment) -> Result<(), Complaint> {
         let Some(caller) = self.proof.caller() else { return Ok(()) };
         if Moment::from_seconds(caller.until) <= now {
             return Err(Unproven::Expired.into());
+        }
+        if let Some((person, representative)) = self.person.zip(self.representative) {
+            let none = || Complaint::with(ErrorReason::NotYourself, &[("login", &caller.author)]);
+            let known = view.representation(person, representative, now).ok_or_else(none)?;
+            if known.kind == RepresentationKind::Helper && !self.helpers {
+                return Err(Refusal::OnlyThePerson.into());
+            }
         }
         let is_token = matches!(self.proof, Proof::Token(_));
         let ended = view.logins_ended(caller.author).filter(|_| is_token);

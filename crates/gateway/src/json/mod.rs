@@ -224,5 +224,5 @@ fn text(value: &impl Serialize) -> String {
 /// Whether a field's bytes are the number of a person, which people and programs copy as a UUID.
 fn identifies(field: &FieldDescriptor) -> bool {
     field.kind() == Kind::Bytes
-        && ["person", "number", "into", "merged_from"].contains(&field.name())
+        && ["person", "number", "into", "merged_from", "representative"].contains(&field.name())
 }

@@ -67,11 +67,14 @@ fn caller(edge: &Edge, call: &Call) -> v1::GetCallerResponse {
     let login = who.proof.caller();
     let moment = |seconds| time::timestamp(Moment::from_seconds(seconds));
     let institution = edge.replica.look_up(|view| who.own_institution(view));
+    let own = login.filter(|login| login.verified).and_then(|login| login.person);
+    let represents = own.map(|own| edge.replica.look_up(|v| v.represented(own, edge.now(v))));
     v1::GetCallerResponse {
         author: who.author.map(request::author_message),
         facility: who.facility.map_or_else(String::new, |own| format!("facilities/{own}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
         person: request::person_bytes(who.person),
+        represents: represents.iter().flatten().map(wire::person::representation).collect(),
         proof: proof.into(),
         verified: login.is_some_and(|login| login.verified),
         issue_time: login.filter(|login| login.issued > 0).and_then(|login| moment(login.issued)),

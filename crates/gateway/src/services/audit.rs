@@ -9,13 +9,15 @@ use crate::pages;
 use crate::standing::{OfTree, ahead, end_of};
 use crate::streams::audit::{self as streams, Events, Export};
 use ::audit::SignedHead;
-use ledger::words::{Moment, Revision};
-use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Standing, Tree};
+use ledger::acts::HandOut;
+use ledger::words::{Extract, Moment, Revision, Role, Text};
+use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Standing, Trail, Tree};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::audit_service_server::AuditService;
+use v1::search_events_request::Of;
 use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, event, request, time, v1};
+use wire::{FieldError, Problem, event, names, request, time, v1};
 
 /// The auditors' service.
 pub(crate) struct Audit(pub Arc<Edge>);
@@ -70,6 +72,50 @@ impl AuditService for Audit {
         let (call, asked) = self.0.begin(request)?;
         call.answer(who_saw(&self.0, &call, &asked).await)
     }
+
+    async fn search_events(
+        &self,
+        request: Request<v1::SearchEventsRequest>,
+    ) -> Result<Response<v1::SearchEventsResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(search(&self.0, &call, &asked).await)
+    }
+}
+
+async fn search(
+    edge: &Arc<Edge>,
+    call: &Call,
+    asked: &v1::SearchEventsRequest,
+) -> Result<v1::SearchEventsResponse, Complaint> {
+    let view = edge.replica.view();
+    let trail = match &asked.of {
+        Some(Of::Facility(name)) => Trail::Facility(names::facility(&view, "facility", name)?),
+        Some(Of::Staff(author)) => {
+            let staff = request::author(Some(author))?.filter(|one| one.role != Role::Citizen);
+            let es = "un ciudadano no es personal; busca a la persona".into();
+            let en = "a citizen is no member of staff; search for the person".into();
+            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Unfit { es, en }))?)
+        }
+        Some(Of::Withdrawals(true)) => Trail::Withdrawals,
+        _ => return Err(FieldError::new("of", Problem::Missing).into()),
+    };
+    let limit = pages::size(asked.page_size, PAGE_ENTRIES_MAX)?;
+    let (after, last) = (history::after(&asked.page_token)?, Revision(asked.last.unwrap_or(!0)));
+    let (extract, first, to) = (Extract::Events, Revision::ZERO, Text::default());
+    let what = HandOut { extract, first, last: last.min(view.revision()), to };
+    edge.hand_out(call, asked.author.as_ref(), what).await?;
+    history::followed(edge, view.revision()).await;
+    let replica = edge.replica.clone();
+    let read = move || replica.trail(trail, last, after.as_ref(), limit);
+    let page = tokio::task::spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
+    let view = edge.replica.view();
+    let next = page.next.map(|token| audit::hexadecimal(&token.to_bytes()));
+    Ok(v1::SearchEventsResponse {
+        events: page.events.iter().map(|happened| event::message(&view, happened)).collect(),
+        next_page_token: next.unwrap_or_default(),
+        revision: page.revision.0,
+        first_revision: page.first.0,
+    })
 }
 
 async fn who_saw(

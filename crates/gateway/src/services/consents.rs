@@ -159,6 +159,11 @@ async fn list(
             .collect(),
         undecided: view.undecided_of(id).filter_map(told).collect(),
         commitments: view.owned_by(id).filter_map(told).take(PAGE_SIZE_MAX).collect(),
+        waiting_services: view
+            .waited_for(id)
+            .take(PAGE_SIZE_MAX)
+            .map(|id| names::service_name(&view, id))
+            .collect(),
         orders: view.orders_of(id).map(|(id, found)| person::order_message(id, found)).collect(),
         revision: view.revision().0,
     })

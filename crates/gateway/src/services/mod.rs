@@ -18,6 +18,7 @@ mod referral_history;
 mod referrals;
 mod referrals_list;
 mod renewal;
+mod representatives;
 mod schedules;
 mod sign_in;
 mod stranded;

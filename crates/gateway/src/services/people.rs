@@ -1,7 +1,7 @@
 //! The register of people.
 
 use super::catalogue::next_page;
-use super::verify;
+use super::{representatives, verify};
 use crate::admission::Call;
 use crate::changing::Changing;
 use crate::complaint::Complaint;
@@ -134,6 +134,24 @@ impl PeopleService for People {
             self.0.enter(&call, &asked, act).await.map(|changed| someone(&changed))
         };
         call.answer(recorded.await)
+    }
+
+    async fn add_representative(
+        &self,
+        request: Request<v1::AddRepresentativeRequest>,
+    ) -> Result<Response<v1::PersonResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(representatives::add(&self.0, &call, &asked).await.map(|done| someone(&done)))
+    }
+
+    async fn remove_representative(
+        &self,
+        request: Request<v1::RemoveRepresentativeRequest>,
+    ) -> Result<Response<v1::PersonResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(
+            representatives::remove(&self.0, &call, &asked).await.map(|done| someone(&done)),
+        )
     }
 
     async fn get_person(
@@ -369,10 +387,7 @@ async fn change_credential(
 
 /// The year of birth: a CURP tells it, and a request that contradicts one is refused.
 fn birth_year(whom: &Named, given: u32) -> Result<u16, Complaint> {
-    let told = match whom {
-        Named::Identified(known) => known.birth_year,
-        Named::Number(_) => None,
-    };
+    let told = whom.born().map(|(year, _)| year);
     let year = u16::try_from(given).ok().filter(|year| *year > 0).or(told);
     let range = Problem::Range { given: given.into(), min: 1_900, max: 2_179 };
     let year = year.ok_or_else(|| FieldError::new("birth_year", range.clone()))?;

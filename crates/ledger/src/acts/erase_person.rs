@@ -7,7 +7,7 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 use crate::words::{
-    BasisKind, CloseReason, CommitmentId, ConsentId, FeatureLevel, Moment, Order, OrderId,
+    BasisKind, CloseReason, CommitmentId, ConsentId, Day, FeatureLevel, Moment, Order, OrderId,
     PersonId, Standing,
 };
 use alloc::vec::Vec;
@@ -43,6 +43,7 @@ impl ErasePerson {
         }
 
         step.state.people.unlink(id);
+        step.state.people.retain_representations(id, Day::of(step.moment), |_| false);
         step.shred_all(id);
         step.void_credential(id);
         let permissions = &step.state.permissions;

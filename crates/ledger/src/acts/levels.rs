@@ -19,6 +19,7 @@ impl Act {
             Self::HandOut(_) | Self::Tell(_) => FeatureLevel::OWNING,
             Self::CountBeds(_) => FeatureLevel::COUNTING,
             Self::Report(act) if act.counted.0.is_some() => FeatureLevel::COUNTING,
+            Self::Represent(_) | Self::EndRepresentation(_) => FeatureLevel::REPRESENTING,
             Self::Correct(_) => FeatureLevel::CORRECTING,
             Self::EndLogins(_) => FeatureLevel::ENDING_LOGINS,
             Self::Exchange(_) | Self::RecordDeath(_) => FeatureLevel::MINDING,

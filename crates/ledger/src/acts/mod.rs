@@ -62,6 +62,7 @@ mod release_envelope;
 mod reopen_facility;
 mod reopen_service;
 mod report;
+mod represent;
 mod request_referral;
 mod return_referral;
 mod review_booking;
@@ -141,6 +142,7 @@ pub use release_envelope::ReleaseEnvelope;
 pub use reopen_facility::ReopenFacility;
 pub use reopen_service::ReopenService;
 pub use report::Report;
+pub use represent::EndRepresentation;
 pub use request_referral::RequestReferral;
 pub use return_referral::{Return, ReturnReferral};
 pub use review_booking::ReviewBooking;
@@ -174,6 +176,7 @@ applied! {
     ConfirmCapacity Report Heartbeat Acknowledge CountBeds PublishAgenda BlockSlots WithdrawAgenda
     Hold Confirm Release Extend Cancel Arrive Discharge Fulfil NoShow Transfer Dispute Correct
     Exchange RegisterPerson LinkPerson UnlinkPerson RecordDeath MergePersons ErasePerson
+    Represent EndRepresentation
     FeedAffiliations ChangeCredential GrantConsent RevokeConsent AnswerConsentRequest DecideBooking
     ReviewBooking EnterOrder CountersignOrder EndOrder Justify PutPolicy RaiseLevel EndLogins
     AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey

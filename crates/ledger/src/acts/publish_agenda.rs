@@ -98,7 +98,7 @@ impl PublishAgenda {
             Arc::make_mut(&mut service.agendas).insert(id);
         });
         step.state.note_vacancy(self.service);
-        step.state.find_opening(self.service, step.moment);
+        step.state.note_agenda(self.service, self.shape.start, step.moment);
         step.state.deadlines.insert((self.shape.forgotten(), Due::Agenda(id)));
         let (service, shape) = (self.service, self.shape);
         step.happened(Some(facility), Happening::AgendaPublished { service, agenda: id, shape });

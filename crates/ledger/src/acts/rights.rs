@@ -41,8 +41,8 @@ table! {
     Roles::of(&[Role::Facility]) => ReleaseEnvelope;
     FACILITIES => SetIntake PublishEnvelopeKey AnswerOffer;
     SEEKERS => ReviewBooking MakeOffers;
-    STAFF => TriageReferral ReturnReferral Correct RecordDeath;
-    PATIENTS => RequestReferral AdvanceReferral CloseReferral;
+    STAFF => TriageReferral ReturnReferral Correct RecordDeath Represent;
+    PATIENTS => RequestReferral AdvanceReferral CloseReferral EndRepresentation;
     PATIENTS => GrantConsent RevokeConsent AnswerConsentRequest DecideBooking;
     NAMED => Justify EndLogins;
     // Policy names the officers; of a look the law judges before anybody's role does.

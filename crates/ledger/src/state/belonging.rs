@@ -19,6 +19,20 @@ impl Step<'_> {
         citizen && self.asks_for(person)
     }
 
+    /// Whether the person is with a desk of an institution that covers them: shifts change, and
+    /// people bring to a counter what they booked elsewhere.
+    pub fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+        let covers = || {
+            let office = self.state.facilities.get(self.presence.facility.0?.0.into())?;
+            let patient = self.state.patient(person, self.moment).ok()??;
+            patient.institutions().find(|(code, _)| *code == office.profile.institution)
+        };
+        self.state.level >= FeatureLevel::REPRESENTING
+            && self.author.is_some_and(|author| author.role == Role::Desk)
+            && self.asks_for(person)
+            && covers().is_some()
+    }
+
     /// Refuses whoever names one person and asks about another: a mistyped number would put one's
     /// papers with the other's.
     pub fn judge_named(&self, person: Option<PersonId>) -> Result<(), Refusal> {

@@ -87,7 +87,11 @@ impl Step<'_> {
         // What a citizen asked to be referred for is seen to by desks.
         let cared_for = commitment.referral().is_some() && sees_to(theirs, self.author);
         let may = may_act(theirs, self.author) && !self.is_elsewhere(id, theirs);
-        if may || cared_for || self.is_their_own(commitment.person) {
+        if may
+            || cared_for
+            || self.is_their_own(commitment.person)
+            || self.is_at_own_desk(commitment.person)
+        {
             return Ok(commitment);
         }
         Err(Refusal::NotYours)

@@ -20,6 +20,7 @@ mod places;
 mod prefetch;
 mod referral_steps;
 mod referrals;
+mod representations;
 mod requests;
 mod resting;
 mod restore;
@@ -49,7 +50,7 @@ use crate::persistent_array::PersistentArray;
 use crate::words::{
     Agenda, Author, Clues, Commitment, CommitmentId, Envelope, Facility, FacilityId, FeatureLevel,
     Institution, InstitutionCode, Moment, PersonId, PolicyVersion, Presence, Restoration, Revision,
-    Service,
+    Service, ServiceId,
 };
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
@@ -76,6 +77,8 @@ pub(crate) struct State {
     pub next_agenda: u32,
     /// What there is to be had of each service, at a glance. Derived.
     pub vacancies: Vacancies,
+    /// Who is on which waiting list. Derived.
+    pub waiting: OrdSet<(PersonId, ServiceId)>,
     pub commitments: PersistentArray<Commitment>,
     pub next_commitment: u64,
     /// The live holds and bookings of people, under the number they were granted for. Derived.

@@ -18,6 +18,8 @@ pub(crate) struct People {
     /// For every link, the first halves of its token and of its person's number: a step from one
     /// to the other that is confirmed by the person's own record. Derived.
     index: PersistentMap<()>,
+    /// Each representative with whom they act for. Derived.
+    pub(super) representing: OrdSet<(PersonId, PersonId)>,
     /// Where each institution's feed stands.
     pub feeds: OrdMap<InstitutionCode, Feed>,
     /// Credentials that are void before their time: what a revocation list tells, by the day from
@@ -104,6 +106,7 @@ impl People {
         for link in person.links() {
             self.lead(step_of(link, id));
         }
+        self.representing.extend(person.representatives().iter().map(|r| (r.representative, id)));
         self.records.insert(id.key(), person);
     }
 

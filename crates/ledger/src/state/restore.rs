@@ -410,6 +410,8 @@ impl Restorer {
         for number in 0..self.state.services.len() {
             let id = ServiceId(u32::try_from(number).unwrap_or(u32::MAX));
             self.state.note_vacancy(id);
+            let waiters = self.state.services.get(id.0.into()).map_or(&[][..], Service::waiters);
+            self.state.waiting.extend(waiters.iter().map(|waiter| (waiter.person, id)));
             if self.state.services.get(number).is_some_and(|service| !service.agendas.is_empty()) {
                 self.state.find_opening(id, self.state.moment);
             }

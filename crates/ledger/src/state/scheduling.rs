@@ -55,6 +55,14 @@ impl Step<'_> {
                 self.drop_slots(*agenda, *first..first.saturating_add(*count), *dropped)
             }
         };
+        match &what {
+            Scheduled::Waiting { service, waiter }
+            | Scheduled::PlaceOffered { service, waiter } => {
+                self.state.waiting.insert((waiter.person, *service))
+            }
+            Scheduled::Left { service, person } => self.state.waiting.remove(&(*person, *service)),
+            _ => None,
+        };
         self.happened(facility, Happening::Scheduled(what));
         facility.is_some()
     }

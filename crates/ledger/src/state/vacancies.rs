@@ -78,6 +78,14 @@ impl State {
         }
     }
 
+    /// To be called when a service has a new agenda, whose first slot begins at `start`.
+    pub fn note_agenda(&mut self, id: ServiceId, start: Moment, now: Moment) {
+        let known = self.vacancies.opens(id);
+        if known <= now || start < known {
+            self.find_opening(id, now);
+        }
+    }
+
     /// Finds a service's first slot with room after this moment.
     pub fn find_opening(&mut self, id: ServiceId, now: Moment) {
         let number = u64::from(id.0);

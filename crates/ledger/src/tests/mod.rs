@@ -27,6 +27,7 @@ mod queue;
 mod redo;
 mod referral_property;
 mod referrals;
+mod representations;
 mod requests;
 mod restoring;
 mod rights;

@@ -38,13 +38,19 @@ pub struct Presence {
     pub facility: Added<FacilityId>,
     /// The person they are, or who is with them: in whose name they ask.
     pub person: Added<PersonId>,
+    /// The person they are, where a citizen asks in the name of another.
+    pub representative: Added<PersonId>,
 }
 
 impl Presence {
+    /// Nothing is said.
+    pub const NONE: Self =
+        Self { facility: Added(None), person: Added(None), representative: Added(None) };
+
     /// Whether nothing is said.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.facility.0.is_none() && self.person.0.is_none()
+        self.facility.0.is_none() && self.person.0.is_none() && self.representative.0.is_none()
     }
 }
 

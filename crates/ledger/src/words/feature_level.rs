@@ -28,6 +28,9 @@ impl FeatureLevel {
     /// The one from which clinics say their hours by their own clocks, and people confirm
     /// appointments, wait for them and book them in series.
     pub const SCHEDULING: Self = Self(5);
+    /// The one from which people act for their children and relatives, and a desk changes what
+    /// others booked for the person who is with them.
+    pub const REPRESENTING: Self = Self(6);
     /// The one from which every desk of a facility leads its referrals on: shifts change.
     pub const HANDING_OVER: Self = Self(5);
     /// The highest one that this program knows. It grows by one with the first act, field or rule

@@ -6,6 +6,7 @@ use super::day::Day;
 use super::institution::InstitutionCode;
 use super::moment::Moment;
 use super::numbered::numbered;
+use super::representation::{Representation, Representatives};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};
@@ -148,6 +149,8 @@ pub struct RarePerson {
     pub merged_from: Vec<PersonId>,
     /// When it was recorded that they have died.
     pub died: Added<Moment>,
+    /// Who acts for them.
+    pub representatives: Added<Representatives>,
 }
 
 impl Person {
@@ -189,6 +192,20 @@ impl Person {
     /// Records when they died, or that they live.
     pub fn put_death(&mut self, died: Option<Moment>) {
         self.rare_mut().died = Added(died);
+        self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
+    }
+
+    /// Who was recorded to act for them under this number, whether or not that still holds.
+    #[must_use]
+    pub fn representatives(&self) -> &[Representation] {
+        let known = self.rare.as_ref().and_then(|rare| rare.representatives.0.as_ref());
+        known.map_or(&[], |known| &known.all)
+    }
+
+    /// Replaces them.
+    pub(crate) fn put_representatives(&mut self, all: Vec<Representation>) {
+        self.rare_mut().representatives =
+            Added((!all.is_empty()).then_some(Representatives { all }));
         self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
     }
 

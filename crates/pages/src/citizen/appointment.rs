@@ -30,6 +30,7 @@ catalogue! {
             | "It is remote. Call the facility to learn how to connect.";
         Moved: "Sustituye al folio {}. Si lo tenías en tu calendario, bórralo."
             | "It replaces number {}. If that is in your calendar, delete it.";
+        Sooner: "Buscar una más pronto" | "Look for an earlier one";
         Attend: "Avisar que sí iré" | "Say that I will come";
         Attends: "Ya avisaste que sí irás." | "You have said that you will come.";
     }
@@ -75,6 +76,8 @@ fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
                     (forms::button("attend", with("id", it.id), visit.say(Text::Attend)))
                 }
                 a.button href=(to) { (visit.say(Text::Move)) }
+                @let start = crate::when::moment(it.slot_start_time).seconds();
+                a.button href={ (to) "&part=0&before=" (start) } { (visit.say(Text::Sooner)) }
             }
             @if let Some(at) = booking.at.position.filter(|_| !is_remote) {
                 // A link that they choose to follow; it tells the map nothing but the place.

@@ -3,11 +3,11 @@
 use crate::booking::{self, Booking};
 use crate::calls::only;
 use crate::failure::{Answer, Failure};
-use crate::fields::Fields;
+use crate::fields::{Fields, with};
 use crate::hours::{self, Part};
 use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
 use crate::visit::Visit;
-use crate::when::DAY_SECONDS;
+use crate::when::{self, DAY_SECONDS};
 use crate::{forms, frame, places};
 use client::records::words;
 use maud::{Markup, html};
@@ -22,14 +22,6 @@ catalogue! {
         Others: "Otra especialidad" | "Another specialty";
         Remote: "Prefiero una consulta a distancia" | "I prefer a remote consultation";
         InPerson: "Prefiero ir en persona" | "I prefer to go in person";
-        Another: "Es para otra persona" | "It is for somebody else";
-        AnotherHow: "Aquí solo puedes pedir citas para ti. Para un hijo, tu madre u otra persona, \
-                     lleva su CURP a la ventanilla de su clínica, o llama por teléfono. Si tiene \
-                     cuenta, también puede entrar con ella."
-            | "Here you can book for yourself alone. For a child, your mother or anybody else, \
-               take their CURP to their clinic's counter, or telephone. If they have an account, \
-               they can also sign in with it.";
-        ForMe: "Pedir una cita para mí" | "Book for myself";
         Near: "¿Cerca de dónde?" | "Near where?";
         Town: "La ciudad más cercana" | "The nearest town";
         Choose: "Elige una" | "Choose one";
@@ -47,6 +39,14 @@ catalogue! {
         AnyTime: "Buscar a cualquier hora" | "Look at any time";
         Elsewhere: "Buscar cerca de otra ciudad" | "Look near another town";
         Wait: "Anotarme en una lista de espera" | "Join a waiting list";
+        Also: "Necesito otra consulta el mismo día" | "I need another visit on the same day";
+        WhatElse: "¿Para qué es la otra consulta?" | "What is the other visit for?";
+        OnlyOne: "Buscar solo la primera" | "Look for the first one alone";
+        Both: "Elegir estas dos" | "Choose these two";
+        Second: "Después confirmas la otra cita." | "You confirm the other appointment next.";
+        First: "Tu primera cita ya está reservada." | "Your first appointment is booked.";
+        NotSooner: "Ahora no hay lugar antes. Tu cita sigue igual."
+            | "There is no earlier place now. Your appointment stays.";
         Check: "Revisa tu cita" | "Check your appointment";
         Instead: "Sustituye a tu cita del {}." | "It replaces your appointment on {}.";
         Take: "Reservar esta cita" | "Book this appointment";
@@ -64,7 +64,7 @@ const USUAL: [Specialty; 5] = [
 ];
 
 fn answers(visit: &Visit<'_>) -> Fields {
-    visit.fields.only(&["for", "remote", "near", "part", "move"])
+    visit.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
 /// The address of the next question, after this answer.
@@ -75,7 +75,9 @@ fn next(visit: &Visit<'_>, name: &str, answer: impl std::fmt::Display) -> String
 /// The first question that has no answer yet.
 pub async fn question(visit: &Visit<'_>) -> Answer {
     if !visit.fields.has("for") {
-        what(visit)
+        what(visit, "for")
+    } else if visit.fields.has("more") {
+        what(visit, "also")
     } else if !visit.fields.has("near") {
         near(visit)
     } else if !visit.fields.has("part") {
@@ -94,9 +96,10 @@ fn other_manner(visit: &Visit<'_>) -> (&'static str, String) {
     }
 }
 
-fn what(visit: &Visit<'_>) -> Answer {
+/// Asks for the specialty of this field.
+fn what(visit: &Visit<'_>, field: &str) -> Answer {
     let choice = |one: Specialty| {
-        (visit.title(words::specialty(one.into())), next(visit, "for", i32::from(one)))
+        (visit.title(words::specialty(one.into())), next(visit, field, i32::from(one)))
     };
     let all = (1..=i32::from(u8::MAX)).filter_map(|number| Specialty::try_from(number).ok());
     let mut others: Vec<_> = all.filter(|one| !USUAL.contains(one)).map(choice).collect();
@@ -105,20 +108,14 @@ fn what(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (forms::choices(USUAL.map(choice)))
         details { summary { (visit.say(Text::Others)) } (forms::choices(others)) }
-        p { a href=(to) { (manner) } }
-        p { a href="other" { (visit.say(Text::Another)) } }
+        @if field == "for" {
+            p { a href=(to) { (manner) } }
+            p { a href="whom" { (visit.say(super::family::Text::Another)) } }
+        }
     };
-    let title = if visit.fields.has("remote") { Text::WhatRemote } else { Text::What };
+    let first = if visit.fields.has("remote") { Text::WhatRemote } else { Text::What };
+    let title = if field == "for" { first } else { Text::WhatElse };
     visit.page(visit.say(title), body)
-}
-
-/// The register does not know who may speak for whom, so this says where to go.
-pub async fn for_another(visit: &Visit<'_>) -> Answer {
-    let body = html! {
-        p { (visit.say(Text::AnotherHow)) }
-        p { a href="book" { (visit.say(Text::ForMe)) } }
-    };
-    visit.page(visit.say(Text::Another), body)
 }
 
 fn near(visit: &Visit<'_>) -> Answer {
@@ -149,7 +146,9 @@ fn near(visit: &Visit<'_>) -> Answer {
 pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
     let near = written::values::near(visit.fields.text("near"));
     let near = near.map_err(|error| visit.unread(&error))?;
-    let latest_time = wire::time::timestamp(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
+    let before = visit.fields.parsed("before").map(ledger::words::Moment::from_seconds);
+    let latest = before.unwrap_or(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
+    let latest_time = wire::time::timestamp(latest);
     let slot = v1::SlotNeed { specialty: visit.needs("for")?, latest_time, ..Default::default() };
     let kind = if visit.fields.has("remote") { Kind::Teleconsultation } else { Kind::Outpatient };
     let near = v1::Position { latitude: near.latitude, longitude: near.longitude };
@@ -158,14 +157,15 @@ pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
 
 async fn place(visit: &Visit<'_>) -> Answer {
     let (need, moves) = (Some(need(visit)?), visit.fields.has("move"));
-    let wanted = visit.need(need.as_ref());
+    let (wanted, also) = (visit.need(need.as_ref()), visit.fields.parsed::<i32>("also"));
     let found = ask!(
         visit,
         Bookings.search_places(SearchPlacesRequest {
             need,
             hours: hours::suiting(visit),
-            // A move is one commit, in which nobody can be asked.
-            ask: visit.caller.verified && !moves,
+            // Nobody can be asked within a move, or between two bookings.
+            ask: visit.caller.verified && !moves && also.is_none(),
+            same_day: also.into_iter().collect(),
             limit: PLACES_SHOWN,
             days: 3,
         })
@@ -173,15 +173,21 @@ async fn place(visit: &Visit<'_>) -> Answer {
     let mut ways = vec![(visit.say(Text::Elsewhere), next(visit, "near", ""))];
     ways.extend(hours::suiting(visit).map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
     ways.push((visit.say(Text::Wait), answers(visit).to("wait")));
-    ways.extend((!moves).then(|| other_manner(visit)));
+    if also.is_some() {
+        ways.push((visit.say(Text::OnlyOne), next(visit, "also", "")));
+    } else if !moves {
+        ways.push(other_manner(visit));
+        let in_person = !visit.fields.has("remote");
+        ways.extend(in_person.then(|| (visit.say(Text::Also), next(visit, "more", 1))));
+    }
+    let sooner = visit.fields.has("before");
+    let later = found.remedies.and_then(|all| all.later).filter(|_| !sooner && also.is_none());
     let body = html! {
         p { (wanted) }
         @for one in &found.candidates { (offer(visit, one)) }
         @if found.candidates.is_empty() {
-            p { strong { (visit.say(Text::Nothing)) } }
-            @if let Some(later) = found.remedies.and_then(|all| all.later) {
-                (offer(visit, &later))
-            }
+            p { strong { (visit.say(if sooner { Text::NotSooner } else { Text::Nothing })) } }
+            @if let Some(later) = later { (offer(visit, &later)) }
         } @else {
             h2 { (visit.say(Text::Otherwise)) }
         }
@@ -194,13 +200,25 @@ fn offer(visit: &Visit<'_>, place: &v1::Candidate) -> Markup {
     let asks = place.basis() == BasisKind::ConsentRequest;
     let asked = visit.fields.only(&["part", "move"]).with("service", &place.service);
     let asked = if asks { asked.with("ask", 1) } else { asked };
+    let slot = |one: &v1::Candidate| {
+        with("service", &one.service).with("start", when::moment(one.start_time).micros())
+    };
     html! {
         div.card {
             h2 { (place.facility_display_name) }
             p { (places::institution(&place.institution)) " · " (visit.way(place)) }
             @if asks { p.hint { (visit.say(Text::Asks)) } }
-            (hours::days(visit, &asked, &place.days))
-            p { a href=(asked.to("hours")) { (visit.say(Text::MoreDays)) } }
+            @if let Some(other) = place.same_day.first() {
+                @for one in [place, other] { p {
+                    (visit.kind(one.kind)) br;
+                    strong { (visit.when(one.start_time, &one.time_zone)) }
+                } }
+                @let to = slot(place).with("then", slot(other)).to("check");
+                p { a.button href=(to) { (visit.say(Text::Both)) } }
+            } @else {
+                (hours::days(visit, &asked, &place.days))
+                p { a href=(asked.to("hours")) { (visit.say(Text::MoreDays)) } }
+            }
         }
     }
 }
@@ -218,13 +236,15 @@ pub async fn check(visit: &Visit<'_>) -> Answer {
     }
     let at = visit.facility(&slot.service).await?;
     let replaced = own.iter().find(|one| Some(one.id) == visit.fields.parsed("move"));
-    let asked = visit.fields.only(&["service", "ask", "move"]);
+    let asked = visit.fields.only(&["service", "ask", "move", "then", "second"]);
     let take = html! { button.main.wide { (visit.say(Text::Take)) } };
     let body = html! {
+        @if asked.has("second") { (forms::done(visit.say(Text::First))) }
         dl.slip { (booking::facts(visit, &at, &slot.service, slot.start_time)) }
         @if let Some(old) = replaced {
             p { (visit.fill(Text::Instead, &[&visit.when(old.slot_start_time, &old.time_zone)])) }
         }
+        @if asked.has("then") { p { (visit.say(Text::Second)) } }
         @if asked.has("ask") { p { (visit.say(Text::Asks)) } }
         (forms::form("check", asked.clone().with("place", &slot.name), take))
         p { a href=(asked.to("hours")) { (visit.say(Text::Change)) } }
@@ -245,7 +265,13 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
     } else {
         change!(visit, Bookings.book(BookRequest { legs, person }))
     };
-    frame::see(&booking::granted(&taken?))
+    let booked = booking::granted(&taken?);
+    let then = Fields::read(visit.fields.text("then").as_bytes()).with("second", 1);
+    frame::see(&match (then.has("start"), visit.fields.has("second")) {
+        (true, _) => then.to("check"),
+        (false, true) => crate::workplace::HOME.to_owned(),
+        (false, false) => booked,
+    })
 }
 
 /// The address at which another place for an appointment is chosen, beginning with its own.

@@ -4,8 +4,11 @@ mod appointment;
 mod book;
 mod calendar_entry;
 mod credential;
+mod family;
 mod permissions;
 mod waiting;
+
+pub use family::act_for;
 
 use crate::calls::numbered;
 use crate::failure::{Answer, Failure};
@@ -19,19 +22,21 @@ use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
 catalogue! {
     Text {
         Title: "Mis citas" | "My appointments";
-        None: "No tienes ninguna cita." | "You have no appointment.";
+        None: "No hay ninguna cita." | "There is no appointment.";
         Book: "Pedir una cita" | "Book an appointment";
         Answer: "Espera tu respuesta" | "Waits for your answer";
         Move: "Hay que cambiarla" | "Must be moved";
         Waiting: "Te estamos buscando lugar" | "A place is being sought for you";
-        More: "Mis datos" | "My data";
+        More: "Más opciones" | "More";
     }
 }
 
 routes! {
     GET "" => home;
     GET "book" => book::question;
-    GET "other" => book::for_another;
+    GET "whom" => family::whom;
+    GET "family" => family::page;
+    POST "dismiss" => family::dismiss;
     GET "hours" => book::hours;
     GET "check" => book::check;
     POST "check" => book::take;
@@ -79,13 +84,17 @@ async fn home(visit: &Visit<'_>) -> Answer {
     let mut waiting =
         list!(visit, Referrals.list_referrals(ListReferralsRequest { without_people }).referrals);
     waiting.retain(|one| one.stage() < Stage::Accepted);
-    let more = [
+    let (is_own, others) = (visit.acting.is_none(), family::links(visit, ""));
+    let mut more = vec![
         (visit.say(waiting::Text::Own), "waiting"),
         (visit.say(credential::Text::Title), "credential"),
+        (visit.say(family::Text::Title), "family"),
         (visit.say(permissions::Text::Title), "permissions"),
         (visit.say(permissions::Text::Seen), "seen"),
         (visit.say(receipt::Text::Check), "verify"),
     ];
+    more.retain(|(_, to)| is_own || family::is_offered(visit, to));
+    let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
         @if all.is_empty() { p { (visit.say(Text::None)) } }
         @for one in &all { (card(visit, one, directory.of(&one.service))) }
@@ -98,11 +107,12 @@ async fn home(visit: &Visit<'_>) -> Answer {
                 }
             }
         }
-        p { a.button.main.wide href="book" { (visit.say(Text::Book)) } }
+        p { a.button.main.wide href=(book) { (visit.say(Text::Book)) } }
+        @if !others.is_empty() { h2 { (visit.say(family::Text::Title)) } (forms::choices(others)) }
         h2 { (visit.say(Text::More)) }
-        (forms::choices(more.map(|(label, to)| (label, to.to_owned()))))
+        (forms::choices(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(if is_own { visit.say(Text::Title) } else { visit.say(family::Text::Theirs) }, body)
 }
 
 fn card(visit: &Visit<'_>, one: &v1::Commitment, at: &v1::Facility) -> Markup {

@@ -4,6 +4,7 @@ use crate::failure::Answer;
 use crate::fields::with;
 use crate::limits::EVENTS_SHOWN;
 use crate::visit::{Visit, capital};
+use crate::workplace::HOME;
 use crate::{consent, events, forms, frame, places, when};
 use client::records::NO_PLACE;
 use maud::{Markup, html};
@@ -13,7 +14,7 @@ use wire::v1;
 catalogue! {
     /// What is said of permissions.
     Text {
-        Title: "Mis permisos" | "My permissions";
+        Title: "Permisos" | "Permissions";
         About: "Otra institución solo te atiende con tu permiso, por orden judicial o en urgencia."
             | "Another institution sees you only by your permission, a court order or emergency.";
         None: "No has dado ningún permiso." | "You have given no permission.";
@@ -25,7 +26,7 @@ catalogue! {
         Withdrawn: "Retirado el {}." | "Withdrawn on {}.";
         Over: "Ya terminó." | "It has ended.";
         Order: "Orden judicial {} de {}." | "Judicial order {} of {}.";
-        Seen: "Quién vio mis datos" | "Who looked at my data";
+        Seen: "Quién vio los datos" | "Who looked at the data";
         SeenAbout: "Lo más reciente primero, sin lo que hiciste tú."
             | "The newest first, without what you did yourself.";
         Nobody: "Nadie más, en esta parte del registro." | "Nobody else, in this part of the log.";
@@ -79,7 +80,7 @@ pub async fn list(visit: &Visit<'_>) -> Answer {
 pub async fn withdraw(visit: &Visit<'_>) -> Answer {
     let (id, given) = (visit.needs("id")?, consent::given(visit));
     let done = change!(visit, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
-    if done.undecided > 0 { frame::see(&visit.home()) } else { frame::see("permissions") }
+    if done.undecided > 0 { frame::see(HOME) } else { frame::see("permissions") }
 }
 
 /// Who else looked or decided.

@@ -10,9 +10,8 @@ use crate::{booking, forms, frame, places};
 use client::records;
 use maud::{Markup, html};
 use nation::STATES;
-use std::collections::BTreeSet;
 use terminal::catalogue;
-use wire::v1::{self, event::Happening};
+use wire::v1;
 
 catalogue! {
     /// What is said of waiting lists.
@@ -81,18 +80,10 @@ fn card(visit: &Visit<'_>, at: &v1::Facility, service: &str, below: Markup) -> M
     html! { div.card { h2 { (kind) } p { (places::named(at)) } (below) } }
 }
 
-/// The lists that they are on. Their record says which they have ever joined.
+/// The lists that they are on.
 pub async fn own(visit: &Visit<'_>) -> Answer {
-    let events =
-        list!(visit, Audit.who_saw(WhoSawRequest { person: visit.caller.person.clone() }).events);
-    let mut joined = BTreeSet::new();
-    for event in events {
-        if let Some(Happening::Agenda(change)) = event.happening {
-            joined.insert(change.service);
-        }
-    }
     let mut cards = Vec::new();
-    for name in joined {
+    for name in super::own(visit).await?.waiting_services {
         let (service, consistency) = (name.clone(), newest());
         let list =
             ask!(visit, Bookings.get_waiting_list(GetWaitingListRequest { service, consistency }))?;

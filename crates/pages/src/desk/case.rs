@@ -109,8 +109,7 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
         (true, false) => "unchecked",
     };
     let covered = places::institutions(&seen.institution_codes);
-    // Enough to tell the people at one desk apart.
-    let mark = format!("{mark} {:02X}{:02X}", number[14], number[15]);
+    let mark = format!("{mark} {}", card::mark(&number));
     Ok(Case::of(visit, &number).with("mark", &mark).with("covered", &covered).with("card", card))
 }
 
@@ -178,6 +177,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             covered => {
                 (visit.fill(Text::Covered, &[&covered])) " "
                 a href=(case.name().to("bookings")) { (visit.say(super::kept::Text::Theirs)) }
+                " · " a href=(case.name().to("representatives")) {
+                    (visit.say(super::representatives::Text::Title))
+                }
             }
         } }
         @if case.0.text("card") == "void" { (forms::alarm(visit.say(Text::Void))) }

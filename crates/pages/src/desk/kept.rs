@@ -64,7 +64,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
 }
 
-/// What somebody at the desk is booked for. This clerk can open what they took themself.
+/// What somebody at the desk is booked for. While they are there, any of it can be opened.
 pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     let person = numbered(&case.person());
@@ -73,9 +73,8 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let rows = all.into_iter().map(|it| {
         let one = Booking { at: directory.of(&it.service).clone(), it };
         html! { div {
-            @if one.it.author == visit.caller.author {
-                a href=(booking::address(one.it.id)) { (one.title(visit)) }
-            } @else { (one.title(visit)) }
+            @let to = format!("for-{}/{}", case.0.text("case"), booking::address(one.it.id));
+            a href=(to) { (one.title(visit)) }
             (one.slip(visit))
         } }
     });

@@ -4,6 +4,7 @@
 mod case;
 mod kept;
 pub mod referral;
+mod representatives;
 
 use crate::booking::{self, Booking};
 use crate::cases::Case;
@@ -54,7 +55,21 @@ routes! {
     POST "cancel" => booking::cancel;
     GET "referral" => referral::page;
     POST "referral" => referral::change;
+    GET "representatives" => representatives::page;
+    POST "representatives" => representatives::add;
+    POST "dismiss" => representatives::dismiss;
     GET "live" => stream;
+}
+
+/// Says in every call that the person of the case in the path is at the desk; and whether the page
+/// is about their bookings, so that nobody else is served in their name.
+pub fn serve(visit: &mut Visit<'_>) -> bool {
+    let case = Case::all(visit).into_iter().find(|one| one.0.text("case") == visit.whom);
+    let Some(person) = case.and_then(|case| case.0.parsed::<uuid::Uuid>("person")) else {
+        return false;
+    };
+    visit.present = person.into();
+    ["booking", "answer", "confirm", "release", "cancel", "live"].contains(&visit.page.as_str())
 }
 
 async fn stream(visit: &Visit<'_>) -> Answer {

@@ -36,8 +36,8 @@ rows! {
     256 NOT_YOURSELF: PermissionDenied, Denied,
         "entraste como {login} y esto es de otra persona"
             | "you are signed in as {login}, and this is another person's",
-        "consulta solo lo tuyo; por otra persona, que entre ella o acuda a un mostrador"
-            | "look at your own only; for somebody else, they sign in or go to a counter";
+        "para actuar por otra persona, pide en su clínica que te registren como representante"
+            | "to act for somebody else, have their clinic record you as their representative";
     257 SIGN_IN_NOT_OFFERED: FailedPrecondition, Denied,
         "aquí no se inicia sesión como ciudadano" | "citizens do not sign in here",
         "llama por teléfono o acude a un mostrador" | "telephone, or go to a counter";

@@ -97,6 +97,12 @@ words! {
     "bound" "links":
         "32 identificadores por persona como máximo"
         | "at most 32 identifiers per person";
+    "bound" "representatives":
+        "4 representantes por persona y 16 personas por representante como máximo"
+        | "at most 4 representatives for a person, and 16 people for a representative";
+    "bound" "representationDays":
+        "una representación termina después de hoy y dura 18 años como máximo"
+        | "a representation ends after today, and lasts 18 years at most";
     "bound" "merges":
         "32 fusiones por persona como máximo"
         | "at most 32 merges per person";

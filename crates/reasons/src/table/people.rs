@@ -52,6 +52,18 @@ rows! {
         "revisa a quién se refiere la solicitud; si se registró por error, corrígelo"
             | "check whom the request is about; if it was recorded by mistake, correct it",
         "cupo person died --number PERSON --mistake REASON";
+    120 NOT_REPRESENTED: PermissionDenied, Denied,
+        "esa representación no consta o ya terminó"
+            | "that representation is not recorded, or has ended",
+        "pide que la registren en la ventanilla de la clínica de la persona"
+            | "have it recorded at the counter of the person's clinic";
+    121 ONLY_THE_PERSON: PermissionDenied, Denied,
+        "esto le toca a la persona misma: quien ayuda no da permisos, y el de un padre o tutor no \
+         dura más que su representación"
+            | "this is for the person themself: a helper gives no permission, and that of a \
+               parent or guardian does not outlast their representation",
+        "que la persona entre con su cuenta o acuda a una ventanilla"
+            | "the person signs in themself, or goes to a counter";
 
     130 NEEDS_PERMISSION: PermissionDenied, Denied,
         "{institution} no es la institución de la persona y nada le permite {purpose}"

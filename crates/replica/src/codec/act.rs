@@ -59,6 +59,8 @@ choices! {
         65 ChangeCredential(act),
         66 UnlinkPerson(act),
         67 RecordDeath(act),
+        68 Represent(act),
+        69 EndRepresentation(act),
         70 GrantConsent(act),
         71 RevokeConsent(act),
         72 AnswerConsentRequest(act),

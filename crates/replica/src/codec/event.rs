@@ -164,6 +164,8 @@ choices! {
         56 FeedTaken { 1 one institution, 2 one sequence, 3 one changed, 4 one unknown },
         57 PersonUnlinked { 1 one person, 2 one version },
         58 PersonDied { 1 one person, 2 maybe mistake },
+        59 Represented(one),
+        49 RepresentationEnded(one),
         60 ConsentGranted {
             1 one consent, 2 one person, 3 one purposes, 4 one institutions, 5 one until,
             6 one channel

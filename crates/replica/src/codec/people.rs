@@ -2,11 +2,12 @@
 
 use super::message::messages;
 use super::value::numbered;
+use ledger::acts::EndRepresentation;
 use ledger::words::{
     Acceptance, Affiliation, Channel, Cohort, Consent, ConsentRequest, Coverage, Credential,
     CredentialStatus, Deed, Detour, Disposal, Envelope, Extract, Justification,
-    JustificationReason, Link, Order, Person, Policy, Purpose, RarePerson, Routing, Rule, Scope,
-    Sex, Standing, Triage,
+    JustificationReason, Link, Order, Person, Policy, Purpose, RarePerson, Representation,
+    RepresentationKind, Representatives, Routing, Rule, Scope, Sex, Standing, Triage,
 };
 use ledger::{Crossing, Denial, Feed};
 
@@ -16,8 +17,12 @@ messages! {
     Credential { 1 one generation, 2 one until, 3 one status }
     Person { 1 one standing, 2 maybe link, 3 maybe affiliation, 4 maybe credential, 5 maybe rare }
     RarePerson {
-        1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died
+        1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died,
+        6 added representatives
     }
+    Representatives { 1 many all }
+    Representation { 1 one person, 2 one representative, 3 one kind, 4 one until, 5 one born }
+    EndRepresentation { 1 one person, 2 one representative }
     Feed { 1 one sequence, 2 one heard, 3 one changed }
     Scope { 1 one purposes, 2 many institutions, 3 one from, 4 one until }
     Consent {
@@ -52,5 +57,5 @@ messages! {
 
 numbered! {
     Standing, Coverage, CredentialStatus, Purpose, Deed, Channel, Triage, Disposal,
-    JustificationReason, Sex, Acceptance, Denial, Extract
+    JustificationReason, Sex, Acceptance, Denial, Extract, RepresentationKind
 }

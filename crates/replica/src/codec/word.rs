@@ -13,7 +13,7 @@ use prost::encoding::WireType;
 
 messages! {
     Author { 1 one principal, 2 one role }
-    Presence { 1 added facility, 2 added person }
+    Presence { 1 added facility, 2 added person, 3 added representative }
     Basis { 1 one kind, 2 one reference, 3 maybe policy }
     Institution { 1 one name }
     FacilityProfile {

@@ -35,7 +35,7 @@ impl History {
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         let also: Vec<_> = also.iter().map(|one| key::seen_of(*one)).collect();
-        self.events(key::seen_of(person), &also, after, limit)
+        self.events(key::seen_of(person), None, &also, after, limit)
     }
 
     /// What happened to a referral, oldest first: whoever has been closed for long is forgotten by
@@ -49,19 +49,20 @@ impl History {
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
-        self.events(key::of_referral(referral), &[], after, limit)
+        self.events(key::of_referral(referral), None, &[], after, limit)
     }
 
-    fn events(
+    pub(super) fn events(
         &self,
         prefix: Vec<u8>,
+        from: Option<Vec<u8>>,
         also: &[Vec<u8>],
         after: Option<&HistoryToken>,
         limit: usize,
     ) -> Result<EventPage, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
-        let range = Range::behind(index, prefix, None, after, limit)?;
+        let range = Range::behind(index, prefix, from, after, limit)?;
         let page = (|| {
             let pairs = range.read(index, also)?;
             let next = range.next(pairs.len(), pairs.last().map(|(key, _)| key.as_slice()));

@@ -1,10 +1,11 @@
 //! Who was looked at is told, and what happened to a referral.
 
 use super::history_test::{World, catch_up, open};
-use super::{HistoryToken, MemoryRoom};
-use ledger::words::PersonId;
+use super::{HistoryError, HistoryToken, MemoryRoom, Trail, key};
+use ledger::words::{Author, PersonId, Revision, Role};
 use ledger::{Event, Happening};
 use std::collections::BTreeMap;
+use store::index::Change;
 
 #[test]
 fn all_that_names_a_person_is_told_newest_first() {
@@ -86,4 +87,44 @@ fn a_referrals_story_is_told_oldest_first_and_is_nobody_elses() {
         }
         assert_eq!(found, expected);
     }
+}
+
+#[test]
+fn trails_are_told_newest_first_and_filled_in_where_an_index_has_none() {
+    let mut world = World::busy();
+    world.refer();
+    let (history, mut follower) = open(MemoryRoom);
+    catch_up(&mut follower, &world.reader());
+    let read = |trail, last| {
+        let (mut found, mut after) = (Vec::new(), None);
+        loop {
+            let page = history.trail(trail, last, after.as_ref(), 3)?;
+            found.extend(page.events);
+            after = page.next;
+            if after.is_none() {
+                return Ok::<_, HistoryError>(found);
+            }
+        }
+    };
+    let (desk, all) = (Author { principal: 5, role: Role::Desk }, Revision(u64::MAX));
+    let theirs = world.events.iter().rev().filter(|event| event.author == Some(desk));
+    let theirs: Vec<Event> = theirs.cloned().collect();
+    assert_eq!(read(Trail::Author(desk), all).unwrap(), theirs);
+    assert_eq!(read(Trail::Author(desk), theirs[1].revision).unwrap(), theirs[1..]);
+    let at = Trail::Facility(world.events.iter().rev().find_map(|event| event.facility).unwrap());
+    let there = read(at, all).unwrap();
+    assert!(there.len() > 3);
+
+    {
+        let index = history.index();
+        let index = index.as_deref().unwrap();
+        let keys = index.range(&key::of_trail(at), None, 500).unwrap().into_iter().map(|one| one.0);
+        let gone: Vec<_> = keys.chain([key::trailed()]).map(|key| Change::Remove { key }).collect();
+        index.apply_batch(&gone, index.mark().unwrap()).unwrap();
+    }
+    world.merge();
+    follower.step(&world.reader()).unwrap();
+    assert!(matches!(read(at, all), Err(HistoryError::Behind { .. })), "no part passes for all");
+    catch_up(&mut follower, &world.reader());
+    assert_eq!(read(at, all).unwrap(), there);
 }

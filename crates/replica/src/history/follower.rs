@@ -3,7 +3,7 @@
 use super::error::HistoryError;
 use super::stump::Stump;
 use super::tree::Trunk;
-use super::{History, key};
+use super::{History, Trail, key, trail};
 use crate::codec::{decode_events, encode_events};
 use ledger::words::{Moment, Revision};
 use ledger::{Event, Happening};
@@ -125,10 +125,13 @@ impl Follower {
                 None => Ok(None),
             };
         }
+        let filled = trail::fill_in(index, journal, self.pace.events_per_step)?;
+        let unfilled = mark.revision.saturating_sub(trail::complete(index)?);
         if end.revision <= mark.revision {
             // After a restart the journal may still be on its way to where the index was.
             let agrees = end.revision < mark.revision || end.head == mark.head;
-            let step = Step { events: 0, revision: mark.revision, behind: 0, renewed: false };
+            let step =
+                Step { events: filled, revision: mark.revision, behind: unfilled, renewed: false };
             return Ok(agrees.then_some(step));
         }
         let Some(trunk) = Trunk::read(index, mark)? else {
@@ -137,11 +140,12 @@ impl Follower {
         let Some(mut taken) = self.take(journal, mark, trunk)? else {
             return Ok(None);
         };
+        taken.changes.extend((unfilled == 0).then(|| trail::note(taken.mark.revision)));
         index.apply_batch(&taken.changes, taken.mark)?;
         taken.changes.clear();
         self.changes = taken.changes;
-        let (events, revision) = (taken.events, taken.mark.revision);
-        let behind = end.revision.saturating_sub(revision);
+        let (events, revision) = (taken.events + filled, taken.mark.revision);
+        let behind = end.revision.saturating_sub(revision).max(unfilled);
         Ok(Some(Step { events, revision, behind, renewed: false }))
     }
 
@@ -227,7 +231,7 @@ pub(super) fn placed(events: &[Event]) -> impl Iterator<Item = (&Event, u32)> {
     })
 }
 
-fn value_of(event: &Event) -> Vec<u8> {
+pub(super) fn value_of(event: &Event) -> Vec<u8> {
     encode_events(std::slice::from_ref(event)).to_vec()
 }
 
@@ -254,5 +258,6 @@ pub(super) fn keys(event: &Event, place: u32) -> impl Iterator<Item = (Vec<u8>, 
         let when = if *start == Moment::ZERO { event.moment } else { *start };
         of_facility = event.facility.map(|at| (key::facility(at, when, id), false));
     }
-    [seen, merged, own, story, of_person, of_facility].into_iter().flatten()
+    let trails = Trail::of(event).map(move |one| (key::trail(one, event.revision, place), true));
+    [seen, merged, own, story, of_person, of_facility].into_iter().flatten().chain(trails)
 }

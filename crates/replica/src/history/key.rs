@@ -4,6 +4,7 @@
 //! and a facility lead to commitments by keys alone. The tree over the journal has a value for each
 //! leaf.
 
+use super::Trail;
 use ledger::words::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
 
 /// Events: commitment, revision, place among the events of the revision.
@@ -17,6 +18,10 @@ const OF_FACILITY: u8 = b'f';
 const OF_REFERRAL: u8 = b'r';
 /// What names a person, newest first: person, revision counted down, place among its events.
 const SEEN: u8 = b's';
+/// Events of a trail, newest first: the trail, revision and place, both counted down.
+const TRAIL: u8 = b'a';
+/// The revision up to which trails are complete.
+const TRAILED: u8 = b'A';
 /// Batches of the journal, as leaves of its tree: their number.
 const LEAF: u8 = b't';
 /// Where the tree stands.
@@ -97,6 +102,32 @@ pub(super) fn referral(referral: ReferralId, revision: Revision, place: u32) -> 
     key.extend(revision.0.to_be_bytes());
     key.extend(place.to_be_bytes());
     key
+}
+
+/// All events of a trail.
+pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
+    match trail {
+        Trail::Author(who) => {
+            joined(&[&[TRAIL, b'a', who.role as u8], &who.principal.to_be_bytes()])
+        }
+        Trail::Facility(at) => joined(&[&[TRAIL, b'f'], &at.0.to_be_bytes()]),
+        Trail::Withdrawals => vec![TRAIL, b'w'],
+    }
+}
+
+/// What every event of a trail up to this revision is behind.
+pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
+    joined(&[&of_trail(trail), &(!revision.0).to_be_bytes()])
+}
+
+/// One event of a trail.
+pub(super) fn trail(trail: Trail, revision: Revision, place: u32) -> Vec<u8> {
+    joined(&[&trail_through(trail, revision), &(!place).to_be_bytes()])
+}
+
+/// How far trails are complete.
+pub(super) fn trailed() -> Vec<u8> {
+    vec![TRAILED]
 }
 
 /// A batch of the journal, counted from 0.

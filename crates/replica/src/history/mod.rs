@@ -1,8 +1,8 @@
 //! What became of bookings, by person, by facility and moment, and one by one, and of referrals: a
 //! read model that follows the journal into an index, at its own pace and behind the replica.
 //!
-//! Enter at [`History::query`], [`History::seen`], [`History::referral`], [`History::tree`],
-//! [`Follower::step`] and [`Follower::retire`].
+//! Enter at [`History::query`], [`History::seen`], [`History::referral`], [`History::trail`],
+//! [`History::tree`], [`Follower::step`] and [`Follower::retire`].
 //!
 //! Invariants: every answer names the revision up to which it is complete; what the index says is
 //! what the journal says up to its mark, and an index that cannot show this (it does not open, is
@@ -22,6 +22,7 @@ mod query;
 mod retire;
 mod room;
 mod stump;
+mod trail;
 mod tree;
 
 pub use error::HistoryError;
@@ -31,6 +32,7 @@ pub use query::{By, HistoryEntry, HistoryPage, HistoryQuery, HistoryToken};
 pub use retire::{Retention, Retired};
 pub use room::{DirectoryRoom, IndexRoom, MemoryRoom};
 pub(crate) use stump::note_of_nothing;
+pub use trail::Trail;
 pub use tree::{Leaf, Standing, Tree};
 
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -885,6 +885,8 @@ pub enum ErrorReason {
     CredentialIs = 117,
     CohortClosed = 118,
     PersonDied = 119,
+    NotRepresented = 120,
+    OnlyThePerson = 121,
     NeedsPermission = 130,
     PermissionTooShort = 131,
     NotYetLawful = 132,
@@ -1042,6 +1044,8 @@ impl ErrorReason {
             Self::CredentialIs => "ERROR_REASON_CREDENTIAL_IS",
             Self::CohortClosed => "ERROR_REASON_COHORT_CLOSED",
             Self::PersonDied => "ERROR_REASON_PERSON_DIED",
+            Self::NotRepresented => "ERROR_REASON_NOT_REPRESENTED",
+            Self::OnlyThePerson => "ERROR_REASON_ONLY_THE_PERSON",
             Self::NeedsPermission => "ERROR_REASON_NEEDS_PERMISSION",
             Self::PermissionTooShort => "ERROR_REASON_PERMISSION_TOO_SHORT",
             Self::NotYetLawful => "ERROR_REASON_NOT_YET_LAWFUL",
@@ -1196,6 +1200,8 @@ impl ErrorReason {
             "ERROR_REASON_CREDENTIAL_IS" => Some(Self::CredentialIs),
             "ERROR_REASON_COHORT_CLOSED" => Some(Self::CohortClosed),
             "ERROR_REASON_PERSON_DIED" => Some(Self::PersonDied),
+            "ERROR_REASON_NOT_REPRESENTED" => Some(Self::NotRepresented),
+            "ERROR_REASON_ONLY_THE_PERSON" => Some(Self::OnlyThePerson),
             "ERROR_REASON_NEEDS_PERMISSION" => Some(Self::NeedsPermission),
             "ERROR_REASON_PERMISSION_TOO_SHORT" => Some(Self::PermissionTooShort),
             "ERROR_REASON_NOT_YET_LAWFUL" => Some(Self::NotYetLawful),
@@ -2717,6 +2723,21 @@ pub struct Person {
     pub links: u32,
     #[prost(bytes = "bytes", repeated, tag = "7")]
     pub merged_from: ::prost::alloc::vec::Vec<::prost::bytes::Bytes>,
+    #[prost(message, repeated, tag = "8")]
+    pub representatives: ::prost::alloc::vec::Vec<Representation>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Representation {
+    #[prost(bytes = "bytes", tag = "1")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub representative: ::prost::bytes::Bytes,
+    #[prost(enumeration = "RepresentationKind", tag = "3")]
+    pub kind: i32,
+    #[prost(string, tag = "4")]
+    pub until_date: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "5")]
+    pub birth_year: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Scope {
@@ -2904,6 +2925,38 @@ impl CredentialStatus {
             "CREDENTIAL_STATUS_ACTIVE" => Some(Self::Active),
             "CREDENTIAL_STATUS_SUSPENDED" => Some(Self::Suspended),
             "CREDENTIAL_STATUS_REVOKED" => Some(Self::Revoked),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum RepresentationKind {
+    Unspecified = 0,
+    Parent = 1,
+    Guardian = 2,
+    Helper = 3,
+}
+impl RepresentationKind {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "REPRESENTATION_KIND_UNSPECIFIED",
+            Self::Parent => "REPRESENTATION_KIND_PARENT",
+            Self::Guardian => "REPRESENTATION_KIND_GUARDIAN",
+            Self::Helper => "REPRESENTATION_KIND_HELPER",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "REPRESENTATION_KIND_UNSPECIFIED" => Some(Self::Unspecified),
+            "REPRESENTATION_KIND_PARENT" => Some(Self::Parent),
+            "REPRESENTATION_KIND_GUARDIAN" => Some(Self::Guardian),
+            "REPRESENTATION_KIND_HELPER" => Some(Self::Helper),
             _ => None,
         }
     }
@@ -3137,7 +3190,7 @@ pub struct SignInResponse {
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetCallerRequest {}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetCallerResponse {
     #[prost(message, optional, tag = "1")]
     pub author: ::core::option::Option<Author>,
@@ -3155,6 +3208,8 @@ pub struct GetCallerResponse {
     pub expire_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(bool, tag = "8")]
     pub verified: bool,
+    #[prost(message, repeated, tag = "20")]
+    pub represents: ::prost::alloc::vec::Vec<Representation>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EndLoginsRequest {
@@ -4474,6 +4529,8 @@ pub struct Candidate {
     pub basis: i32,
     #[prost(message, repeated, tag = "18")]
     pub days: ::prost::alloc::vec::Vec<FreeDay>,
+    #[prost(message, repeated, tag = "30")]
+    pub same_day: ::prost::alloc::vec::Vec<Candidate>,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Cost {
@@ -5713,6 +5770,8 @@ pub struct PersonChange {
     pub changed: u32,
     #[prost(bytes = "bytes", tag = "18")]
     pub sha256: ::prost::bytes::Bytes,
+    #[prost(message, optional, tag = "19")]
+    pub representation: ::core::option::Option<Representation>,
 }
 /// Nested message and enum types in `PersonChange`.
 pub mod person_change {
@@ -5759,6 +5818,8 @@ pub mod person_change {
         PersonUnlinked = 27,
         PersonDied = 28,
         PersonLives = 29,
+        RepresentativeAdded = 30,
+        RepresentativeRemoved = 31,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5797,6 +5858,8 @@ pub mod person_change {
                 Self::PersonUnlinked => "KIND_PERSON_UNLINKED",
                 Self::PersonDied => "KIND_PERSON_DIED",
                 Self::PersonLives => "KIND_PERSON_LIVES",
+                Self::RepresentativeAdded => "KIND_REPRESENTATIVE_ADDED",
+                Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5832,6 +5895,8 @@ pub mod person_change {
                 "KIND_PERSON_UNLINKED" => Some(Self::PersonUnlinked),
                 "KIND_PERSON_DIED" => Some(Self::PersonDied),
                 "KIND_PERSON_LIVES" => Some(Self::PersonLives),
+                "KIND_REPRESENTATIVE_ADDED" => Some(Self::RepresentativeAdded),
+                "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
                 _ => None,
             }
         }
@@ -5959,6 +6024,42 @@ pub struct WhoSawRequest {
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct WhoSawResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub events: ::prost::alloc::vec::Vec<Event>,
+    #[prost(string, tag = "2")]
+    pub next_page_token: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+    #[prost(uint64, tag = "4")]
+    pub first_revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SearchEventsRequest {
+    #[prost(uint64, optional, tag = "4")]
+    pub last: ::core::option::Option<u64>,
+    #[prost(int32, tag = "5")]
+    pub page_size: i32,
+    #[prost(string, tag = "6")]
+    pub page_token: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(oneof = "search_events_request::Of", tags = "1, 2, 3")]
+    pub of: ::core::option::Option<search_events_request::Of>,
+}
+/// Nested message and enum types in `SearchEventsRequest`.
+pub mod search_events_request {
+    #[derive(Clone, PartialEq, Eq, Hash, ::prost::Oneof)]
+    pub enum Of {
+        #[prost(string, tag = "1")]
+        Facility(::prost::alloc::string::String),
+        #[prost(message, tag = "2")]
+        Staff(super::Author),
+        #[prost(bool, tag = "3")]
+        Withdrawals(bool),
+    }
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct SearchEventsResponse {
     #[prost(message, repeated, tag = "1")]
     pub events: ::prost::alloc::vec::Vec<Event>,
     #[prost(string, tag = "2")]
@@ -6173,6 +6274,30 @@ pub mod audit_service_client {
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "WhoSaw"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn search_events(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SearchEventsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchEventsResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AuditService/SearchEvents",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AuditService", "SearchEvents"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -6220,6 +6345,13 @@ pub mod audit_service_server {
             &self,
             request: tonic::Request<super::WhoSawRequest>,
         ) -> std::result::Result<tonic::Response<super::WhoSawResponse>, tonic::Status>;
+        async fn search_events(
+            &self,
+            request: tonic::Request<super::SearchEventsRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::SearchEventsResponse>,
+            tonic::Status,
+        >;
     }
     #[derive(Debug)]
     pub struct AuditServiceServer<T> {
@@ -6523,6 +6655,51 @@ pub mod audit_service_server {
                     };
                     Box::pin(fut)
                 }
+                "/cupo.v1.AuditService/SearchEvents" => {
+                    #[allow(non_camel_case_types)]
+                    struct SearchEventsSvc<T: AuditService>(pub Arc<T>);
+                    impl<
+                        T: AuditService,
+                    > tonic::server::UnaryService<super::SearchEventsRequest>
+                    for SearchEventsSvc<T> {
+                        type Response = super::SearchEventsResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SearchEventsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AuditService>::search_events(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SearchEventsSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
                 _ => {
                     Box::pin(async move {
                         let mut response = http::Response::new(
@@ -6585,6 +6762,8 @@ pub struct SearchPlacesRequest {
     pub hours: ::core::option::Option<Hours>,
     #[prost(uint32, tag = "10")]
     pub days: u32,
+    #[prost(enumeration = "Specialty", repeated, tag = "20")]
+    pub same_day: ::prost::alloc::vec::Vec<i32>,
     #[prost(message, optional, tag = "14")]
     pub author: ::core::option::Option<Author>,
 }
@@ -12535,6 +12714,8 @@ pub struct GetPermissionsResponse {
     pub revision: u64,
     #[prost(message, repeated, tag = "6")]
     pub commitments: ::prost::alloc::vec::Vec<Commitment>,
+    #[prost(string, repeated, tag = "7")]
+    pub waiting_services: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct AnswerConsentRequestRequest {
@@ -13276,6 +13457,36 @@ pub struct RecordDeathRequest {
     pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AddRepresentativeRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub representative: ::core::option::Option<PersonReference>,
+    #[prost(enumeration = "RepresentationKind", tag = "3")]
+    pub kind: i32,
+    #[prost(string, tag = "4")]
+    pub until_date: ::prost::alloc::string::String,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RemoveRepresentativeRequest {
+    #[prost(message, optional, tag = "1")]
+    pub person: ::core::option::Option<PersonReference>,
+    #[prost(message, optional, tag = "2")]
+    pub representative: ::core::option::Option<PersonReference>,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetPersonRequest {
     #[prost(message, optional, tag = "1")]
     pub person: ::core::option::Option<PersonReference>,
@@ -13735,6 +13946,50 @@ pub mod people_service_client {
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "RecordDeath"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn add_representative(
+            &mut self,
+            request: impl tonic::IntoRequest<super::AddRepresentativeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/AddRepresentative",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.PeopleService", "AddRepresentative"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn remove_representative(
+            &mut self,
+            request: impl tonic::IntoRequest<super::RemoveRepresentativeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.PeopleService/RemoveRepresentative",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(
+                    GrpcMethod::new("cupo.v1.PeopleService", "RemoveRepresentative"),
+                );
+            self.inner.unary(req, path, codec).await
+        }
         pub async fn get_person(
             &mut self,
             request: impl tonic::IntoRequest<super::GetPersonRequest>,
@@ -13941,6 +14196,14 @@ pub mod people_service_server {
         async fn record_death(
             &self,
             request: tonic::Request<super::RecordDeathRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
+        async fn add_representative(
+            &self,
+            request: tonic::Request<super::AddRepresentativeRequest>,
+        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
+        async fn remove_representative(
+            &self,
+            request: tonic::Request<super::RemoveRepresentativeRequest>,
         ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
         async fn get_person(
             &self,
@@ -14320,6 +14583,98 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordDeathSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/AddRepresentative" => {
+                    #[allow(non_camel_case_types)]
+                    struct AddRepresentativeSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::AddRepresentativeRequest>
+                    for AddRepresentativeSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::AddRepresentativeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::add_representative(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = AddRepresentativeSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.PeopleService/RemoveRepresentative" => {
+                    #[allow(non_camel_case_types)]
+                    struct RemoveRepresentativeSvc<T: PeopleService>(pub Arc<T>);
+                    impl<
+                        T: PeopleService,
+                    > tonic::server::UnaryService<super::RemoveRepresentativeRequest>
+                    for RemoveRepresentativeSvc<T> {
+                        type Response = super::PersonResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::RemoveRepresentativeRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as PeopleService>::remove_representative(&inner, request)
+                                    .await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = RemoveRepresentativeSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -31,6 +31,7 @@ fn numbers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 }
 
 fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
+    let acting = model.in_force();
     for (id, person) in ledger.people_from(0) {
         let Some(expected) = model.people.get(&id) else {
             return Err(format!("person {id:?}: the model has none"));
@@ -39,6 +40,14 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &person.standing, &expected.standing)?;
         if person.merged_into().is_none() {
             same(&what, &person.has_died(), &expected.dead)?;
+            let theirs = acting.iter().filter(|one| [one.person, one.representative].contains(&id));
+            let found =
+                [ledger.representatives(id, model.moment), ledger.represented(id, model.moment)];
+            let both = [found.concat(), theirs.copied().collect()].map(|mut all: Vec<_>| {
+                all.sort_by_key(|one| (one.person, one.representative, one.kind as u8, one.until));
+                all
+            });
+            same(&what, &both[0], &both[1])?;
         }
         same(&what, &person.credential, &expected.credential)?;
         same(&what, &told(person.links()), &told(expected.links.iter()))?;

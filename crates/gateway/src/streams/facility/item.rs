@@ -39,7 +39,7 @@ impl Speaker {
         };
         // A stream is its facility's.
         let facility = self.facility.filter(|_| view.level() >= FeatureLevel::OWNING);
-        let presence = Presence { facility: Added(facility), person: Added(None) };
+        let presence = Presence { facility: Added(facility), ..Presence::NONE };
         let Self { author, policy, .. } = *self;
         Ok(Command { request, not_after, author, presence, policy, act })
     }

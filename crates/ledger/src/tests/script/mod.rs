@@ -88,6 +88,7 @@ impl Script {
             presence: Presence {
                 facility: Added(options.get("office").map(|office| self.facility(office))),
                 person: Added(options.get("named").map(|named| people::person(named))),
+                representative: Added(options.get("agent").map(|one| people::person(one))),
             },
             policy: None,
             act,

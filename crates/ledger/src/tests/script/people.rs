@@ -44,6 +44,20 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
             person: person(words[1]),
             mistake: options.get("mistake").map(|why| Text::new(why).unwrap()),
         }),
+        "represent" => Act::Represent(Representation {
+            representative: person(words[1]),
+            person: person(words[2]),
+            kind: match words[3] {
+                "parent" => RepresentationKind::Parent,
+                _ => RepresentationKind::Helper,
+            },
+            until: day(words[4]),
+            born: 0,
+        }),
+        "dismiss" => Act::EndRepresentation(EndRepresentation {
+            representative: person(words[1]),
+            person: person(words[2]),
+        }),
         "erase" => Act::ErasePerson(ErasePerson { person: person(words[1]) }),
         "feed" => Act::FeedAffiliations(FeedAffiliations {
             institution: institution(words[1]),

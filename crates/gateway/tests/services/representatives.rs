@@ -1,0 +1,89 @@
+//! Citizens who act for another.
+
+use crate::callers::{Asked, HOSPITAL, Served};
+use crate::people::{by_curp, curp};
+use crate::tokens::{citizen, login};
+use crate::world::{book, reason, request_id, ward};
+use access::Login;
+use ledger::words::{InstitutionCode, Role};
+use tonic::Request;
+use uuid::Uuid;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::people_service_client::PeopleServiceClient;
+use wire::v1::{self, RepresentationKind as Kind};
+
+const MOTHER: &str = "XEXA400413MOCXXX0";
+const SON: &str = "XEXA700413HOCXXX0";
+
+fn acting_for<T>(person: Uuid, message: T) -> Request<T> {
+    let mut request = Request::new(message);
+    request.metadata_mut().insert("x-cupo-person", person.to_string().parse().expect("plain"));
+    request
+}
+
+async fn add(by: Asked, present: Uuid, kind: Kind) -> Result<(), String> {
+    let asked = v1::AddRepresentativeRequest {
+        person: by_curp(&curp(MOTHER)),
+        representative: by_curp(&curp(SON)),
+        kind: kind.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let answer = PeopleServiceClient::new(by).add_representative(acting_for(present, asked)).await;
+    answer.map(drop).map_err(|status| reason(&status))
+}
+
+#[tokio::test]
+async fn a_son_books_for_his_mother_from_when_her_clinic_records_it_until_she_ends_it() {
+    let served = Served::new().await;
+    let (mother, hers) = citizen(&served, 8, MOTHER).await;
+    let (son, his) = citizen(&served, 9, SON).await;
+    let desk = |code| {
+        let institution = InstitutionCode::parse(code);
+        served.signed_in(&Login { institution, ..login(17, Role::Desk) })
+    };
+    let feed = v1::FeedAffiliationsRequest {
+        institution_code: "IMB".into(),
+        sequence: 1,
+        lines: vec![v1::AffiliationLine {
+            person: by_curp(&curp(MOTHER)),
+            coverage: v1::Coverage::Active.into(),
+            from_date: "2020-01-01".into(),
+            until_date: String::new(),
+        }],
+        request_id: request_id(),
+        ..Default::default()
+    };
+    PeopleServiceClient::new(desk("IMB")).feed_affiliations(feed).await.expect("it is theirs");
+    let mut bookings = BookingServiceClient::new(his.clone());
+    let bed = || acting_for(mother, book(&ward(HOSPITAL)));
+    assert_eq!(reason(&bookings.book(bed()).await.unwrap_err()), "NOT_YOURSELF");
+    assert_eq!(add(his.clone(), son, Kind::Helper).await, Err("OTHER_ROLE".into()));
+    assert_eq!(add(desk("IMS"), mother, Kind::Helper).await, Err("NOT_YOUR_INSTITUTION".into()));
+    add(desk("IMB"), mother, Kind::Parent).await.expect_err("she is of age");
+    add(desk("IMB"), mother, Kind::Helper).await.expect("she asks for it");
+
+    let name = bookings.book(bed()).await.expect("he helps").into_inner().grants.remove(0).name;
+    let get = v1::GetBookingRequest { name, ..Default::default() };
+    let seen = BookingServiceClient::new(hers.clone()).get_booking(get.clone()).await;
+    let seen = seen.expect("it is hers").into_inner().commitment.expect("it is there");
+    assert_eq!(seen.author.map(|author| author.principal), Some(9));
+    let past = acting_for(mother, v1::WhoSawRequest { person: seen.person, ..Default::default() });
+    let refused = AuditServiceClient::new(his).who_saw(past).await.expect_err("it is hers alone");
+    assert_eq!(reason(&refused), "ONLY_THE_PERSON");
+
+    let end = v1::RemoveRepresentativeRequest {
+        person: by_curp(&curp(MOTHER)),
+        representative: by_curp(&curp(SON)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let (_, stranger) = citizen(&served, 10, "XEXA800413HOCXXX0").await;
+    let refused = PeopleServiceClient::new(stranger).remove_representative(end.clone()).await;
+    assert_eq!(reason(&refused.unwrap_err()), "NOT_YOURSELF");
+    PeopleServiceClient::new(hers).remove_representative(end).await.expect("she may");
+    for asked in [acting_for(mother, get.clone()), Request::new(get)] {
+        assert_eq!(reason(&bookings.get_booking(asked).await.unwrap_err()), "NOT_YOURSELF");
+    }
+}

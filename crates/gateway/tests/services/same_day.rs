@@ -1,0 +1,44 @@
+//! Several visits on one day.
+
+use crate::schedules::{clinic, hour, slots};
+use crate::world::{book, hospital, reason, request_id};
+use wire::v1::{self, Specialty};
+
+const ZONE: &str = "America/Tijuana";
+
+#[tokio::test]
+async fn the_first_day_is_found_on_which_both_fit_in_either_order() {
+    let (world, mut hours) = clinic(ZONE, 8).await;
+    let mut record = v1::FacilityRecord { time_zone: ZONE.into(), ..hospital("BCIMB000010", 1) };
+    let kind = Some(v1::service_kind::Kind::Outpatient(Specialty::Dentistry.into()));
+    let kind = Some(v1::ServiceKind { kind });
+    record.services.push(v1::ServiceRecord { code: "teeth".into(), kind, ..Default::default() });
+    world.import(vec![record]).await;
+    // One slot a day, which ends as the room's first one begins.
+    (hours.service, hours.request_id) = (hours.service.replace("room", "teeth"), request_id());
+    (hours.shifts[0].from_minute, hours.shifts[0].until_minute) = (420, 480);
+    world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    let search = async |others: &[Specialty]| {
+        let need = v1::need::Kind::Outpatient(v1::SlotNeed { specialty: 8, ..Default::default() });
+        let asked = v1::SearchPlacesRequest {
+            need: Some(v1::Need { kind: Some(need), ..Default::default() }),
+            same_day: others.iter().map(|one| i32::from(*one)).collect(),
+            ..Default::default()
+        };
+        world.booking().await.search_places(asked).await.map(|found| found.into_inner().candidates)
+    };
+
+    for at_nine in slots(&world).await.iter().skip(1).step_by(2) {
+        let found = search(&[Specialty::Dentistry]).await.expect("a search").remove(0);
+        let [one, other] = [&found, &found.same_day[0]].map(|one| one.start_time.expect("a slot"));
+        assert_eq!((&found.place, hour(ZONE, Some(one))), (&at_nine.name, 9));
+        assert_eq!(one.seconds - other.seconds, 2 * 3_600);
+        world.booking().await.book(book(&found.place)).await.expect("it is free");
+    }
+    assert_eq!(search(&[]).await.expect("a search").len(), 1, "8:00 is free");
+    for others in [Specialty::Dentistry, Specialty::Paediatrics] {
+        assert_eq!(search(&[others]).await.expect("a search"), []);
+    }
+    let refused = search(&[Specialty::Dentistry; 4]).await.expect_err("they are too many");
+    assert_eq!(reason(&refused), "INVALID_ARGUMENT");
+}

@@ -1,0 +1,100 @@
+//! Acting for a child, a parent or a ward: the citizen's own pages, under `for-KEY/`.
+
+use super::credential;
+use crate::failure::{Answer, Failure};
+use crate::fields::Fields;
+use crate::representatives::{self as told, key};
+use crate::visit::Visit;
+use crate::{forms, frame, sign_in};
+use maud::{Markup, html};
+use terminal::catalogue;
+use uuid::Uuid;
+use wire::v1::RepresentationKind;
+
+catalogue! {
+    /// What is said of acting for another.
+    Text {
+        Title: "Mi familia" | "My family";
+        Whom: "¿Para quién es la cita?" | "Who is the appointment for?";
+        Me: "Para mí" | "For me";
+        Another: "Es para otra persona" | "It is for somebody else";
+        Theirs: "Sus citas" | "Their appointments";
+        How: "Para pedir citas por un hijo, tu madre u otra persona, ve una vez a la ventanilla de \
+              su clínica con las dos CURP y tu identificación. Por un hijo lleva su acta de \
+              nacimiento; un adulto va contigo. Necesitas una cuenta verificada."
+            | "To book for a child, your mother or anybody else, go once to their clinic's counter \
+               with both CURPs and your identification. For a child bring the birth certificate; \
+               an adult comes with you. You need a verified account.";
+        ForOthers: "Por quién actúas" | "For whom you act";
+        ForYou: "Quién actúa por ti" | "Who acts for you";
+        Nobody: "Nadie." | "Nobody.";
+        Ended: "No representas a esa persona, o ya no. Pregunta en la ventanilla de su clínica."
+            | "You do not represent that person, or no longer. Ask at their clinic's counter.";
+    }
+}
+
+/// Pages about the visitor's own login. Another's credential would let them sign in as the other.
+const OWN: [&str; 5] = ["credential", "code.png", "family", "dismiss", "whom"];
+
+/// Makes a visit one for whom its path names; says whether its page can be for another.
+pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
+    let found = visit.caller.represents.iter().find(|one| key(one) == visit.whom).cloned();
+    let found = found.ok_or_else(|| Failure::Wrong(visit.say(Text::Ended).to_owned()))?;
+    visit.acting = Some(told::person(visit, &found));
+    visit.present = Uuid::from_slice(&found.person).unwrap_or_default().into();
+    // A helper's word is no permission, like that of an account that nobody has verified.
+    visit.caller.verified = found.kind() != RepresentationKind::Helper;
+    visit.caller.person = found.person;
+    visit.caller.represents.clear();
+    Ok(!OWN.contains(&visit.page.as_str()))
+}
+
+/// Whether a page is of use to who acts for another.
+pub fn is_offered(visit: &Visit<'_>, page: &str) -> bool {
+    !OWN.contains(&page) && (visit.caller.verified || page == "waiting")
+}
+
+/// A link to a page of each one for whom they act.
+pub fn links(visit: &Visit<'_>, page: &str) -> Vec<(String, String)> {
+    let all = visit.caller.represents.iter();
+    all.map(|one| (told::person(visit, one), format!("for-{}/{page}", key(one)))).collect()
+}
+
+/// The first question, for those who act for somebody.
+pub async fn whom(visit: &Visit<'_>) -> Answer {
+    let mut all = vec![(visit.say(Text::Me).to_owned(), "book".to_owned())];
+    all.extend(links(visit, "book"));
+    let body = html! { (forms::choices(all)) p.hint { (visit.say(Text::How)) } };
+    visit.page(visit.say(Text::Whom), body)
+}
+
+/// For whom they act, and who acts for them.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    let for_you = credential::person(visit).await?.representatives;
+    // That read has everything acknowledged, and so has this one after it.
+    let for_others = sign_in::caller(visit, &visit.token).await?.represents;
+    let list = |title: Text, cards: Vec<Markup>| {
+        html! {
+            h2 { (visit.say(title)) }
+            @if cards.is_empty() { p { (visit.say(Text::Nobody)) } }
+            @for card in cards { (card) }
+        }
+    };
+    let card = |title: String, one| told::card(visit, &title, one, Fields::default());
+    let others = for_others.iter().map(|one| card(told::person(visit, one), one));
+    let own = for_you.iter().map(|one| card(told::representative(visit, one), one));
+    let body = html! {
+        p { (visit.say(Text::How)) }
+        (list(Text::ForOthers, others.collect()))
+        (list(Text::ForYou, own.collect()))
+    };
+    visit.page(visit.say(Text::Title), body)
+}
+
+/// Ends one of either kind.
+pub async fn dismiss(visit: &Visit<'_>) -> Answer {
+    let mut all = credential::person(visit).await?.representatives;
+    all.extend_from_slice(&visit.caller.represents);
+    told::dismiss(visit, &all).await?;
+    frame::see("family")
+}

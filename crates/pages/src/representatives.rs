@@ -1,0 +1,78 @@
+//! Who acts for whom, as citizens and desks are told and end it. The register has no names.
+
+use crate::calls::numbered;
+use crate::failure::Failure;
+use crate::fields::Fields;
+use crate::visit::Visit;
+use crate::{card, forms};
+use calendar::LocalDate;
+use client::records;
+use maud::{Markup, html};
+use sha2::{Digest, Sha256};
+use terminal::catalogue;
+use wire::v1::{self, RepresentationKind as Kind};
+
+catalogue! {
+    Text {
+        Child: "Tu hija o hijo" | "Your child";
+        Ward: "La persona bajo tu tutela" | "Your ward";
+        Helped: "La persona a quien ayudas" | "The person whom you help";
+        Born: "{}, que nació en {}" | "{}, born in {}";
+        Marked: "{} (clave {})" | "{} (code {})";
+        Ends: "Termina el {}." | "It ends on {}.";
+        End: "Terminar la representación" | "End the representation";
+        Sure: "Sí, terminarla. Para reanudarla hay que ir a la ventanilla"
+            | "Yes, end it. It can be resumed at the counter alone";
+    }
+}
+
+/// What stands for the two in an address; without both of their numbers it names nobody.
+pub fn key(one: &v1::Representation) -> String {
+    let digest = Sha256::digest([&one.representative[..], &one.person].concat());
+    digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// The person, as their representative knows them.
+pub fn person(visit: &Visit<'_>, one: &v1::Representation) -> String {
+    let who = visit.say(match one.kind() {
+        Kind::Parent => Text::Child,
+        Kind::Guardian => Text::Ward,
+        Kind::Helper | Kind::Unspecified => Text::Helped,
+    });
+    let who = match one.birth_year {
+        0 => who.to_owned(),
+        year => visit.fill(Text::Born, &[&who, &year]),
+    };
+    visit.fill(Text::Marked, &[&who, &card::mark(&one.person)])
+}
+
+/// The representative, as the person or a desk knows them.
+pub fn representative(visit: &Visit<'_>, one: &v1::Representation) -> String {
+    let kind = visit.title(records::representation_kind(one.kind));
+    visit.fill(Text::Marked, &[&kind, &card::mark(&one.representative)])
+}
+
+/// One of them under a title, with the form `dismiss` that ends it.
+pub fn card(visit: &Visit<'_>, title: &str, one: &v1::Representation, fields: Fields) -> Markup {
+    let until = LocalDate::parse(&one.until_date).map(|day| visit.day(day)).unwrap_or_default();
+    html! { div.card {
+        p { strong { (title) } br; (visit.fill(Text::Ends, &[&until])) }
+        details {
+            summary { (visit.say(Text::End)) }
+            (forms::button("dismiss", fields.with("key", key(one)), visit.say(Text::Sure)))
+        }
+    } }
+}
+
+/// Ends the one of these that the form names, unless it has ended.
+pub async fn dismiss(visit: &Visit<'_>, all: &[v1::Representation]) -> Result<(), Failure> {
+    let Some(one) = all.iter().find(|one| key(one) == visit.fields.text("key")) else {
+        return Ok(());
+    };
+    let (person, representative) = (numbered(&one.person), numbered(&one.representative));
+    change!(
+        visit,
+        People.remove_representative(RemoveRepresentativeRequest { person, representative })
+    )
+    .map(drop)
+}
