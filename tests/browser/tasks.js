@@ -303,6 +303,80 @@ export const tasks = {
     await ward.chooses("Quitar", 'li:has-text("cerrado")');
   },
 
+  async "a clinic keeps tickets, and exchanges two appointments"({ ward, demo }) {
+    await ward.opens("/web/ward/services");
+    await ward.chooses(/./, ".choices");
+    const service = new URL(ward.page.url()).searchParams.get("service");
+    await ward.unfolds("Cuotas");
+    const shift = { days: "domingo", from: "03:00", to: "04:00", minutes: "20", walk_in: "2" };
+    for (const [name, value] of Object.entries(shift))
+      await ward.page.fill(`[name=${name}]`, value);
+    await ward.enters();
+    await ward.page.fill("#overbooking", "15");
+    await ward.enters();
+    await ward.sees("fichas: 2", "ward-quotas");
+    assert.equal(await ward.page.inputValue("#overbooking"), "15");
+    await ward.chooses("Quitar", 'li:has-text("03:00")');
+
+    const { slots } = await demo.call("desk", `${service}/slots?consistency.linearizable=true`);
+    const both = [];
+    for (const { name } of slots.slice(-2))
+      both.push(
+        ...(await demo.call("desk", "bookings", { legs: [{ candidates: [{ name }] }] })).grants,
+      );
+    await ward.opens("/web/ward/day");
+    await ward.page.fill("#id", both[0].id);
+    await ward.enters();
+    await ward.sees("Intercambiar con", "ward-booking");
+    await ward.page.fill("#other", both[1].id);
+    await ward.enters();
+    await ward.sees("¿Intercambiar", "ward-exchange");
+    await ward.chooses("Sí, intercambiarlas");
+    await ward.sees("avisa a las dos", "ward-exchanged");
+    await ward.chooses(`El folio ${both[0].id} `);
+    assert.equal((await booking(demo, ward.id())).place, both[1].place);
+  },
+
+  async "a desk books a teleconsultation with a room, falls back, and books a series"({
+    desk,
+    demo,
+  }) {
+    await desk.opens("/web/desk/");
+    await desk.chooses("Persona sin identificar");
+    await desk.enters("teleconsulta medicina general");
+    await desk.chooses("con consultorio aquí");
+    const asked = new URL(desk.page.url()).searchParams;
+    const { facility } = await demo.call("desk", (await demo.call("desk", "caller")).facility);
+    const room = facility.services.findLast((/** @type {any} */ one) => one.kind.outpatient).name;
+    const days = "MON TUES WEDNES THURS FRI SATUR SUN".split(" ");
+    const weekdays = days.map((day) => `WEEKDAY_${day}DAY`);
+    const shifts = [{ weekdays, slotMinutes: 5, capacity: 2, onHolidays: true }];
+    const hours = { shifts, horizonDays: 14, strand: true };
+    const contact = { videoLink: "https://video.example/{room}", telephone: "951 555 0100" };
+    await demo.call("ward", `${room}/schedule:publish`, hours);
+    const remote = `${asked.get("service")}/schedule:publish`;
+    await demo.call("operator", remote, { ...hours, ...contact });
+    /** Chooses the slot that begins so many slots from now. @param {number} slots */
+    const ahead = (slots) =>
+      desk.opens(`/web/desk/several?${asked}&start=${(Math.ceil(Date.now() / 3e5) + slots) * 3e8}`);
+
+    await ahead(1);
+    await desk.sees("Desde esta unidad", "desk-several");
+    await desk.page.selectOption("#room", { index: 1 });
+    await desk.chooses("Apartar todo junto");
+    await desk.chooses("Dice que sí");
+    await desk.sees("Entrar a la videollamada", "desk-remote");
+    await desk.chooses("Hacerla por teléfono");
+    await desk.sees(/La consulta es por teléfono.*951 555 0100/);
+    assert.equal((await booking(demo, desk.id())).jointCount, 2);
+
+    await ahead(24);
+    await desk.page.fill("[name=days]", "lun-dom");
+    await desk.page.fill("[name=count]", "3");
+    await desk.enters();
+    await desk.sees("Citas reservadas: 3 de 3", "desk-series");
+  },
+
   async "the operations room sees what is late, and whose it is"({ desk, operator }) {
     await operator.opens("/web/operator/");
     await operator.sees("El sistema reserva");

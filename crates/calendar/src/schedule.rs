@@ -5,7 +5,9 @@ use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX};
 use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
 };
-use ledger::words::{AgendaShape, Day, Horizon, Moment, Offset, Opening, Schedule, Shift};
+use ledger::words::{
+    AgendaShape, Day, Horizon, Moment, Offset, Opening, Schedule, Session, Sessions, Shift,
+};
 
 /// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
 const LAST_WEEK: u8 = 1 << 4;
@@ -56,6 +58,35 @@ fn extend(
     horizon.offsets.extend(offsets(zone, from, horizon.until));
     horizon.offsets.dedup_by_key(|offset| offset.seconds);
     Ok((horizon, AgendaShape::of(slots)))
+}
+
+/// The sessions between two moments that have quotas or may be overbooked, if there are any.
+///
+/// # Errors
+/// When they lie outside the years that are understood.
+pub fn sessions(
+    schedule: &Schedule,
+    zone: Zone,
+    from: Moment,
+    until: Moment,
+) -> Result<Option<Sessions>, PatternError> {
+    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
+    for shift in schedule.shifts.iter().filter(|one| overbooking > 0 || one.quotas.0.is_some()) {
+        for day in (first.saturating_sub(1)..=last).map(Day).filter(|day| is_held(shift, *day)) {
+            list.push(Session {
+                from: at(zone, day, shift.from_minute)?,
+                until: at(zone, day, end(shift.from_minute, shift.until_minute))?,
+                step_seconds: 60
+                    * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
+                quotas: shift.quotas.0.unwrap_or_default(),
+            });
+        }
+    }
+    list.retain(|one| one.from.max(from) < one.until.min(until));
+    list.sort_unstable_by_key(|one| one.from);
+    list.dedup_by(|next, one| next.from < one.until);
+    Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
 }
 
 /// What clocks show from one moment to another, also on days without slots: somebody may still be

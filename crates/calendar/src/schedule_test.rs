@@ -17,6 +17,7 @@ const DAILY: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: true,
+    quotas: ledger::words::Added(None),
 };
 const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
 

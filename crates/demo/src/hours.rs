@@ -6,17 +6,20 @@
 use super::founding::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
 use client::{Asked, ClientError, Session};
-use ledger::words::Moment;
+use ledger::words::{Moment, ServiceKind};
 use nation::{Establishment, Nation};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use terminal::tell;
 use tokio_util::sync::CancellationToken;
 use wire::v1::capacity_service_client::CapacityServiceClient;
-use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Shift};
+use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 
 /// The pause between two clinics, which leaves a small machine to the desks.
 const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
+
+/// One slot of each session for each quota; the shortest has eight.
+const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 1, app: 1, first_visit: 1, follow_up: 1 };
 
 /// Publishes the hours of a nation that was founded at this moment, one clinic after another.
 pub async fn publish(
@@ -61,11 +64,21 @@ async fn of_clinic(
     for known in known.await?.schedules {
         services.remove(&known.service);
     }
-    for (service, shifts) in services {
+    for (service, mut shifts) in services {
+        let mut all = one.record.services.iter();
+        let found = all.find(|found| found.code.as_str() == client::records::code(&service));
+        let is_remote = found
+            .is_some_and(|found| matches!(found.profile.kind, ServiceKind::Teleconsultation(_)));
+        for shift in shifts.iter_mut().filter(|_| !is_remote) {
+            shift.quotas = Some(QUOTAS);
+        }
         let request = PublishScheduleRequest {
             service,
             shifts,
             horizon_days: Some(AGENDA_DAYS.into()),
+            overbooking_max_percent: Some(10),
+            video_link: is_remote.then(|| "https://video.example/{room}".to_owned()),
+            telephone: is_remote.then(|| "55 0000 0000".to_owned()),
             request_id: uuid::Uuid::now_v7().to_string(),
             ..Default::default()
         };

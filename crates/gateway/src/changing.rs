@@ -51,6 +51,7 @@ changing! {
     BookRequest,
     BookSeriesRequest,
     ConfirmAttendanceRequest,
+    SetModalityRequest,
     JoinWaitingListRequest,
     LeaveWaitingListRequest,
     ConfirmHoldRequest,

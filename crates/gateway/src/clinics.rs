@@ -4,50 +4,22 @@
 //! It remembers nothing but where to look next. The ledger refuses what is proposed twice, so a
 //! crash or a new leader does no harm, and days that were missed are opened together.
 
-use crate::edge::Edge;
 use crate::limits::{
     CLINIC_ACTS_AT_ONCE, CLINIC_TRIALS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL,
-    PROPOSAL_TIMEOUT, WAITER_APART_SECONDS, WAITER_SLOTS_TRIED, WAKING_HOURS,
+    WAITER_APART_SECONDS, WAITER_SLOTS_TRIED, WAKING_HOURS,
 };
+use crate::rounds::Rounds;
 use crate::slots::zone_of;
 use ledger::acts::{LeaveWaiting, OfferPlace, RollSchedule};
-use ledger::words::{Ending, Moment, Place, Service, ServiceId, SlotId, Status, Waiter};
-use ledger::{Act, Command, Outcome, View};
-use replica::Role;
-use std::sync::Arc;
+use ledger::words::{
+    Added, Booker, Ending, Moment, Place, Service, ServiceId, SlotId, Status, Waiter,
+};
+use ledger::{Act, View};
 use std::time::Duration;
 
-/// Sees to clinics until the node stops.
-pub(crate) async fn run(edge: Arc<Edge>) {
-    let mut closing = edge.closing.clone();
-    let (mut next, mut pause) = (ServiceId(0), CLINICS_INTERVAL);
-    loop {
-        tokio::select! {
-            () = tokio::time::sleep(pause) => {}
-            _ = closing.wait_for(|closing| *closing) => return,
-        }
-        pause = CLINICS_INTERVAL;
-        if edge.replica.status().role != Role::Leader {
-            continue;
-        }
-        let view = edge.replica.view();
-        let now = edge.now(&view);
-        let looked = tokio::task::spawn_blocking(move || look(&view, next, now));
-        let Ok((found, after)) = looked.await else { continue };
-        next = after;
-        if found.is_empty() {
-            continue;
-        }
-        let until = tokio::time::Instant::now() + PROPOSAL_TIMEOUT;
-        match edge.replica.propose(found.into_iter().map(Command::natural).collect(), until).await {
-            Ok(all) if all.iter().any(|one| matches!(one.outcome, Outcome::Done(_))) => {
-                pause = Duration::ZERO;
-            }
-            Ok(_) => {}
-            Err(error) => tracing::debug!(%error, "clinics wait for the next round"),
-        }
-    }
-}
+/// The worker.
+pub(crate) const CLINICS: Rounds<ServiceId> =
+    Rounds { first: ServiceId(0), look, idle: CLINICS_INTERVAL, busy: Duration::ZERO };
 
 /// What is due at the next services, and where to go on. What would be refused is not proposed: it
 /// would fill the log round after round.
@@ -71,22 +43,29 @@ fn roll(view: &View, id: ServiceId, service: &Service, now: Moment) -> Option<Ac
     let zone = zone_of(view, service).ok()?;
     let (horizon, shapes) =
         calendar::schedule::roll(&known.schedule, zone, now, &known.horizon).ok()?;
-    Some(Act::RollSchedule(RollSchedule { service: id, version: known.version, horizon, shapes }))
+    let from = known.horizon.until.max(now);
+    let sessions = calendar::schedule::sessions(&known.schedule, zone, from, horizon.until).ok()?;
+    let (version, sessions) = (known.version, Added(sessions));
+    Some(Act::RollSchedule(RollSchedule { service: id, version, horizon, shapes, sessions }))
 }
 
 /// What may be done for those who wait for a service, in their order.
 fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Act> {
-    let (mut acts, free) = (Vec::new(), std::cell::LazyCell::new(|| free(view, service, now)));
+    // What is free for staff, and for the public.
+    let (mut acts, mut known) = (Vec::new(), [None, None]);
     for waiter in service.waiters() {
         let person = waiter.person;
-        if view.waits_in_vain(service, waiter, now) {
+        if view.waits_in_vain(id, waiter, now) {
             acts.push(Act::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.opens(id) < waiter.latest && view.held_for(waiter, now).is_none() {
             let last = waiter.hold.map(|hold| view.commitment(hold).map(|known| known.status));
             // One night would use up all offers of somebody who sleeps.
             let was_silent = last.is_some_and(|last| last != Some(Status::Ended(Ending::Released)));
             if !(was_silent && is_night(view, service, now)) {
-                let places = suiting(view, waiter, &free, now).into_iter();
+                let booker = view.booker(Some(waiter.author), None);
+                let free = known[usize::from(booker.is_public)]
+                    .get_or_insert_with(|| free(view, service, booker, now));
+                let places = suiting(view, waiter, free, now).into_iter();
                 acts.extend(places.map(|place| Act::OfferPlace(OfferPlace { place, person })));
             }
         }
@@ -116,13 +95,68 @@ fn suiting(view: &View, waiter: &Waiter, free: &[(Moment, Place)], now: Moment) 
     apart.chain(close).take(WAITER_SLOTS_TRIED).map(|(_, place)| *place).collect()
 }
 
-/// The slots of a service that have room, by time.
-fn free(view: &View, service: &Service, now: Moment) -> Vec<(Moment, Place)> {
+/// The slots of a service that have room for somebody, by time.
+fn free(view: &View, service: &Service, booker: Booker, now: Moment) -> Vec<(Moment, Place)> {
     let mut free = Vec::new();
     for &agenda in service.agendas.iter() {
-        let open = view.agenda(agenda).into_iter().flat_map(|known| known.open(now, Moment::MAX));
+        let Some(known) = view.agenda(agenda) else { continue };
+        let open = known.open(now, Moment::MAX).filter(|slot| known.is_for(slot.0, booker, now));
         free.extend(open.map(|(index, start, _)| (start, Place::Slot(SlotId { agenda, index }))));
     }
     free.sort_unstable();
     free
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::acts::{
+        JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel, Release,
+    };
+    use ledger::words::{
+        AgendaShape, Author, CommitmentId, FeatureLevel, Institution, Opening, PersonId, Role,
+        ServiceKind, Specialty, Text,
+    };
+    use ledger::{Command, Outcome};
+
+    /// So many hours after a midnight in Mexico City.
+    fn at(hour: u64) -> Moment {
+        Moment::from_seconds(20_850 * 86_400 + (6 + hour) * 3_600)
+    }
+
+    fn apply(view: &mut View, hour: u64, acts: Vec<Act>) {
+        let author = Some(Author { principal: 1, role: Role::Operator });
+        for act in acts {
+            let command = Command { author, ..Command::natural(act) };
+            let done = view.apply(at(hour), &[command], &mut Vec::new());
+            assert!(matches!(done[0].outcome, Outcome::Done(_)), "{done:?}");
+        }
+    }
+
+    #[test]
+    fn who_left_an_offer_unanswered_gets_no_other_at_night() {
+        let room = PutService::new("room", ServiceKind::Outpatient(Specialty(1)));
+        let clinic = PutFacility::example("OCIMB000011", vec![room]);
+        let (code, name) = (clinic.profile.institution, Text::new("IMB").expect("it is short"));
+        let (service, person) = (ServiceId(0), PersonId(std::num::NonZeroU128::MIN));
+        let slots =
+            [80, 81].map(|hour| Opening { start: at(hour), end: at(hour + 1), capacity: 1 });
+        let founding = vec![
+            Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
+            Act::PutInstitution(PutInstitution { code, institution: Institution { name } }),
+            Act::PutFacility(clinic),
+            Act::PublishAgenda(PublishAgenda { service, shape: AgendaShape::of(slots)[0] }),
+            Act::JoinWaiting(JoinWaiting { service, person, earliest: at(0), latest: at(99) }),
+        ];
+        let mut view = View::new(1);
+        apply(&mut view, 18, founding);
+        let offers = |view: &View, hour| look(view, service, at(hour)).0;
+        let first = offers(&view, 18);
+        apply(&mut view, 18, first);
+        assert_eq!([20, 21, 24 + 7, 24 + 8].map(|hour| offers(&view, hour).len()), [1, 0, 0, 1]);
+
+        let release = Release { commitment: CommitmentId(0), fencing: view.revision() };
+        apply(&mut view, 18, vec![Act::Release(release)]);
+        assert_eq!(offers(&view, 21).len(), 1, "they did answer");
+    }
 }

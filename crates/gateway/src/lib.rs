@@ -34,6 +34,7 @@ mod relation;
 mod relation_test;
 mod review;
 mod rights;
+mod rounds;
 mod scan;
 mod search;
 mod serve;

@@ -196,6 +196,11 @@ pub(crate) const WAITER_APART_SECONDS: u64 = 6 * 3_600;
 /// The local hours in which somebody who left an offer unanswered gets the next one.
 pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;
 
+/// How long before a teleconsultation its link and number are told: time to try the camera.
+pub(crate) const CONNECT_EARLY_SECONDS: u64 = 15 * 60;
+/// How long after its end they still are: consultations run late.
+pub(crate) const CONNECT_LATE_SECONDS: u64 = 3_600;
+
 /// Appointments that a change of hours names: what fits into the 4 MiB that clients take.
 pub(crate) const AFFECTED_MAX: usize = 10_000;
 

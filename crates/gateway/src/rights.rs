@@ -96,7 +96,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (FACILITY, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
         (FACILITY, &["DisputeBooking"]),
         (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
-        (STAFF, &["CorrectBooking", "ExchangeBookings", "StreamBookings"]),
+        (STAFF, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
         (RECORDS, &["GetBooking", "ListBookingHistory", "GetStrandedBookings"]),
         (IN_HAND, &["ListBookings"]),
     ]),

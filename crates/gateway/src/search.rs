@@ -7,7 +7,7 @@ use crate::limits::{CANDIDATES_DEFAULT, DAYS_TOLD_MAX};
 use crate::relation::Touched;
 use crate::slots::{self, Suiting};
 use calendar::Hours;
-use ledger::words::{Moment, NeedKind, Place, Purpose, Role};
+use ledger::words::{Booker, Moment, NeedKind, Place, Purpose, Role};
 use ledger::{Crossroad, Seeker, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX};
 use router::{Candidate, Cost, Exclusion, Query, Ranking, Suits};
@@ -37,7 +37,7 @@ impl Edge {
         if let Some(person) = request::person("person", &asked.person)? {
             self.own(call, view, &Touched::Patient(person))?;
         }
-        self.search(view, &asked).await
+        self.search(view, &asked, slots::booker(view, call, author)).await
     }
 
     /// Places for a need, cheapest first.
@@ -45,9 +45,10 @@ impl Edge {
         &self,
         view: &Arc<View>,
         asked: &v1::SearchPlacesRequest,
+        booker: Booker,
     ) -> Result<v1::SearchPlacesResponse, Complaint> {
         let now = self.now(view);
-        let query = query(view, asked, now)?;
+        let query = Query { booker, ..query(view, asked, now)? };
         let detail = detail(asked.view)?;
         known(view, &query.seeker, now)?;
         let atlas = self.map.of(view).await;
@@ -91,7 +92,8 @@ fn days(
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else { return Vec::new() };
     let hours = slots::hours(asked.hours.as_ref()).ok().flatten().unwrap_or(Hours::ALL);
     let limit = usize::try_from(asked.days).unwrap_or_default().max(1);
-    slots::free_days(view, found.service, &hours, [earliest.max(now), latest], limit).0
+    let window = [earliest.max(now), latest];
+    slots::free_days(view, found.service, &hours, window, limit, (query.booker, now)).0
 }
 
 /// Whether somebody is there for whom to look: a search that leaves everything out would not say
@@ -218,6 +220,7 @@ fn candidate(view: &View, found: &Candidate, now: Moment) -> v1::Candidate {
         time_zone: text(profile.map(|profile| &*profile.zone)),
         position: profile.map(|profile| place::position_message(profile.position)),
         cost: Some(cost(&found.cost)),
+        quota: wire::agenda::quota(view, found.place),
         basis: found.basis.map_or(0, |basis| basis as i32),
         ..v1::Candidate::default()
     }

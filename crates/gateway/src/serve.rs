@@ -179,8 +179,8 @@ impl Gateway {
         let mut workers = JoinSet::new();
         if self.edge.settings.dispatch {
             workers.spawn(crate::dispatch::run(Arc::clone(&self.edge)));
-            workers.spawn(crate::clinics::run(Arc::clone(&self.edge)));
-            workers.spawn(crate::review::run(Arc::clone(&self.edge)));
+            workers.spawn(crate::clinics::CLINICS.run(Arc::clone(&self.edge)));
+            workers.spawn(crate::review::REVIEW.run(Arc::clone(&self.edge)));
         }
         let Settings { connections_max, door, .. } = &self.edge.settings;
         let incoming = connections(listener, *connections_max, door.clone());

@@ -1,8 +1,9 @@
 //! Which slots suit somebody, and the next days on which a service has room.
 
+use crate::admission::Call;
 use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
 use ledger::View;
-use ledger::words::{Agenda, AgendaId, Moment, Place, Service, ServiceId, SlotId};
+use ledger::words::{Agenda, AgendaId, Author, Booker, Moment, Place, Service, ServiceId, SlotId};
 use router::Suits;
 use router::limits::SLOTS_LOOKED_AT_MAX;
 use std::sync::{Mutex, PoisonError};
@@ -15,6 +16,22 @@ use wire::{FieldError, Problem, names, time, v1};
 pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
     let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
     zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
+}
+
+/// What a caller who asks as this author is to quotas.
+pub(crate) fn booker(view: &View, call: &Call, author: Option<Author>) -> Booker {
+    view.booker(author, call.who.facility.and_then(|code| view.resolve(&code)))
+}
+
+/// When the first slot of a service begins that somebody can still book: at its counter that may be
+/// in the past.
+pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Moment) -> Moment {
+    let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
+    let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
+        let agenda = view.agenda(*id)?;
+        agenda.open(Moment::ZERO, now).find(|(index, ..)| agenda.closes(*index, booker) > now)
+    });
+    begun.map(|(_, start, _)| start).min().unwrap_or(now)
 }
 
 /// Which days and hours suit; all where nobody says.
@@ -102,6 +119,7 @@ pub(crate) fn free_days(
     hours: &Hours,
     [earliest, latest]: [Moment; 2],
     limit: usize,
+    (booker, now): (Booker, Moment),
 ) -> (Vec<v1::FreeDay>, Option<Moment>) {
     let Some(service) = view.service(id) else { return Default::default() };
     let facility = view.facility(service.facility);
@@ -117,7 +135,8 @@ pub(crate) fn free_days(
         let (mut free, mut first) = (0, None::<(Moment, SlotId)>);
         for (id, agenda) in &agendas {
             looked_at += agenda.shape.between(stretch.from, stretch.until);
-            for (index, start, places) in agenda.open(stretch.from, stretch.until) {
+            for (index, start, _) in agenda.open(stretch.from, stretch.until) {
+                let places @ 1.. = agenda.left_for(index, booker, now) else { continue };
                 free += u32::from(places);
                 let slot = (start, SlotId { agenda: *id, index });
                 first = Some(first.map_or(slot, |first| first.min(slot)));

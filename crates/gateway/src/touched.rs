@@ -28,7 +28,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         service service: PutSchedule RollSchedule;
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel Transfer Correct DecideBooking;
-        booking commitment: AttachEnvelope ShredEnvelope Attend;
+        booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
         // What happens at a facility is its own to say, whoever booked.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral CloseReferral ReturnReferral;

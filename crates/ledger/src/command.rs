@@ -10,8 +10,8 @@ use crate::acts::{
     PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutSchedule,
     RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
     ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking, RevokeConsent,
-    RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral, UnlinkPerson,
-    WithdrawAgenda,
+    RollSchedule, SetIntake, SetModality, ShredEnvelope, Tell, Transfer, TriageReferral,
+    UnlinkPerson, WithdrawAgenda,
 };
 use crate::words::{Added, Author, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
 
@@ -211,4 +211,6 @@ pub enum Act {
     OfferPlace(OfferPlace) = 115,
     /// Book several visits at one service.
     BookSeries(BookSeries) = 116,
+    /// Hold a teleconsultation in another way.
+    SetModality(SetModality) = 117,
 }

@@ -63,6 +63,28 @@ pub const EXCEPTIONS_PER_SCHEDULE_MAX: usize = 256;
 /// 52,704.
 pub const SLOTS_PER_SCHEDULE_MAX: u64 = 65_536;
 
+/// How long before a session's first slot its counter opens, in seconds.
+pub const COUNTER_OPENS_SECONDS: u64 = 3_600;
+
+/// A pause between two slots that ends a session, in seconds.
+pub const SESSION_PAUSE_SECONDS: u32 = 3_600;
+
+/// How long after its end a slot can be booked at the counter at most, in seconds: some services
+/// never close.
+pub const COUNTER_LATE_SECONDS_MAX: u64 = 12 * 3_600;
+
+/// Extra places for every hundred. With them the largest slot is still counted in a byte.
+pub const OVERBOOKING_PERCENT_MAX: u8 = 20;
+
+/// No-shows are counted against at least so many visits: the first few say little.
+pub const ATTENDANCE_VISITS_MIN: u32 = 50;
+
+/// At so many visits the counts are halved, so that they follow the recent ones.
+pub const ATTENDANCE_VISITS_MAX: u32 = 1_000;
+
+/// Bytes of the link or the telephone number of a teleconsultation.
+pub const CONTACT_BYTES_MAX: usize = 200;
+
 /// Changes of the clock within a horizon. A year has two.
 pub const OFFSETS_MAX: usize = 32;
 

@@ -2,8 +2,8 @@
 
 use crate::ledger::Ledger;
 use crate::words::{
-    Commitment, CommitmentId, Moment, PersonId, Place, Service, ServiceClass, ServiceId, Status,
-    Vacancy, Waiter,
+    Author, Booker, Commitment, CommitmentId, FacilityId, Moment, PersonId, Place, Service,
+    ServiceClass, ServiceId, Status, Vacancy, Waiter,
 };
 use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
@@ -33,6 +33,23 @@ impl Ledger {
     /// The live holds and bookings of somebody, under all of their numbers.
     pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.state().owned_by(person)
+    }
+
+    /// What somebody who works at this facility is to quotas.
+    #[must_use]
+    pub fn booker(&self, author: Option<Author>, office: Option<FacilityId>) -> Booker {
+        self.state().booker(author, office)
+    }
+
+    /// What was granted with a commitment and is at its time, itself included.
+    pub fn sides(&self, id: CommitmentId) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
+        self.state().sides(id)
+    }
+
+    /// The first of these sides that is a teleconsultation.
+    #[must_use]
+    pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
+        self.state().specialist(id)
     }
 
     /// Services of a class that have room: a free bed, or slots at all.
@@ -86,7 +103,7 @@ impl Ledger {
 
     /// Whether nothing is held for somebody who waits, and nothing more can be.
     #[must_use]
-    pub fn waits_in_vain(&self, service: &Service, waiter: &Waiter, now: Moment) -> bool {
+    pub fn waits_in_vain(&self, service: ServiceId, waiter: &Waiter, now: Moment) -> bool {
         self.state().waits_in_vain(service, waiter, now)
     }
 }

@@ -155,6 +155,12 @@ pub enum Refusal {
         /// When it would begin.
         1 one starts: Moment,
     },
+    /// The slot is kept for another channel or kind of visit.
+    72 OtherQuota,
+    /// The appointments are at different services, or at the same time.
+    73 NotExchangeable,
+    /// The booking is no teleconsultation.
+    74 NotRemote,
 
     // Commitments.
     /// No such commitment was ever granted.

@@ -1,7 +1,10 @@
 //! What happens at a service with appointments.
 
-use crate::words::{AgendaId, CommitmentId, Horizon, PersonId, ServiceId, Timetable, Waiter};
+use crate::words::{
+    AgendaId, CommitmentId, Horizon, Modality, PersonId, ServiceId, Sessions, Timetable, Waiter,
+};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// What happened at a service with appointments.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -57,19 +60,44 @@ pub enum Scheduled {
         /// Who.
         person: PersonId,
     },
+    /// Slots have other quotas, or are overbooked by another share.
+    QuotasSet {
+        /// Of which agenda.
+        agenda: AgendaId,
+        /// Its sessions; none where all slots are plain.
+        sessions: Option<Arc<Sessions>>,
+    },
+    /// Of the slots that its hours no longer have, these are closed by hand.
+    KeptClosed {
+        /// Of which agenda.
+        agenda: AgendaId,
+        /// All of them, in order.
+        slots: Vec<u16>,
+    },
+    /// A teleconsultation is held in another way.
+    ModalitySet {
+        /// The specialist's booking.
+        commitment: CommitmentId,
+        /// In which.
+        modality: Modality,
+    },
 }
 
 impl Scheduled {
     /// The commitment it is about.
     pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
         match self {
-            Self::Attending { commitment } => Some(*commitment),
+            Self::Attending { commitment } | Self::ModalitySet { commitment, .. } => {
+                Some(*commitment)
+            }
             Self::PlaceOffered { waiter, .. } => waiter.hold,
             Self::Put { .. }
             | Self::Rolled { .. }
             | Self::SlotsDropped { .. }
             | Self::Waiting { .. }
-            | Self::Left { .. } => None,
+            | Self::Left { .. }
+            | Self::QuotasSet { .. }
+            | Self::KeptClosed { .. } => None,
         }
     }
 
@@ -81,7 +109,10 @@ impl Scheduled {
             Self::Put { .. }
             | Self::Rolled { .. }
             | Self::SlotsDropped { .. }
-            | Self::Attending { .. } => None,
+            | Self::Attending { .. }
+            | Self::QuotasSet { .. }
+            | Self::KeptClosed { .. }
+            | Self::ModalitySet { .. } => None,
         }
     }
 }

@@ -45,6 +45,10 @@ pub struct Booking {
     pub it: v1::Commitment,
     /// Where it is.
     pub at: v1::Facility,
+    /// The teleconsultation that it is a side of.
+    pub remote: Option<v1::Teleconsultation>,
+    /// What is held together with it, as far as the visitor may see it.
+    held_with: Vec<Self>,
 }
 
 /// The resource name of the booking that the field `id` names.
@@ -65,10 +69,35 @@ pub fn granted(answer: &v1::GrantResponse) -> String {
 impl Booking {
     /// The one that the field `id` names, as it stands.
     pub async fn named(visit: &Visit<'_>) -> Result<Self, Failure> {
-        let (name, consistency) = (name(visit)?, newest());
+        Self::numbered(visit, visit.needs("id")?).await
+    }
+
+    /// The one with this number.
+    pub async fn numbered(visit: &Visit<'_>, id: u64) -> Result<Self, Failure> {
+        let mut found = Self::alone(visit, id).await?;
+        let (first, is_held) =
+            (id - u64::from(found.it.joint_index), found.it.status() == Status::Held);
+        let all = first..first + u64::from(found.it.joint_count);
+        for other in all.filter(|other| is_held && *other != id) {
+            match Self::alone(visit, other).await {
+                Err(failure) if failure.reason() == Some(v1::ErrorReason::NotYours) => {}
+                other => found.held_with.push(other?),
+            }
+        }
+        Ok(found)
+    }
+
+    /// One of a list, of which no more is shown than its slip.
+    pub const fn listed(it: v1::Commitment, at: v1::Facility) -> Self {
+        Self { it, at, remote: None, held_with: Vec::new() }
+    }
+
+    async fn alone(visit: &Visit<'_>, id: u64) -> Result<Self, Failure> {
+        let (name, consistency) = (format!("bookings/{id}"), newest());
         let found = ask!(visit, Bookings.get_booking(GetBookingRequest { name, consistency }))?;
         let it = found.commitment.unwrap_or_default();
-        Ok(Self { at: visit.facility(&it.service).await?, it })
+        let at = visit.facility(&it.service).await?;
+        Ok(Self { remote: found.teleconsultation, ..Self::listed(it, at) })
     }
 
     /// How it stands, as a heading.
@@ -88,8 +117,15 @@ impl Booking {
 
     /// The number of the question that its person has not answered yet.
     pub fn question(&self) -> Option<u64> {
-        let basis = self.it.basis.filter(|_| self.it.status() == Status::Held)?;
-        (basis.kind() == BasisKind::ConsentRequest).then_some(basis.reference)
+        Some(self.asked().next()?.it.basis?.reference)
+    }
+
+    /// The places that wait for that answer: one question is about all that are held together.
+    pub fn asked(&self) -> impl Iterator<Item = &Self> {
+        [self].into_iter().chain(&self.held_with).filter(|Self { it, .. }| {
+            it.status() == Status::Held
+                && it.basis.is_some_and(|basis| basis.kind() == BasisKind::ConsentRequest)
+        })
     }
 
     /// What stands on its slip.

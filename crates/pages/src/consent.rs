@@ -9,6 +9,7 @@ use crate::workplace::Workplace;
 use crate::{forms, frame, places};
 use ledger::words::Moment;
 use maud::{Markup, html};
+use std::collections::BTreeSet;
 use terminal::catalogue;
 use wire::time::timestamp;
 use wire::v1::{self, Channel};
@@ -49,6 +50,9 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     let ends = when::moment(hold.it.slot_end_time.or(hold.it.grant_time));
     let until = ends.plus_seconds(AFTER_DAYS * DAY_SECONDS);
     let day = visit.day_of(timestamp(until), &hold.it.time_zone);
+    let all: BTreeSet<_> =
+        hold.asked().map(|one| places::institution(&one.at.institution)).collect();
+    let institutions = Vec::from_iter(all).join(", ");
     let asked = with("id", hold.it.id).with("question", number);
     let is_own = visit.workplace == Some(Workplace::Citizen);
     let [title, yes, no] = match is_own {
@@ -58,7 +62,7 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     html! {
         div.card tabindex="-1" autofocus {
             h2 { (visit.say(title)) }
-            p { (visit.fill(Text::Question, &[&places::institution(&hold.at.institution), &day])) }
+            p { (visit.fill(Text::Question, &[&institutions, &day])) }
             div.actions {
                 @let permitted = asked.clone().with("until", until.seconds());
                 (forms::main_button("answer", permitted, visit.say(yes)))

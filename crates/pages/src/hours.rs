@@ -9,7 +9,7 @@ use calendar::{LocalDate, LocalTime};
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::time::timestamp;
-use wire::v1::{self, Weekday};
+use wire::v1::{self, Quota, Weekday};
 
 catalogue! {
     /// Which days and hours suit somebody.
@@ -48,6 +48,14 @@ pub fn suiting(visit: &Visit<'_>) -> Option<v1::Hours> {
             v1::Hours { weekdays: vec![Weekday::Saturday.into(), Weekday::Sunday.into()], ..all }
         }
     })
+}
+
+/// What follows the hour of a slot that is kept for some patients.
+pub fn kept_for(visit: &Visit<'_>, quota: i32) -> String {
+    match Quota::try_from(quota).unwrap_or_default() {
+        Quota::Unspecified | Quota::Desk | Quota::App => String::new(),
+        _ => format!(" {}", visit.word(client::records::schedules::quota(quota))),
+    }
 }
 
 /// Days with room, each leading to its hours.
@@ -96,7 +104,8 @@ pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answe
         @if let Some(day) = day {
             p { strong { (capital(&visit.day(day))) } ", " (visit.clocks(zone)) }
             ul.hours { @for slot in &found.slots {
-                li { (offer(chosen(slot), &when::hour(slot.start_time, zone))) }
+                @let label = when::hour(slot.start_time, zone) + &kept_for(visit, slot.quota);
+                li { (offer(chosen(slot), &label)) }
             } }
         } @else {
             (days(visit, &asked, &found.days))

@@ -32,6 +32,7 @@ mod operations;
 mod places;
 mod providers;
 mod receipt;
+mod remote;
 mod settings;
 mod sign_in;
 mod site;

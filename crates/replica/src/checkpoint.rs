@@ -102,6 +102,9 @@ fn underived(agenda: &Agenda) -> Agenda {
         shape: agenda.shape,
         blocked: agenda.blocked.clone(),
         dropped: agenda.dropped.clone(),
+        closed: agenda.closed.clone(),
+        sessions: agenda.sessions.clone(),
+        served: agenda.served.clone(),
         taken: Derived::default(),
         live: Derived::default(),
     }

@@ -160,6 +160,7 @@ impl<'a> Judge<'a> {
             let mut slots = stretches
                 .iter()
                 .flat_map(|(from, until)| agenda.open(*from, before.min(*until)))
+                .filter(|(index, ..)| agenda.is_for(*index, self.query.booker, self.now))
                 .map(|(index, start, _)| (SlotId { agenda: id, index }, start));
             let free = |(slot, _): &(SlotId, Moment)| !self.is_promised(Place::Slot(*slot));
             first = slots.find(free).or(first);

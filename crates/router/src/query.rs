@@ -1,7 +1,7 @@
 //! A search: what is needed, and for whom.
 
 use ledger::words::{
-    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, Turn,
+    Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, Turn,
 };
 use ledger::{Seeker, View};
 use std::fmt::Debug;
@@ -20,6 +20,8 @@ pub struct Query {
     pub need: Need,
     /// For whom, as far as the legal basis depends on it.
     pub seeker: Seeker,
+    /// Who would book: slots of other quotas are left out.
+    pub booker: Booker,
     /// Whose turn it is, if a place is taken at once: one to which somebody was invited who goes
     /// before is full.
     pub turn: Option<Turn>,
@@ -53,6 +55,7 @@ impl Query {
         Self {
             need,
             seeker: Seeker::default(),
+            booker: Booker::default(),
             turn: None,
             suits: None,
             radius_metres: 0,

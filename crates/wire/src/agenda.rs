@@ -95,9 +95,17 @@ pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v
         kind: offered.map(|found| service::kind_message(found.profile.kind)),
         start_time: time::timestamp(agenda.shape.slot_start(index)),
         end_time: time::timestamp(agenda.shape.slot_end(index)),
-        capacity: agenda.shape.capacity.into(),
+        capacity: agenda.capacity(index).into(),
+        quota: quota(view, at),
         available: agenda.available(index).into(),
         blocked: agenda.blocked.contains(&index),
         time_zone: commitment::zone(view, offered.map(|found| found.facility)),
     }
+}
+
+/// For whom a place is kept, as messages number it.
+#[must_use]
+pub fn quota(view: &View, place: Place) -> i32 {
+    let Place::Slot(slot) = place else { return 0 };
+    view.agenda(slot.agenda).and_then(|all| all.quota(slot.index)).map_or(0, |quota| quota as i32)
 }

@@ -3,7 +3,9 @@
 use crate::input::{FieldError, Problem};
 use crate::{names, request, time, v1};
 use ledger::View;
-use ledger::words::{Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Status};
+use ledger::words::{
+    Commitment, CommitmentId, Contact, Ending, FacilityId, Modality, Moment, Place, Status,
+};
 
 /// Where a commitment stands.
 #[must_use]
@@ -78,9 +80,21 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
         transferred_from: from.map_or_else(String::new, names::booking_name),
         undecided_time: rare.and_then(|rare| rare.undecided).and_then(time::timestamp),
         attending_time: rare.and_then(|rare| rare.attending.0).and_then(time::timestamp),
+        modality: remote(view, id).map_or(0, |(modality, _)| modality as i32),
         stranded: view.is_stranded(found),
         time_zone: zone(view, service.map(|(_, service)| service.facility)),
     }
+}
+
+/// How the teleconsultation of a commitment is held, and how its specialist is reached. A service
+/// that has only a number holds it by telephone.
+#[must_use]
+pub fn remote(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
+    let specialist = view.commitment(view.specialist(id)?)?;
+    let hours = view.service_of(specialist.place)?.1.timetable.0.as_ref();
+    let contact = hours.and_then(|hours| hours.schedule.contact.0.as_ref());
+    let usual = contact.filter(|contact| contact.link.is_empty()).map(|_| Modality::Telephone);
+    Some((specialist.modality().or(usual).unwrap_or(Modality::Video), contact))
 }
 
 /// The time zone of a facility; empty where there is none.

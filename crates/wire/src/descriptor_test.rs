@@ -53,7 +53,7 @@ fn every_changing_request_is_identified_and_says_who_asks() {
         .into_iter()
         .filter(|m| !is_read(m) && !is_pure(m) && !is_stream(m) && !is_of_cluster(m))
         .collect();
-    assert_eq!(changing.len(), 63);
+    assert_eq!(changing.len(), 64);
     for method in changing {
         let request = method.input();
         let field = request.get_field_by_name("request_id");
@@ -145,11 +145,15 @@ fn upper_snake(name: &str) -> String {
 /// nobody's own.
 #[test]
 fn nothing_is_named_after_an_identity() {
-    const DOORS: [&str; 4] = [
+    const DOORS: [&str; 7] = [
         "cupo.v1.PersonReference.curp",
         "cupo.v1.ChangeCredentialRequest.birth_year",
         "cupo.v1.Facility.telephone",
         "cupo.v1.FacilityRecord.telephone",
+        // A service's number, not a patient's.
+        "cupo.v1.PublishScheduleRequest.telephone",
+        "cupo.v1.Schedule.has_telephone",
+        "cupo.v1.Teleconsultation.telephone",
     ];
     let fields = messages();
     let fields = fields.iter().flat_map(MessageDescriptor::fields);

@@ -3,7 +3,7 @@
 use crate::{
     agenda, commitment, names, person_change, referral, referral_change, request, time, v1,
 };
-use ledger::words::{CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status};
+use ledger::words::{AgendaId, CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status};
 use ledger::{Crossing, Event, Happening, Scheduled, View};
 use v1::event::Happening as Said;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
@@ -133,7 +133,13 @@ fn capacity(view: &View, happening: &Happening) -> Option<v1::CapacityChange> {
 
 fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
     use agenda_change::Kind;
-    let of = |agenda| view.agenda(agenda).map(|found| names::service_name(view, found.service));
+    let name = |agenda| view.agenda(agenda).map(|found| names::service_name(view, found.service));
+    let of = |kind: Kind, agenda: &AgendaId| v1::AgendaChange {
+        kind: kind.into(),
+        service: name(*agenda).unwrap_or_default(),
+        agenda: agenda.0,
+        ..Default::default()
+    };
     let at = |kind: Kind, service: &ServiceId| v1::AgendaChange {
         person: request::person_bytes(happening.person()),
         kind: kind.into(),
@@ -149,6 +155,11 @@ fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
             at(Kind::WaitingJoined, service)
         }
         Happening::Scheduled(Scheduled::Left { service, .. }) => at(Kind::WaitingLeft, service),
+        Happening::Scheduled(Scheduled::QuotasSet { agenda, .. }) => of(Kind::QuotasSet, agenda),
+        Happening::Scheduled(Scheduled::KeptClosed { agenda, slots }) => {
+            let count = u32::try_from(slots.len()).unwrap_or(u32::MAX);
+            v1::AgendaChange { count, ..of(Kind::KeptClosed, agenda) }
+        }
         Happening::AgendaPublished { service, agenda, shape } => v1::AgendaChange {
             kind: Kind::Published.into(),
             service: names::service_name(view, *service),
@@ -163,19 +174,11 @@ fn slots(view: &View, happening: &Happening) -> Option<v1::AgendaChange> {
             count,
             dropped: blocked,
         }) => v1::AgendaChange {
-            kind: if *blocked { Kind::Blocked } else { Kind::Unblocked }.into(),
-            service: of(*agenda).unwrap_or_default(),
-            agenda: agenda.0,
             first: (*first).into(),
             count: (*count).into(),
-            ..Default::default()
+            ..of(if *blocked { Kind::Blocked } else { Kind::Unblocked }, agenda)
         },
-        Happening::AgendaWithdrawn { agenda } => v1::AgendaChange {
-            kind: Kind::Withdrawn.into(),
-            service: of(*agenda).unwrap_or_default(),
-            agenda: agenda.0,
-            ..Default::default()
-        },
+        Happening::AgendaWithdrawn { agenda } => of(Kind::Withdrawn, agenda),
         _ => return None,
     })
 }
@@ -201,6 +204,10 @@ fn commitment_change(view: &View, happening: &Happening) -> v1::CommitmentChange
             if let Some(hold) = waiter.hold =>
         {
             going_on(view, Kind::Offered, hold, Status::Held, Moment::MAX)
+        }
+        Happening::Scheduled(Scheduled::ModalitySet { commitment, modality }) => {
+            let set = going_on(view, Kind::ModalitySet, *commitment, Status::Booked, Moment::MAX);
+            v1::CommitmentChange { modality: *modality as i32, ..set }
         }
         Happening::Overdue { commitment } => {
             going_on(view, Kind::Overdue, *commitment, Status::Booked, Moment::MAX)

@@ -1,9 +1,9 @@
 //! A clinic's hours, from messages and back.
 
 use crate::input::{FieldError, Problem};
-use crate::{booking, time, v1};
-use ledger::limits::{SHIFTS_MAX, SLOT_CAPACITY_MAX};
-use ledger::words::{Closure, Day, Schedule, Shift};
+use crate::{booking, request, time, v1};
+use ledger::limits::{CONTACT_BYTES_MAX, OVERBOOKING_PERCENT_MAX, SHIFTS_MAX, SLOT_CAPACITY_MAX};
+use ledger::words::{Added, Closure, Contact, Day, Quotas, Schedule, Shift, Text};
 
 /// Days ahead that can be booked where a clinic does not say.
 const HORIZON_DAYS_DEFAULT: u16 = 90;
@@ -14,6 +14,8 @@ const RELEASE_MINUTE_DEFAULT: u16 = 7 * 60;
 const DAY_MINUTES: u16 = 24 * 60;
 /// The most weeks from one session or visit to the next.
 pub const YEAR_WEEKS: u16 = 52;
+/// What stands in a link for the room of an appointment.
+pub const ROOM: &str = "{room}";
 
 /// The hours after a publication.
 ///
@@ -37,7 +39,63 @@ pub fn published(
     if let Some(minute) = given.release_minute {
         schedule.release_minute = within("release_minute", minute, 0, DAY_MINUTES - 1)?;
     }
+    if let Some(percent) = given.overbooking_max_percent {
+        let most = within("overbooking_max_percent", percent, 0, OVERBOOKING_PERCENT_MAX.into())?;
+        schedule.overbooking.0 = (most > 0).then_some(most as u8);
+    }
+    schedule.contact.0 = contact(given, schedule.contact.0.take())?;
     Ok(schedule)
+}
+
+fn contact(
+    given: &v1::PublishScheduleRequest,
+    known: Option<Contact>,
+) -> Result<Option<Contact>, FieldError> {
+    // The lower half of a UUIDv7 is random, and the same when the request is repeated. A preview
+    // needs none.
+    let salt = request::uuid("request_id", &given.request_id).unwrap_or_default() as u64;
+    let mut contact = known.unwrap_or(Contact { salt, ..Contact::default() });
+    if let Some(link) = &given.video_link {
+        let parts = link.strip_prefix("https://").and_then(|rest| rest.split_once('/'));
+        let fits = parts.is_some_and(|(host, path)| !host.is_empty() && path.contains(ROOM))
+            && link.bytes().all(|byte| byte.is_ascii_graphic());
+        let es = "se escribe https://video.example/{room}; {room} será la sala de cada cita";
+        let en = "is written https://video.example/{room}; {room} becomes each appointment's room";
+        contact.link = text("video_link", link, fits, [es, en])?;
+    }
+    if let Some(number) = &given.telephone {
+        let fits = (10..=15).contains(&number.bytes().filter(u8::is_ascii_digit).count())
+            && number.chars().all(|one| one.is_ascii_digit() || "+ -()".contains(one));
+        let es = "debe tener de 10 a 15 dígitos, como 951 555 0100";
+        let en = "must have 10 to 15 digits, like 951 555 0100";
+        contact.telephone = text("telephone", number, fits, [es, en])?;
+    }
+    Ok(Some(contact).filter(|one| !one.link.is_empty() || !one.telephone.is_empty()))
+}
+
+fn text(
+    field: &str,
+    given: &str,
+    fits: bool,
+    [es, en]: [&str; 2],
+) -> Result<Text<CONTACT_BYTES_MAX>, FieldError> {
+    if !fits && !given.is_empty() {
+        return Err(FieldError::new(field, Problem::Unfit { es: es.into(), en: en.into() }));
+    }
+    Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))
+}
+
+/// The quotas of a shift of so many slots.
+fn quotas(given: v1::Quotas, slots: u16) -> Result<Added<Quotas>, FieldError> {
+    let all = [given.walk_in, given.desk, given.app, given.first_visit, given.follow_up];
+    let sum: u64 = all.into_iter().map(u64::from).sum();
+    if sum > slots.into() {
+        let es = format!("suman {sum} citas y el turno tiene {slots}; guarda menos");
+        let en = format!("add up to {sum} slots and the shift has {slots}; keep fewer");
+        return Err(FieldError::new("quotas", Problem::Unfit { es, en }));
+    }
+    let [walk_in, desk, app, first_visit, follow_up] = all.map(|count| count as u16);
+    Ok(Added((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
 }
 
 /// Hours that repeat.
@@ -54,23 +112,22 @@ pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
     let Closure { first, last, from_minute, until_minute } = span(given)?;
     let open = (until_minute + DAY_MINUTES - from_minute - 1) % DAY_MINUTES + 1;
     let slot_minutes = within("slot_minutes", given.slot_minutes, 1, open)?;
+    let buffer_minutes =
+        within("buffer_minutes", given.buffer_minutes, 0, DAY_MINUTES - slot_minutes)?;
+    let slots = (open + buffer_minutes) / (slot_minutes + buffer_minutes);
     Ok(Shift {
         weekdays: bits("weekdays", &given.weekdays, 7)?,
         from_minute,
         until_minute,
         slot_minutes,
-        buffer_minutes: within(
-            "buffer_minutes",
-            given.buffer_minutes,
-            0,
-            DAY_MINUTES - slot_minutes,
-        )?,
+        buffer_minutes,
         capacity: within("capacity", given.capacity.max(1), 1, SLOT_CAPACITY_MAX.into())? as u8,
         every_weeks: within("every_weeks", given.every_weeks.max(1), 1, YEAR_WEEKS)? as u8,
         month_weeks: bits("month_weeks", &given.month_weeks, 5)?,
         first,
         last,
         on_holidays: given.on_holidays,
+        quotas: quotas(given.quotas.unwrap_or_default(), slots)?,
     })
 }
 
@@ -185,6 +242,9 @@ pub fn message(schedule: &Schedule) -> v1::Schedule {
         exceptions: closures.chain(extras).collect(),
         horizon_days: schedule.horizon_days.into(),
         release_minute: schedule.release_minute.into(),
+        overbooking_max_percent: schedule.overbooking.0.unwrap_or(0).into(),
+        has_video_link: schedule.contact.0.as_ref().is_some_and(|one| !one.link.is_empty()),
+        has_telephone: schedule.contact.0.as_ref().is_some_and(|one| !one.telephone.is_empty()),
         ..Default::default()
     }
 }
@@ -202,5 +262,12 @@ fn shift_message(shift: &Shift) -> v1::Shift {
         first_date: if shift.first == Day(0) { String::new() } else { time::day_text(shift.first) },
         last_date: time::day_text(shift.last),
         on_holidays: shift.on_holidays,
+        quotas: shift.quotas.0.map(|kept| v1::Quotas {
+            walk_in: kept.walk_in.into(),
+            desk: kept.desk.into(),
+            app: kept.app.into(),
+            first_visit: kept.first_visit.into(),
+            follow_up: kept.follow_up.into(),
+        }),
     }
 }

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use terminal::language::Texts;
 use terminal::output::Cell;
 use wire::FieldError;
-use wire::v1::Shift;
+use wire::v1::{Quotas, Shift};
 
 /// The columns of a table of shifts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +29,11 @@ enum Column {
     First,
     Last,
     Holidays,
+    WalkIn,
+    Desk,
+    App,
+    FirstVisit,
+    FollowUp,
 }
 
 impl table::Column for Column {
@@ -46,6 +51,11 @@ impl table::Column for Column {
         (Self::First, &["first_date", "primer día"]),
         (Self::Last, &["last_date", "último día"]),
         (Self::Holidays, &["on_holidays", "en festivos", "festivos"]),
+        (Self::WalkIn, &["walk_in", "fichas"]),
+        (Self::Desk, &["desk", "mesa"]),
+        (Self::App, &["app"]),
+        (Self::FirstVisit, &["first_visit", "primera vez"]),
+        (Self::FollowUp, &["follow_up", "subsecuentes"]),
     ];
     const NEEDED: &'static [&'static [Self]] =
         &[&[Self::Service], &[Self::Days], &[Self::From], &[Self::To], &[Self::Minutes]];
@@ -180,6 +190,13 @@ fn one(row: &table::Row<'_, Column>) -> Result<Shift, Texts<String>> {
         first_date: cell(row, Column::First, date)?,
         last_date: cell(row, Column::Last, date)?,
         on_holidays: cell(row, Column::Holidays, yes)?,
+        quotas: Some(Quotas {
+            walk_in: cell(row, Column::WalkIn, number::<0>)?,
+            desk: cell(row, Column::Desk, number::<0>)?,
+            app: cell(row, Column::App, number::<0>)?,
+            first_visit: cell(row, Column::FirstVisit, number::<0>)?,
+            follow_up: cell(row, Column::FollowUp, number::<0>)?,
+        }),
     };
     wire::schedule::shift(&shift).map_err(|FieldError { field, problem }| Texts {
         es: format!("{field}: {}", problem.es()),
@@ -197,7 +214,10 @@ fn cell<T>(
 }
 
 /// A whole number; 0, as messages have it, where none is written.
-fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
+///
+/// # Errors
+/// When it is none, or less than `MIN`.
+pub fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
     match text.parse() {
         _ if text.is_empty() => Ok(0),
         Ok(number) if number >= MIN => Ok(number),
@@ -258,6 +278,16 @@ mod tests {
         };
         let expected = [(480, 840, 20, 0, false), (1_200, 480, 30, 2, true)];
         assert_eq!(shifts.iter().map(told).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn quotas_are_read_and_fit_into_their_shift() {
+        let heading = "servicio,días,desde,hasta,minutos,fichas,mesa,app,primera vez,subsecuentes";
+        let shift = |quotas| read(&format!("{heading}\ndental,L-V,8,13,30,{quotas}\n"));
+        let kept = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
+        assert_eq!(shift("4,3,,2,1").expect("there are ten slots")[0].quotas, Some(kept));
+        let told = shift("4,3,1,2,1").expect_err("one too many").to_string();
+        assert!(told.contains("quotas: add up to 11 slots and the shift has 10"), "{told}");
     }
 
     #[test]

@@ -10,6 +10,7 @@
 
 mod callers;
 mod citizens;
+mod clinic;
 mod clock;
 mod desk;
 mod dispatcher;

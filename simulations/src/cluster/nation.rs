@@ -18,6 +18,9 @@ pub const SLOTS: u16 = 4;
 /// How many one slot takes.
 pub const SLOT_CAPACITY: u8 = 2;
 
+/// The last facility's teleconsultation, whose slots follow its hours.
+pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
+
 /// Everything that must be there before anybody asks for a place.
 pub fn founding() -> Vec<Command> {
     let mut acts = Vec::new();
@@ -59,7 +62,7 @@ pub const fn facility_of(facility: FacilityId) -> u32 {
 pub fn institution_of(place: Place) -> InstitutionCode {
     institution(match place {
         Place::Bed(service) => service.0 / 2,
-        Place::Slot(slot) => slot.agenda.0,
+        Place::Slot(slot) => slot.agenda.0.min(FACILITIES - 1),
     })
 }
 
@@ -69,6 +72,9 @@ fn facility(number: u32, institution: InstitutionCode) -> Act {
     let agenda = PutService::new("family-medicine", ServiceKind::Outpatient(Specialty(1)));
     let mut put = PutFacility::example(clues(number).as_str(), vec![ward, agenda]);
     put.profile.institution = institution;
+    if number == FACILITIES - 1 {
+        put.services.push(PutService::new("remote", ServiceKind::Teleconsultation(Specialty(1))));
+    }
     Act::PutFacility(put)
 }
 

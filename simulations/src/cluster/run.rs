@@ -1,6 +1,7 @@
 //! One run: everything from one seed.
 
 use super::citizens::CITIZENS;
+use super::clinic::CLINIC;
 use super::clock::right;
 use super::desk::{Counter, Desk};
 use super::judges::{Evidence, Judge, Violation, judge};
@@ -189,6 +190,7 @@ fn serve(counter: &Counter, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     desks.push(tokio::spawn(visit(counter.clone(), seed.stream("visitors"), until)));
     tokio::spawn(CITIZENS.call(counter.clone(), seed.stream("citizens"), until));
     tokio::spawn(register(counter.clone(), seed.stream("registry"), until));
+    tokio::spawn(CLINIC.call(counter.clone(), seed.stream("clinic"), until));
     tokio::spawn(REFERRERS.call(counter.clone(), seed.stream("referrals"), until));
     let mut wards = Tasks::new();
     for facility in 0..FACILITIES {

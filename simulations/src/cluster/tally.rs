@@ -127,6 +127,24 @@ pub enum Kind {
     Return,
     /// To say whom a ward takes in.
     Intake,
+    /// To say a clinic's hours.
+    Hours,
+    /// To open more of them.
+    Roll,
+    /// To book several visits.
+    Series,
+    /// To enter a waiting list.
+    Wait,
+    /// To leave it.
+    Leave,
+    /// To hold a slot for who waits.
+    OfferSlot,
+    /// To say that a patient will come.
+    Attend,
+    /// To hold a teleconsultation in another way.
+    Modality,
+    /// To exchange two appointments.
+    Exchange,
 }
 
 impl Freshness {
@@ -167,6 +185,19 @@ impl Kind {
         Self::Close,
         Self::Return,
         Self::Intake,
+    ];
+
+    /// What a clinic says.
+    const SCHEDULED: [Self; 9] = [
+        Self::Hours,
+        Self::Roll,
+        Self::Series,
+        Self::Wait,
+        Self::Leave,
+        Self::OfferSlot,
+        Self::Attend,
+        Self::Modality,
+        Self::Exchange,
     ];
 
     const ALL: [Self; 8] = [
@@ -210,6 +241,15 @@ impl Kind {
             Act::CloseReferral(_) => Self::Close,
             Act::ReturnReferral(_) => Self::Return,
             Act::SetIntake(_) => Self::Intake,
+            Act::PutSchedule(_) => Self::Hours,
+            Act::RollSchedule(_) => Self::Roll,
+            Act::BookSeries(_) => Self::Series,
+            Act::JoinWaiting(_) => Self::Wait,
+            Act::LeaveWaiting(_) => Self::Leave,
+            Act::OfferPlace(_) => Self::OfferSlot,
+            Act::Attend(_) => Self::Attend,
+            Act::SetModality(_) => Self::Modality,
+            Act::Exchange(_) => Self::Exchange,
             _ => return None,
         })
     }
@@ -261,6 +301,7 @@ impl Deed {
         ];
         expected.extend(Kind::SAID.map(|kind| Self::Write(kind, Fate::Done)));
         expected.extend(Kind::REFERRED.map(|kind| Self::Write(kind, Fate::Done)));
+        expected.extend(Kind::SCHEDULED.map(|kind| Self::Write(kind, Fate::Done)));
         let refused = [Kind::Offer, Kind::AnswerOffer];
         expected.extend(refused.map(|kind| Self::Write(kind, Fate::Refused)));
         expected.push(Self::Write(Kind::Offer, Fate::Unknown));

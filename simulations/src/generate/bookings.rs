@@ -81,7 +81,7 @@ impl Draft<'_> {
             + u32::from(self.chance.once_in(30)) * (ARRIVAL_SECONDS_MAX + 1)
     }
 
-    fn person(&mut self) -> Option<PersonId> {
+    pub fn person(&mut self) -> Option<PersonId> {
         (!self.chance.once_in(5)).then(|| self.somebody())
     }
 

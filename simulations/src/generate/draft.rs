@@ -126,6 +126,7 @@ impl Draft<'_> {
             _ => None,
         };
         let facility = self.chance.once_in(12).then(|| self.facility());
+        let facility = self.counter(act).filter(|_| self.chance.once_in(2)).or(facility);
         let known = facility.filter(|id| self.model.facilities.contains_key(id));
         Presence { facility: Added(known), person: Added(person) }
     }
@@ -162,6 +163,8 @@ const fn suited(act: &Act) -> Option<Role> {
         | Act::DecideBooking(_) => Some(Role::Citizen),
         Act::ReleaseEnvelope(_)
         | Act::Correct(_)
+        | Act::SetModality(_)
+        | Act::Exchange(_)
         | Act::RecordDeath(_)
         | Act::SetIntake(_)
         | Act::PublishEnvelopeKey(_)
@@ -185,6 +188,7 @@ const fn subject(act: &Act) -> Option<CommitmentId> {
         Act::Release(act) => Some(act.commitment),
         Act::Extend(act) => Some(act.commitment),
         Act::Attend(act) => Some(act.commitment),
+        Act::SetModality(act) => Some(act.commitment),
         Act::Cancel(act) => Some(act.commitment),
         Act::Arrive(act) => Some(act.commitment),
         Act::Discharge(act) => Some(act.commitment),

@@ -68,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 69] = [
+const ACTS: [(u32, Draw); 72] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -92,6 +92,9 @@ const ACTS: [(u32, Draw); 69] = [
     (12, |draft| draft.scheduling(Draft::leave_waiting)),
     (24, |draft| draft.scheduling(Draft::offer_place)),
     (24, |draft| draft.scheduling(Draft::book_series)),
+    (16, |draft| draft.scheduling(Draft::set_modality)),
+    (16, |draft| draft.scheduling(Draft::exchange_hours)),
+    (24, |draft| draft.scheduling(Draft::book_in_session)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),

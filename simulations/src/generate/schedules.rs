@@ -3,20 +3,21 @@
 use super::draft::Draft;
 use ledger::Act;
 use ledger::acts::{
-    Attend, BookSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RaiseLevel,
-    RollSchedule,
+    Attend, BookSeries, Exchange, Hold, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
+    RaiseLevel, RollSchedule, SetModality, Terms,
 };
 use ledger::words::{
-    AgendaShape, FeatureLevel, Horizon, Moment, PersonId, Place, Revision, Schedule, ServiceId,
-    Status, Timetable,
+    Added, AgendaShape, FacilityId, FeatureLevel, Horizon, Modality, Moment, PersonId, Place,
+    Quotas, Revision, Schedule, ServiceId, Session, Sessions, Status, Timetable,
 };
 use std::sync::Arc;
 
 impl Draft<'_> {
     /// An act of clinics, or now and then the level that it waits for.
     pub fn scheduling(&mut self, draw: fn(&mut Self) -> Act) -> Act {
-        if self.model.level < FeatureLevel::SCHEDULING && self.chance.once_in(60) {
-            return Act::RaiseLevel(RaiseLevel { to: FeatureLevel::SCHEDULING });
+        if self.model.level < FeatureLevel::QUOTAS && self.chance.once_in(60) {
+            let to = self.chance.one_of([FeatureLevel::SCHEDULING, FeatureLevel::QUOTAS]);
+            return Act::RaiseLevel(RaiseLevel { to });
         }
         draw(self)
     }
@@ -31,6 +32,7 @@ impl Draft<'_> {
         Act::PutSchedule(PutSchedule {
             service,
             timetable,
+            sessions: self.sessions(&shapes),
             shapes,
             strands: self.chance.once_in(2),
         })
@@ -39,7 +41,8 @@ impl Draft<'_> {
     pub fn roll_schedule(&mut self) -> Act {
         let service = self.service(|service| service.timetable.is_some());
         let (version, horizon, shapes) = self.laid_out(service);
-        Act::RollSchedule(RollSchedule { service, version, horizon, shapes })
+        let sessions = self.sessions(&shapes);
+        Act::RollSchedule(RollSchedule { service, version, horizon, shapes, sessions })
     }
 
     pub fn attend(&mut self) -> Act {
@@ -83,6 +86,60 @@ impl Draft<'_> {
             .collect();
         let person = (!self.chance.once_in(4)).then(|| self.somebody());
         Act::BookSeries(BookSeries { service, person, starts, best_effort: self.chance.once_in(2) })
+    }
+
+    pub fn set_modality(&mut self) -> Act {
+        let commitment = self
+            .commitment(|one| one.status == Status::Booked && matches!(one.place, Place::Slot(_)));
+        Act::SetModality(SetModality { commitment, modality: self.chance.one_of(Modality::ALL) })
+    }
+
+    /// Mostly two appointments of one service.
+    pub fn exchange_hours(&mut self) -> Act {
+        let service = self.clinic();
+        let mut slots = self.model.slots_of(service);
+        slots.retain(|(_, slot)| slot.end > self.now);
+        let here = |place| slots.iter().any(|(slot, _)| Place::Slot(*slot) == place);
+        let [one, other] = [(); 2]
+            .map(|()| self.commitment(|one| one.status == Status::Booked && here(one.place)));
+        Act::Exchange(Exchange { one, other })
+    }
+
+    /// One slot, which may have begun.
+    pub fn book_in_session(&mut self) -> Act {
+        let service = self.clinic();
+        let slot = self.chance.pick(&self.model.slots_of(service));
+        let place = slot.map_or_else(|| self.place(), |(slot, _)| Place::Slot(slot));
+        Act::Hold(Hold::plain(vec![place], Terms::Book, self.person()))
+    }
+
+    /// The facility of the slot that an act asks for first.
+    pub fn counter(&self, act: &Act) -> Option<FacilityId> {
+        let Act::Hold(hold) = act else { return None };
+        let Place::Slot(slot) = hold.legs.first()?.candidates.first()? else { return None };
+        Some(self.model.services[&self.model.agendas.get(&slot.agenda)?.service].facility)
+    }
+
+    /// Often a session for each of these. The first may be at its hundredth slot, which a single
+    /// no-show overbooks.
+    fn sessions(&mut self, shapes: &[AgendaShape]) -> Added<Sessions> {
+        let one_in = if self.model.level < FeatureLevel::QUOTAS { 20 } else { 2 };
+        if !self.chance.once_in(one_in) {
+            return Added(None);
+        }
+        let session = |shape: &AgendaShape| {
+            let [walk_in, desk, app, first_visit, follow_up] =
+                [(); 5].map(|()| self.chance.one_of([0, 0, 0, 1, 2]));
+            let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
+            let step_seconds = shape.step_seconds.max(1);
+            Session { from: shape.start, until: shape.end(), step_seconds, quotas }
+        };
+        let mut list: Vec<_> = shapes.iter().map(session).collect();
+        if let Some(first) = list.first_mut().filter(|_| self.chance.once_in(2)) {
+            let before = 99_000_000 * u64::from(first.step_seconds);
+            first.from = Moment::from_micros(first.from.micros().saturating_sub(before));
+        }
+        Added(Some(Sessions { list, overbooking: self.chance.one_of([0, 1, 20, 255]) }))
     }
 
     /// Mostly a service that has slots ahead.

@@ -59,7 +59,9 @@ impl Model {
     ) -> AgendaId {
         let id = AgendaId(self.next_agenda);
         self.next_agenda += 1;
-        self.agendas.insert(id, Agenda { service, shape, blocked, dropped: BTreeSet::new() });
+        let (dropped, closed, sessions, served) = Default::default();
+        self.agendas
+            .insert(id, Agenda { service, shape, blocked, closed, sessions, served, dropped });
         id
     }
 
@@ -90,7 +92,9 @@ impl Model {
         for slot in (act.first..).take(usize::from(act.count)) {
             if act.blocked {
                 agenda.blocked.insert(slot);
-            } else if !agenda.dropped.contains(&slot) {
+            } else if agenda.dropped.contains(&slot) {
+                agenda.closed.remove(&slot);
+            } else {
                 agenda.blocked.remove(&slot);
             }
         }
@@ -121,14 +125,14 @@ fn slots(shape: &AgendaShape) -> u64 {
 }
 
 /// When a slot begins and when it ends.
-fn span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
+pub(super) fn span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
     let (row, column) = (index / u64::from(shape.columns), index % u64::from(shape.columns));
     let after = row * u64::from(shape.row_seconds) + column * u64::from(shape.step_seconds);
     let begins = shape.start.plus_seconds(after);
     (begins, begins.plus_seconds(u64::from(shape.length_seconds)))
 }
 
-fn last_end(shape: &AgendaShape) -> Moment {
+pub(super) fn last_end(shape: &AgendaShape) -> Moment {
     span(shape, slots(shape) - 1).1
 }
 

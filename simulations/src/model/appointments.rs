@@ -1,14 +1,55 @@
 //! Keeping appointments: confirming one, waiting for one, and booking a series.
 
-use super::Model;
-use ledger::acts::{Attend, BookSeries, Hold, JoinWaiting, LeaveWaiting, OfferPlace, Terms};
+use super::agendas::span;
+use super::places::is_unlawful;
+use super::{Commitment, Model};
+use ledger::acts::{
+    Attend, BookSeries, Hold, JoinWaiting, LeaveWaiting, OfferPlace, SetModality, Terms,
+};
 use ledger::limits::{SERIES_VISITS_MAX, WAITER_HOLD_SECONDS, WAITERS_MAX, WAITING_SECONDS_MAX};
-use ledger::words::{CommitmentId, Deed, Ending, PersonId, Place, Role, ServiceId, Status, Waiter};
+use ledger::words::{
+    Booker, CommitmentId, Deed, Ending, PersonId, Place, Role, ServiceId, ServiceKind, Status,
+    Waiter,
+};
 use ledger::{Bound, Done, Refusal};
 
 impl Model {
     pub(super) fn attend(&mut self, act: &Attend) -> Result<Done, Refusal> {
-        let (booking, now) = (self.booked(act.commitment)?, self.moment);
+        let said = self.upcoming(act.commitment)?.rare.attending.0.or(Some(self.moment));
+        self.change(act.commitment, |one| one.rare.attending.0 = said);
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn set_modality(&mut self, act: &SetModality) -> Result<Done, Refusal> {
+        let staff = [Role::Desk, Role::Facility, Role::Operator];
+        self.author.filter(|one| staff.contains(&one.role)).ok_or(Refusal::RoleMissing)?;
+        let booking = self.booked(act.commitment)?;
+        let visit = |id: &CommitmentId| {
+            let Place::Slot(slot) = self.commitments.get(id)?.place else { return None };
+            let agenda = self.agendas.get(&slot.agenda)?;
+            let kind = self.services[&agenda.service].profile.kind;
+            Some((span(&agenda.shape, slot.index.into()), kind))
+        };
+        let (own, _) = visit(&act.commitment).ok_or(Refusal::NotRemote)?;
+        let is_specialist = |id: &CommitmentId| {
+            visit(id).is_some_and(|((from, until), kind)| {
+                from < own.1 && own.0 < until && matches!(kind, ServiceKind::Teleconsultation(_))
+            })
+        };
+        let id = booking.together(act.commitment).into_iter().find(is_specialist);
+        let id = id.ok_or(Refusal::NotRemote)?;
+        if !self.commitments[&id].status.is_live() {
+            return Err(Refusal::AlreadyEnded);
+        }
+        let mut after = self.clone();
+        after.change(id, |one| one.rare.modality.0 = Some(act.modality));
+        after.rest(id, after.goes_on(id, Deed::Book)?);
+        *self = after;
+        Ok(Done::Plain)
+    }
+
+    pub(super) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
+        let (booking, now) = (self.booked(id)?, self.moment);
         match booking.place {
             Place::Bed(_) => Err(Refusal::WrongKind),
             _ if booking.status == Status::Arrived => Err(Refusal::AlreadyArrived),
@@ -16,12 +57,7 @@ impl Model {
                 Err(Refusal::SlotBegun)
             }
             place if self.is_blocked(place) => Err(Refusal::Blocked),
-            Place::Slot(_) => {
-                self.change(act.commitment, |one| {
-                    one.rare.attending.0 = one.rare.attending.0.or(Some(now))
-                });
-                Ok(Done::Plain)
-            }
+            Place::Slot(_) => Ok(booking),
         }
     }
 
@@ -69,7 +105,11 @@ impl Model {
         let lives = self.is_alive(Some(waiter.person)).is_ok()
             && self.who(waiter.person) != Err(Refusal::PersonErased);
         let hold = self.held_for_waiter(waiter);
-        if hold.is_some() || (lives && service.open && !waiter.is_spent(self.moment)) {
+        let wish = self.wish(Place::Bed(act.service), Deed::Book, 0);
+        let patient = self.patient(Some(waiter.person)).ok().flatten();
+        let against = patient.and_then(|patient| self.permit(patient, &wish).err());
+        let lawful = self.level.0 < 6 || !against.as_ref().is_some_and(is_unlawful);
+        if hold.is_some() || (lives && lawful && service.open && !waiter.is_spent(self.moment)) {
             self.speaks_for(act.service, waiter)?;
         }
         hold.into_iter().for_each(|hold| self.end(hold, Ending::Released));
@@ -113,9 +153,10 @@ impl Model {
             let then =
                 self.slots_of(act.service).into_iter().filter(|(_, one)| one.start == starts);
             let mut free: Vec<_> = then.map(|(slot, _)| Place::Slot(slot)).collect();
-            free.retain(|place| after.room(*place, &[], false).is_ok());
-            let tried =
-                (!free.is_empty()).then(|| after.hold(&Hold::plain(free, Terms::Book, act.person)));
+            let booker = Booker { follows: index > 0, ..self.booker() };
+            free.retain(|place| after.room_for(booker, *place, &[], false).is_ok());
+            let tried = (!free.is_empty() && starts > self.moment)
+                .then(|| after.grant_as(booker, &Hold::plain(free, Terms::Book, act.person), None));
             match tried.unwrap_or(Err(Refusal::Taken)) {
                 Ok(_) => booked += 1 << index,
                 Err(Refusal::Taken | Refusal::SlotTwice { .. } | Refusal::HasAnother { .. }) => {

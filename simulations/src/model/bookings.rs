@@ -7,8 +7,8 @@ use ledger::limits::{
     LEGS_MAX,
 };
 use ledger::words::{
-    Author, Basis, BasisKind, CommitmentId, Deed, Ending, Joint, Moment, PersonId, Place, Rare,
-    ReferralId, Role, Status, Triage,
+    Author, Basis, BasisKind, Booker, CommitmentId, Deed, Ending, Joint, Moment, PersonId, Place,
+    Rare, ReferralId, Role, Status, Triage,
 };
 use ledger::{Bound, Done, Granted, Refusal};
 
@@ -20,6 +20,15 @@ impl Model {
     /// Takes the places of a hold; for a referral, they name it.
     pub(super) fn grant_places(
         &mut self,
+        act: &Hold,
+        referral: Option<ReferralId>,
+    ) -> Result<Granted, Refusal> {
+        self.grant_as(referral.map_or_else(|| self.booker(), |_| Booker::default()), act, referral)
+    }
+
+    pub(super) fn grant_as(
+        &mut self,
+        booker: Booker,
         act: &Hold,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Refusal> {
@@ -46,7 +55,7 @@ impl Model {
                 None => Ok(None),
             };
             let (at, basis) = self.first_lawful(&leg.candidates, |place| {
-                self.room(place, &places, beyond)?;
+                self.room_for(booker, place, &places, beyond)?;
                 if !beyond {
                     let triage = act.triage.filter(|_| self.author.is_some());
                     let whose = (referral, act.person);
@@ -140,7 +149,7 @@ impl Model {
             Terms::Hold { seconds } => (Status::Held, self.moment.plus_seconds(u64::from(seconds))),
             Terms::Book => (Status::Booked, self.booking_deadline(place, act.arrival_seconds)),
         };
-        let overcapacity = act.overcapacity.clone();
+        let overcapacity = act.overcapacity.clone().or_else(|| self.overbooked(place));
         Commitment {
             place,
             number: 0,
@@ -215,7 +224,7 @@ impl Model {
 
     /// Whose a place is that somebody else's was changed for: a desk does not own what it moves for
     /// a citizen.
-    fn heir(&self, booking: &Commitment) -> Option<Author> {
+    pub(super) fn heir(&self, booking: &Commitment) -> Option<Author> {
         match (booking.author, self.author) {
             (Some(theirs), _) if self.is_own(booking.person) => Some(theirs),
             (Some(theirs), Some(mine))
@@ -267,12 +276,12 @@ impl Model {
             let mut without = self.clone();
             without.end(act.commitment, Ending::Transferred);
             without.first_lawful(&act.candidates, |place| {
-                without.room(place, &[], false)?;
+                without.room_for(self.booker(), place, &[], false)?;
                 lawful(place)
             })?
         } else {
             self.first_lawful(&act.candidates, |place| {
-                self.room(place, &[], false)?;
+                self.room_for(self.booker(), place, &[], false)?;
                 let triage = current.map(|_| Triage::Red);
                 let whose = (None, booking.person);
                 self.spares_invited(place, &[], whose, (triage, booking.granted))?;
@@ -288,6 +297,7 @@ impl Model {
         self.room_beside(booking.rare.basis, basis)?;
 
         let place = act.candidates[usize::from(choice)];
+        let (overcapacity, transferred_from) = (self.overbooked(place), Some(act.commitment));
         let first = self.take(Commitment {
             place,
             number: 0,
@@ -300,7 +310,7 @@ impl Model {
             arrival_seconds: act.arrival_seconds,
             person: patient.or(booking.person),
             author: self.heir(&booking),
-            rare: Rare { basis, transferred_from: Some(act.commitment), ..Rare::default() },
+            rare: Rare { basis, overcapacity, transferred_from, ..Rare::default() },
         });
         self.moved(act.commitment, first);
         self.end(act.commitment, Ending::Transferred);

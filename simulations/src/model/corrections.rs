@@ -78,6 +78,9 @@ impl Model {
             _ => Moment::MAX,
         };
         self.ended.retain(|ended| *ended != id);
+        if let (Place::Slot(slot), Status::Ended(ending)) = (booking.place, booking.status) {
+            self.count_visit(slot, ending, false);
+        }
         if let Place::Bed(service) = booking.place {
             self.change_ward(service, |ward| {
                 if number == booking.number && !ward.given_back.contains(&number) {
@@ -103,7 +106,7 @@ impl Model {
             let agenda = self.agendas.get(&slot.agenda).ok_or(Refusal::UnknownAgenda)?;
             self.comes_once(booking.person, booking.place, &[])?;
             let taken = self.live_count_at(booking.place);
-            let full = taken >= usize::from(agenda.shape.capacity) && !beyond;
+            let full = taken >= agenda.room(slot.index) && !beyond;
             let uncountable = taken >= usize::from(u8::MAX);
             return if full || uncountable { Err(Refusal::GivenAway) } else { Ok(0) };
         };

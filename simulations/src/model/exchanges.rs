@@ -1,12 +1,17 @@
-//! Two patients in each other's beds.
+//! Two patients in each other's beds, or at each other's hours.
 
 use super::{Commitment, Model, law::Wish};
 use ledger::acts::Exchange;
-use ledger::words::{Added, Basis, BasisKind, CommitmentId, Deed, OfferAnswer, Place, Status};
-use ledger::{Done, Refusal};
+use ledger::words::{
+    Added, Basis, BasisKind, CommitmentId, Deed, Ending, OfferAnswer, Place, Rare, Status,
+};
+use ledger::{Done, Granted, Refusal};
 
 impl Model {
     pub(super) fn exchange(&mut self, act: Exchange) -> Result<Done, Refusal> {
+        if self.level.0 >= 6 && matches!(self.booked(act.one)?.place, Place::Slot(_)) {
+            return self.exchange_hours(act);
+        }
         let (one, other) = (self.lying(act.one)?, self.lying(act.other)?);
         if one.place == other.place {
             return Err(Refusal::SameWard);
@@ -25,6 +30,40 @@ impl Model {
             self.has_a_bed(id);
         }
         Ok(Done::Plain)
+    }
+
+    fn exchange_hours(&mut self, act: Exchange) -> Result<Done, Refusal> {
+        let alone = |id| {
+            Some(self.upcoming(id)?)
+                .filter(|one| one.joint.count == 1)
+                .ok_or(Refusal::GrantedTogether)
+        };
+        let (one, other) = (alone(act.one)?, alone(act.other)?);
+        if self.service_of(one.place) != self.service_of(other.place)
+            || self.begins(one.place) == self.begins(other.place)
+        {
+            return Err(Refusal::NotExchangeable);
+        }
+        let (mut after, first) = (self.clone(), CommitmentId(self.next_commitment));
+        for (id, was, there) in [(act.one, &one, &other), (act.other, &other, &one)] {
+            let (place, overcapacity) = (there.place, there.rare.overcapacity.clone());
+            let basis = self.may_go(was, place)?;
+            self.comes_once(was.person, place, &[])?;
+            let new = after.take(Commitment {
+                place,
+                fencing: self.revision,
+                granted: self.moment,
+                arrival_seconds: 0,
+                person: self.patient(was.person)?.or(was.person),
+                author: self.heir(was),
+                rare: Rare { basis, overcapacity, transferred_from: Some(id), ..Rare::default() },
+                ..was.clone()
+            });
+            after.moved(id, new);
+            after.end(id, Ending::Transferred);
+        }
+        *self = after;
+        Ok(Done::Granted(Granted { first, fencing: self.revision, legs: 2, choices: [0; _] }))
     }
 
     fn lying(&self, id: CommitmentId) -> Result<Commitment, Refusal> {

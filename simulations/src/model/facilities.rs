@@ -129,6 +129,7 @@ impl Model {
             trust: Trust::default(),
             timetable: None,
             waiters: Vec::new(),
+            attendance: Default::default(),
             ward: put.profile.kind.is_bed().then(Ward::default),
         });
         let (Some(ward), Some(beds)) = (&mut service.ward, put.beds) else { return };

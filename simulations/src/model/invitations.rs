@@ -43,8 +43,8 @@ impl Model {
         let left = match place {
             Place::Bed(service) => self.beds_at(service).0 as usize,
             Place::Slot(slot) => {
-                let capacity = self.agendas[&slot.agenda].shape.capacity;
-                usize::from(capacity).saturating_sub(self.live_count_at(place))
+                let capacity = self.agendas[&slot.agenda].room(slot.index);
+                capacity.saturating_sub(self.live_count_at(place))
             }
         };
         if before > 0 && left <= before + beside { Err(Refusal::Taken) } else { Ok(()) }

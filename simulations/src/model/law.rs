@@ -3,8 +3,9 @@
 use super::{Mistake, Model};
 use ledger::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX};
 use ledger::words::{
-    Basis, BasisKind, CommitmentId, ConsentRequestId, Deed, FeatureLevel, InstitutionCode, Moment,
-    OrderId, PersonId, Place, Policy, PolicyVersion, Purpose, Rule, Scope, ServiceKind, Triage,
+    Basis, BasisKind, CommitmentId, ConsentRequestId, Deed, FeatureLevel, InstitutionCode,
+    Modality, Moment, OrderId, PersonId, Place, Policy, PolicyVersion, Purpose, Rule, Scope,
+    ServiceKind, Triage,
 };
 use ledger::{Bound, Refusal};
 
@@ -73,6 +74,14 @@ impl Model {
             triage: None,
             asks: false,
         }
+    }
+
+    /// The same for a commitment: whoever is seen in person makes a visit.
+    pub(super) fn wish_of(&self, id: CommitmentId, deed: Deed) -> Wish {
+        let known = &self.commitments[&id];
+        let wish = self.wish(known.place, deed, known.arrival_seconds);
+        let visits = known.rare.modality.0 == Some(Modality::InPerson);
+        if visits { Wish { purpose: Purpose::Booking, ..wish } } else { wish }
     }
 
     /// By what right somebody's wish is lawful; none when it crosses no institution.
@@ -216,7 +225,7 @@ impl Model {
         }
         match self.patient(commitment.person) {
             Ok(Some(person)) => {
-                let wish = self.wish(commitment.place, deed, commitment.arrival_seconds);
+                let wish = self.wish_of(id, deed);
                 let wish = Wish { current, ..wish };
                 let until = commitment.rare.undecided;
                 let put_off = until.filter(|_| self.level >= FeatureLevel::OWNING);

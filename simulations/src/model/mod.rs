@@ -29,6 +29,7 @@ mod orders;
 mod people;
 mod places;
 mod policies;
+mod quotas;
 mod records;
 mod referrals;
 mod requests;
@@ -216,7 +217,7 @@ impl Model {
             CloseReferral leave, ReturnReferral return_referral,
             PutSchedule put_schedule, RollSchedule roll_schedule,
             Attend attend, JoinWaiting join_waiting, LeaveWaiting leave_waiting,
-            OfferPlace offer_place, BookSeries book_series,
+            OfferPlace offer_place, BookSeries book_series, SetModality set_modality,
         }
             Act::Tick => Ok(Done::Plain),
             Act::Exchange(act) => self.exchange(*act),
@@ -263,6 +264,9 @@ const fn level_of(act: &Act) -> u16 {
         Act::CountBeds(_) => 3,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
+        Act::SetModality(_) => 6,
+        Act::PutSchedule(act) if act.sessions.0.is_some() => 6,
+        Act::RollSchedule(act) if act.sessions.0.is_some() => 6,
         Act::PutSchedule(_)
         | Act::RollSchedule(_)
         | Act::Attend(_)

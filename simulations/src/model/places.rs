@@ -4,7 +4,8 @@ use super::{Agenda, Commitment, Mistake, Model, Ward};
 use ledger::Refusal;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, LIVE_PER_WARD_MAX, SILENT_AFTER_SECONDS};
 use ledger::words::{
-    AgendaId, Basis, CommitmentId, Ending, Moment, Place, Registered, ServiceId, SlotId, Status,
+    AgendaId, Basis, Booker, CommitmentId, Ending, Moment, Place, Registered, ServiceId, SlotId,
+    Status,
 };
 use std::collections::BTreeMap;
 
@@ -88,7 +89,7 @@ impl Model {
         if agenda.blocked.contains(&index) && !self.errs(Mistake::BlockOverlooked) {
             return 0;
         }
-        u8::try_from(u64::from(agenda.shape.capacity).saturating_sub(taken)).unwrap_or(u8::MAX)
+        u8::try_from((agenda.room(index) as u64).saturating_sub(taken)).unwrap_or(u8::MAX)
     }
 
     /// Live commitments at a place.
@@ -103,11 +104,21 @@ impl Model {
     /// # Errors
     /// The refusal that a hold of this place alone would meet.
     pub fn room(&self, place: Place, together: &[Place], beyond: bool) -> Result<(), Refusal> {
+        self.room_for(Booker::default(), place, together, beyond)
+    }
+
+    pub(super) fn room_for(
+        &self,
+        booker: Booker,
+        place: Place,
+        together: &[Place],
+        beyond: bool,
+    ) -> Result<(), Refusal> {
         let beside = together.iter().filter(|taken| **taken == place).count();
         let beside = if self.errs(Mistake::LegsOverlooked) { 0 } else { beside };
         match place {
             Place::Bed(service) => self.bed_room(service, beside, beyond),
-            Place::Slot(slot) => self.slot_room(slot, beside, beyond),
+            Place::Slot(slot) => self.slot_room(booker, slot, beside, beyond),
         }
     }
 
@@ -130,7 +141,13 @@ impl Model {
         if room && !crowded { Ok(()) } else { Err(Refusal::Taken) }
     }
 
-    fn slot_room(&self, slot: SlotId, beside: usize, beyond: bool) -> Result<(), Refusal> {
+    fn slot_room(
+        &self,
+        booker: Booker,
+        slot: SlotId,
+        beside: usize,
+        beyond: bool,
+    ) -> Result<(), Refusal> {
         let agenda = self.agendas.get(&slot.agenda).ok_or(Refusal::UnknownAgenda)?;
         if u64::from(slot.index) >= agenda.slots() {
             return Err(Refusal::UnknownSlot);
@@ -138,18 +155,23 @@ impl Model {
         let begins = agenda.begins(slot.index);
         let begun =
             begins < self.moment || begins == self.moment && !self.errs(Mistake::BegunTooLate);
-        if begun {
+        if begun && !self.may_be_late(agenda, slot.index, booker) {
             return Err(Refusal::SlotBegun);
         }
         if agenda.blocked.contains(&slot.index) && !self.errs(Mistake::BlockOverlooked) {
             return Err(Refusal::Blocked);
         }
         let taken = self.live_count_at(Place::Slot(slot));
-        let free = self.free_of(agenda, slot.index, taken as u64);
+        let seen = agenda.served.iter().filter(|index| begun && **index == slot.index).count();
+        let free = self.free_of(agenda, slot.index, (taken + seen) as u64);
         let room = beyond || usize::from(free) > beside;
         // A slot's commitments are counted in a byte, even beyond its capacity.
         let countable = taken + beside < usize::from(u8::MAX);
-        if room && countable { Ok(()) } else { Err(Refusal::Taken) }
+        if !room || !countable {
+            return Err(Refusal::Taken);
+        }
+        let admitted = beyond || self.quota_admits(agenda, slot.index, booker);
+        if admitted { Ok(()) } else { Err(Refusal::OtherQuota) }
     }
 
     /// The first of these places that has room and is lawful, and by what right; otherwise the
@@ -228,6 +250,9 @@ impl Model {
                     ward.ended_since.insert(number);
                 });
             }
+        }
+        if let Place::Slot(slot) = place {
+            self.count_visit(slot, ending, true);
         }
         self.ended.push(id);
         self.ended_count += 1;

@@ -1,9 +1,10 @@
 //! What the model remembers, as plain structs: nothing is counted in advance.
 
 use ledger::words::{
-    AgendaShape, Alias, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey, FacilityId,
-    FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare, Registered,
-    Revision, ServiceCode, ServiceId, ServiceProfile, Status, Timetable, Trust, Waiter,
+    AgendaShape, Alias, Attendance, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey,
+    FacilityId, FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare,
+    Registered, Revision, ServiceCode, ServiceId, ServiceProfile, Sessions, Status, Timetable,
+    Trust, Waiter,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,6 +46,8 @@ pub struct Service {
     pub timetable: Option<Timetable>,
     /// Who waits for an appointment.
     pub waiters: Vec<Waiter>,
+    /// How many came, and how many did not.
+    pub attendance: Attendance,
 }
 
 /// The beds of a service.
@@ -98,6 +101,12 @@ pub struct Agenda {
     pub shape: AgendaShape,
     /// Those out of use.
     pub blocked: BTreeSet<u16>,
+    /// Those closed by hand whose time the hours have left.
+    pub closed: BTreeSet<u16>,
+    /// Its quotas and overbooking.
+    pub sessions: Option<Sessions>,
+    /// The slot of each visit that took place.
+    pub served: Vec<u16>,
     /// Those of them that its hours no longer have.
     pub dropped: BTreeSet<u16>,
 }

@@ -37,6 +37,7 @@ impl Model {
             return Err(Refusal::WouldStrand { count, named });
         }
         *self = after;
+        self.set_sessions(act.service, 0, act.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 
@@ -47,13 +48,22 @@ impl Model {
         }
         let wanted = self.openings(&act.horizon, &act.shapes)?;
         let rolled = Timetable { horizon: act.horizon.clone(), ..known };
+        let first = self.next_agenda;
         *self = self.fitted(act.service, rolled, wanted, Moment::ZERO)?;
+        self.set_sessions(act.service, first, act.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 
     pub(super) fn is_blocked(&self, place: Place) -> bool {
         let Place::Slot(slot) = place else { return false };
         self.agendas[&slot.agenda].blocked.contains(&slot.index)
+    }
+
+    /// Whether somebody closed a slot by hand.
+    fn is_closed(&self, SlotId { agenda, index }: SlotId) -> bool {
+        let known = &self.agendas[&agenda];
+        let marks = if known.dropped.contains(&index) { &known.closed } else { &known.blocked };
+        marks.contains(&index)
     }
 
     /// Every slot of a service, by its number.
@@ -102,12 +112,9 @@ impl Model {
             let attended = arrived.contains(&Place::Slot(*id)) && !dropped(id);
             slot.start <= self.moment || slot.start >= replaced || attended
         };
-        let meeting = |one: Opening| {
-            slots.iter().filter(move |(id, slot)| {
-                slot.start < one.end && one.start < slot.end && !dropped(id)
-            })
-        };
-        let closed = |one| meeting(one).any(|(id, _)| self.is_blocked(Place::Slot(*id)));
+        let meeting =
+            |one: Opening| slots.iter().filter(move |(id, slot)| meet(one, *slot) && !dropped(id));
+        let closed = |one| slots.iter().any(|(id, slot)| meet(one, *slot) && self.is_closed(*id));
         for one in wanted.iter_mut().filter(|one| meeting(**one).any(stays)) {
             one.capacity = 0;
         }
@@ -115,6 +122,9 @@ impl Model {
         open.sort_by_cached_key(|(id, _)| (!booked(id), dropped(id)));
         for (id, slot) in &open {
             let agenda = after.agendas.get_mut(&id.agenda).expect("its slots were listed");
+            agenda.closed.remove(&id.index);
+            let left = self.level.0 >= 6 && !wanted.iter().any(|one| meet(*one, *slot));
+            agenda.closed.extend((left && self.is_closed(*id)).then_some(id.index));
             let same = wanted.iter_mut().find(|one| (one.start, one.end) == (slot.start, slot.end));
             if let Some(one) = same.filter(|one| one.capacity == slot.capacity || booked(id)) {
                 one.capacity = one.capacity.saturating_sub(slot.capacity);
@@ -129,7 +139,7 @@ impl Model {
         after.agendas.retain(|id, agenda| {
             let empty =
                 agenda.dropped.len() as u64 == agenda.slots() && self.live_in(*id).is_empty();
-            !(empty && open.iter().any(|(slot, _)| slot.agenda == *id))
+            !(empty && agenda.closed.is_empty() && open.iter().any(|(slot, _)| slot.agenda == *id))
         });
         for shape in AgendaShape::of(wanted.into_iter().filter(|one| one.capacity > 0)) {
             let blocked = (0..).zip(shape.openings()).filter(|(_, slot)| closed(*slot));
@@ -144,4 +154,8 @@ impl Model {
         known.timetable = Some(Timetable { version: self.revision, ..hours });
         Ok(after)
     }
+}
+
+fn meet(one: Opening, other: Opening) -> bool {
+    one.start < other.end && other.start < one.end
 }

@@ -106,13 +106,13 @@ impl Model {
         let booking = &self.commitments[&id];
         let then = Self { moment: self.begins(booking.place), ..self.clone() };
         let Ok(Some(person)) = then.patient(booking.person) else { return Ok(None) };
-        match then.permit(person, &then.wish(booking.place, Deed::Receive, 0))? {
+        match then.permit(person, &then.wish_of(id, Deed::Receive))? {
             Some(right) => self.room_on(&right, 1).map(|()| Some(right)),
             None => Ok(None),
         }
     }
 
-    fn begins(&self, place: Place) -> Moment {
+    pub(super) fn begins(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
             Place::Slot(slot) => self.agendas[&slot.agenda].begins(slot.index),

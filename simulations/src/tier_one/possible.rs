@@ -46,7 +46,7 @@ const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBou
                      UnknownInstitution";
 
 /// Each act with its own outcomes; a bound stands after a colon.
-const ACTS: [(&str, &[&str]); 69] = [
+const ACTS: [(&str, &[&str]); 70] = [
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
@@ -108,6 +108,7 @@ const ACTS: [(&str, &[&str]); 69] = [
     ("LeaveWaiting", &["Plain UnknownService OtherPerson NotWaiting NotYours UpgradeUnfinished"]),
     ("OfferPlace", &["Granted NotWaiting UpgradeUnfinished"]),
     ("BookSeries", &["Series SeriesBroken OutOfBounds:Visits NeedsPermission", CLINIC]),
+    ("SetModality", &["Plain NotRemote RoleMissing UpgradeUnfinished", BOOKED]),
     ("WithdrawAgenda", &["Plain UnknownAgenda HasCommitments"]),
     (
         "Hold",
@@ -115,7 +116,7 @@ const ACTS: [(&str, &[&str]); 69] = [
             "Granted OutOfBounds:Legs OutOfBounds:Candidates OutOfBounds:HoldSeconds",
             "OutOfBounds:ArrivalSeconds OutOfBounds:PerBasis OutOfBounds:ConsentRequests",
             "ReasonMissing PersonMissing PermissionTooShort Reserved RoleMissing HoldsAnother",
-            "HasAnother PersonDied",
+            "HasAnother PersonDied OtherQuota",
             ROOM,
             LAW,
         ],
@@ -169,6 +170,7 @@ const ACTS: [(&str, &[&str]); 69] = [
         &[
             "Plain UpgradeUnfinished NotArrived WrongKind SameWard PersonDied PersonMissing",
             "PermissionTooShort RoleMissing OutOfBounds:PerBasis",
+            "Granted NotExchangeable GrantedTogether SlotBegun Blocked",
             BOOKED,
             LAW,
         ],
@@ -308,7 +310,7 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
 /// are nobody's in particular move to another institution; and few places are kept by a right that
 /// no longer suffices while their person is not being asked, or are offered to who has one there.
 /// And few say that a visit is over which is days ahead.
-const SELDOM: [(&str, &str); 17] = [
+const SELDOM: [(&str, &str); 24] = [
     ("AnswerOffer", "NotCountersigned NotYetLawful PermissionTooShort SlotTwice PersonDied"),
     ("Confirm", "NotCountersigned NotYetLawful PermissionTooShort"),
     ("Correct", ROOM_OF_OFFERS),
@@ -338,7 +340,14 @@ const SELDOM: [(&str, &str); 17] = [
     ("BookSeries", OF_ITS_HOLD),
     ("PutSchedule", LAID_OUT),
     ("RollSchedule", LAID_OUT),
-    ("Transfer", "RoleMissing"),
+    ("Transfer", "RoleMissing OtherQuota"),
+    ("Exchange", "SlotTwice AlreadyArrived"),
+    ("SetModality", OF_ITS_HOLD),
+    ("SetModality", "NeedsPermission AwaitingDecision"),
+    ("OfferPlace", "OtherQuota"),
+    ("MakeOffers", "OtherQuota"),
+    ("AnswerOffer", "OtherQuota"),
+    ("ReturnReferral", "OtherQuota"),
 ];
 
 /// Every act and outcome that may be reached and need not.

@@ -1,5 +1,6 @@
 //! Holds and bookings.
 
+use super::schedules::{given, modality};
 use super::{times, words};
 use prost_types::Timestamp;
 use terminal::output::{Cell, Row};
@@ -65,6 +66,7 @@ sheet! {
         "stranded" "sin lugar" | "stranded" => Cell::Flag(commitment.stranded);
         "attending_time" "confirmó asistencia" | "attendance confirmed" =>
             time(&commitment.attending_time);
+        "modality" "modalidad" | "modality" => given(modality, commitment.modality);
     }
 }
 

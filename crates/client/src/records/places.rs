@@ -1,6 +1,7 @@
 //! What a search found, and what it left out.
 
 use super::referrals::records;
+use super::schedules::{given, quota};
 use super::slots::{FREE_DAY, free_day};
 use super::{code, times, words};
 use ledger::words::Moment;
@@ -91,6 +92,7 @@ sheet! {
             if found.basis == 0 { Cell::Nothing } else { words::basis_kind(found.basis) };
         "days" "días con lugares" | "days with room" =>
             records(&FREE_DAY, found.days.iter().map(free_day));
+        "quota" "para" | "kept for" => given(quota, found.quota);
     }
 }
 

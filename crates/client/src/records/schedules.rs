@@ -19,12 +19,66 @@ words! {
         ScheduleRolled: "schedule_rolled", "más días abiertos" | "more days opened";
         WaitingJoined: "waiting_joined", "en lista de espera" | "on the waiting list";
         WaitingLeft: "waiting_left", "salió de la lista de espera" | "left the waiting list";
+        QuotasSet: "quotas_set", "cuotas fijadas" | "quotas set";
+        KeptClosed: "kept_closed", "cierre conservado" | "closure kept";
+    }
+
+    /// For whom a slot is kept.
+    quota(v1::Quota) {
+        Unspecified: "anybody", "cualquiera" | "anybody";
+        WalkIn: "walk_in", "ficha" | "walk-in";
+        Desk: "desk", "mesa" | "desk";
+        App: "app", "app" | "app";
+        FirstVisit: "first_visit", "primera vez" | "first visit";
+        FollowUp: "follow_up", "subsecuente" | "follow-up";
+    }
+
+    /// How a teleconsultation is held.
+    modality(v1::Modality) {
+        Unspecified: "unspecified", "sin decir" | "not said";
+        Video: "video", "por video" | "by video";
+        Telephone: "telephone", "por teléfono" | "by telephone";
+        InPerson: "in_person", "en persona" | "in person";
+    }
+}
+
+/// The word of a number, or nothing where none is given.
+pub(super) fn given(word: fn(i32) -> Cell, number: i32) -> Cell {
+    if number == 0 { Cell::Nothing } else { word(number) }
+}
+
+sheet! {
+    /// How a teleconsultation is joined, and when it is by the clocks of each side.
+    pub CONNECTION connection(of: &v1::Commitment, it: &v1::Teleconsultation) {
+        let start = |side: &v1::Slot| times::time(side.start_time.as_ref(), &side.time_zone);
+        "modality" "modalidad" | "modality" => given(modality, of.modality);
+        "services" "servicios" | "services" =>
+            Cell::List(it.sides.iter().map(|side| Cell::text(&side.service)).collect());
+        "start_times" "empiezan" | "start" => Cell::List(it.sides.iter().map(start).collect());
+        "open_time" "abre" | "opens" => times::time(it.open_time.as_ref(), &of.time_zone);
+        "close_time" "cierra" | "closes" => times::time(it.close_time.as_ref(), &of.time_zone);
+        "video_link" "enlace" | "link" => Cell::text(&it.video_link);
+        "telephone" "teléfono" | "telephone" => Cell::text(&it.telephone);
+    }
+}
+
+sheet! {
+    /// How many came to a service, and the overbooking that follows from it.
+    pub ATTENDANCE attendance(of: &v1::Schedule) {
+        "service" "servicio" | "service" => Cell::text(code(&of.service));
+        "fulfilled" "atendidos" | "seen" => Cell::Whole(of.fulfilled.into());
+        "no_shows" "inasistencias" | "no-shows" => Cell::Whole(of.no_shows.into());
+        "overbooking_percent" "sobrecupo (%)" | "overbooking (%)" =>
+            Cell::Whole(of.overbooking_percent.into());
+        "overbooking_max_percent" "máximo (%)" | "at most (%)" =>
+            Cell::Whole(of.overbooking_max_percent.into());
     }
 }
 
 sheet! {
     /// A shift, in the columns in which it is published.
     pub SHIFT shift(of: &v1::Schedule, shift: &v1::Shift) {
+        let kept = shift.quotas.unwrap_or_default();
         "service" "servicio" | "service" => Cell::text(code(&of.service));
         "days" "días" | "days" =>
             Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
@@ -42,6 +96,11 @@ sheet! {
         "time_zone" "zona" | "zone" => Cell::text(&of.time_zone);
         "zone_data" "datos de zona" | "zone data" => Cell::text(&of.zone_data);
         "outdated" "por recalcular" | "outdated" => Cell::Flag(of.outdated);
+        "walk_in" "fichas" | "walk-in" => beyond(0, kept.walk_in);
+        "desk" "mesa" | "desk" => beyond(0, kept.desk);
+        "app" "app" | "app" => beyond(0, kept.app);
+        "first_visit" "primera vez" | "first visit" => beyond(0, kept.first_visit);
+        "follow_up" "subsecuentes" | "follow-up" => beyond(0, kept.follow_up);
     }
 }
 
@@ -121,6 +180,16 @@ sheet! {
         "start_time" "empieza" | "starts" => times::time(one.start_time.as_ref(), zone);
         "booked" "reservada" | "booked" => Cell::Flag(!one.booking.is_empty());
         "name" "registro" | "name" => Cell::text(&one.booking);
+    }
+}
+
+sheet! {
+    /// An appointment after an exchange.
+    pub EXCHANGED exchanged(one: &v1::Commitment) {
+        "transferred_from" "era" | "was" => Cell::text(&one.transferred_from);
+        "name" "registro" | "name" => Cell::text(&one.name);
+        "slot_start_time" "empieza" | "starts" =>
+            times::time(one.slot_start_time.as_ref(), &one.time_zone);
     }
 }
 

@@ -1,5 +1,6 @@
 //! When somebody can come: the next days with room, and the slots of one.
 
+use super::schedules::{given, quota};
 use super::{times, words};
 use terminal::language::Texts;
 use terminal::output::Cell;
@@ -41,6 +42,7 @@ sheet! {
         "end_time" "termina" | "ends" => time(slot.end_time.as_ref());
         "free" "libres" | "free" => Cell::Whole(slot.available.into());
         "kind" "tipo" | "kind" => words::kind(slot.kind.as_ref());
+        "quota" "para" | "kept for" => given(quota, slot.quota);
     }
 }
 

@@ -226,6 +226,7 @@ words! {
         Corrected: "corrected", "corregido" | "corrected";
         Exchanged: "exchanged", "cambió de cama con otro" | "changed beds with another";
         Attending: "attending", "asistirá" | "will come";
+        ModalitySet: "modality_set", "cambió de modalidad" | "modality changed";
         Offered: "offered", "ofrecido a quien espera" | "offered to who waits";
     }
 

@@ -23,8 +23,8 @@ pub enum BookingChange {
     #[command(about = say(["Cancela una reserva", "Cancel a booking"]))]
     Cancel(Booked),
     #[command(about = say([
-        "Cambia de cama a dos pacientes entre sí, aunque los dos servicios estén llenos",
-        "Let two patients change beds with each other, even where both wards are full",
+        "Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno",
+        "Let two patients exchange beds or appointments, even where all is full",
     ]))]
     Exchange {
         /// The one.
@@ -132,8 +132,7 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
             change!(context, cancel_booking, CancelBookingRequest { name(of) })
         }
         BookingChange::Exchange { booking: of, with } => {
-            let other = format!("bookings/{with}");
-            change!(context, exchange_bookings, ExchangeBookingsRequest { name(of), other: other })
+            exchange(context, [of.booking, *with]).await
         }
         BookingChange::Arrive(of) => {
             change!(context, record_arrival, RecordArrivalRequest { name(of) })
@@ -163,6 +162,20 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
             change!(context, dispute_booking, DisputeBookingRequest { name(of), reason: reason })
         }
     }
+}
+
+async fn exchange(context: &Context, both: [u64; 2]) -> Result<Exit, Failure> {
+    let ((author, request_id), policy_version) = (context.said(), None);
+    let [name, other] = both.map(|number| format!("bookings/{number}"));
+    let request = ExchangeBookingsRequest { name, other, policy_version, author, request_id };
+    let answer = asked!(context, ask, BookingServiceClient::exchange_bookings, request)?;
+    if answer.exchanged.is_empty() {
+        return context.changed(&request.name, answer.revision);
+    }
+    let rows: Vec<_> = answer.exchanged.iter().map(records::schedules::exchanged).collect();
+    context.records(&records::schedules::EXCHANGED, &rows)?;
+    place_take::tell_in_the_way(context, &answer.in_the_way).await;
+    Ok(Exit::Done)
 }
 
 fn held(hold: &Fenced) -> String {

@@ -1,4 +1,5 @@
-//! `cupo booking attend`, `wait`, `waiting` and `series`: keeping appointments.
+//! `cupo booking attend`, `wait`, `waiting`, `series`, `connect` and `modality`:
+//! keeping appointments.
 
 use super::booking_get::Booked;
 use super::schedule_hours::date;
@@ -6,9 +7,9 @@ use super::{Context, Failure};
 use crate::messages::Help;
 use bytes::Bytes;
 use calendar::LocalDate;
-use clap::{Args, Subcommand};
+use clap::{Args, Subcommand, ValueEnum};
 use client::records::schedules;
-use terminal::{Exit, say};
+use terminal::{Exit, say, tell};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
@@ -66,6 +67,36 @@ pub enum Keeping {
         "Book a series of visits at the same hour",
     ]))]
     Series(Series),
+    #[command(about = say([
+        "Muestra la hora de cada lado de una teleconsulta y, a su hora, el enlace",
+        "Show the hour of each side of a teleconsultation and, at its time, the link",
+    ]))]
+    Connect(Booked),
+    #[command(about = say([
+        "Pasa una teleconsulta a teléfono, presencial o video; conserva su lugar",
+        "Hold a teleconsultation by telephone, in person or by video; it keeps its place",
+    ]))]
+    Modality {
+        /// Which.
+        #[command(flatten)]
+        of: Booked,
+        #[arg(value_enum, value_name = "video|telephone|in-person", hide_possible_values = true,
+            help = say(["Cómo será", "How it is held"]))]
+        modality: Modality,
+    },
+}
+
+/// How a teleconsultation is held.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Modality {
+    /// By a video call.
+    Video = v1::Modality::Video as isize,
+    /// By telephone.
+    #[value(aliases = ["teléfono", "telefono"])]
+    Telephone = v1::Modality::Telephone as isize,
+    /// At the specialist's facility.
+    #[value(alias = "presencial")]
+    InPerson = v1::Modality::InPerson as isize,
 }
 
 /// A waiting list, and somebody on it.
@@ -158,7 +189,29 @@ pub async fn run(context: &Context, about: Keeping) -> Result<Exit, Failure> {
             Ok(Exit::Done)
         }
         Keeping::Series(wanted) => series(context, wanted).await,
+        Keeping::Connect(of) => connect(context, &of).await,
+        Keeping::Modality { of, modality } => {
+            let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
+            let request =
+                v1::SetModalityRequest { name, modality, policy_version, author, request_id };
+            let answer = asked!(context, ask, BookingServiceClient::set_modality, request)?;
+            context.changed(&request.name, answer.revision)
+        }
     }
+}
+
+async fn connect(context: &Context, of: &Booked) -> Result<Exit, Failure> {
+    let consistency =
+        Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
+    let request = v1::GetBookingRequest { name: format!("bookings/{}", of.booking), consistency };
+    let answer = asked!(context, read, BookingServiceClient::get_booking, request)?;
+    let Some((booking, remote)) = answer.commitment.zip(answer.teleconsultation) else {
+        let row = wire::reason::row(v1::ErrorReason::NotRemote);
+        tell(&row.told(&Default::default(), context.language));
+        return Ok(Exit::Conflict);
+    };
+    context.thing(&schedules::CONNECTION, &schedules::connection(&booking, &remote))?;
+    Ok(Exit::Done)
 }
 
 async fn series(context: &Context, wanted: Series) -> Result<Exit, Failure> {

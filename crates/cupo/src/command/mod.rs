@@ -69,6 +69,7 @@ mod referral_sheet;
 mod remind;
 mod schedule;
 mod schedule_hours;
+mod schedule_quotas;
 mod server;
 mod snapshot;
 mod snapshot_copy;

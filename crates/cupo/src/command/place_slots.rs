@@ -89,7 +89,9 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
                 .transpose()
                 .map_err(|error| Failure::from(PeopleError::impossible(error.texts())))
         };
-        request.earliest_time = midnight(Some(day))?.max(Some(records::now())).and_then(stamp);
+        // Of today the server knows best what can still be booked.
+        let ahead = midnight(Some(day))?.filter(|begins| *begins > records::now());
+        request.earliest_time = ahead.and_then(stamp);
         request.latest_time = midnight(day.plus_days(1))?.and_then(stamp);
     }
     let page = asked!(context, read, CapacityServiceClient::list_slots, request)?;

@@ -1,5 +1,6 @@
 //! `cupo schedule publish`, `show`, `except` and `recompute`: a clinic says its hours once.
 
+use super::schedule_quotas::Quotas;
 use super::{Context, Failure, files};
 use crate::messages::{Help, Notice};
 use calendar::LocalDate;
@@ -38,6 +39,12 @@ pub enum Standing {
                 "Show closures, extra sessions and holidays",
             ]))]
         exceptions: bool,
+        #[arg(long, conflicts_with = "exceptions",
+            help = say([
+                "Muestra las inasistencias y el sobrecupo que permiten",
+                "Show no-shows, and the overbooking that they allow",
+            ]))]
+        no_shows: bool,
     },
     #[command(about = say([
         "Anota un cierre o una jornada extra, aun con meses de anticipación",
@@ -152,6 +159,8 @@ pub struct Publish {
     #[arg(long,
         help = say(["También en días festivos oficiales", "On official holidays too"]))]
     on_holidays: bool,
+    #[command(flatten)]
+    quotas: Quotas,
     #[arg(long, value_name = "N",
         help = say([
             "Días de anticipación para reservar [si falta: igual que antes, o 90]",
@@ -164,6 +173,24 @@ pub struct Publish {
             "When one more day opens [default: as before, or 7:00]",
         ]))]
     release: Option<u32>,
+    #[arg(long, value_name = "PERCENT",
+        help = say([
+            "Sobrecupo máximo por inasistencias, de 0 a 20 [si falta: igual que antes, o 0]",
+            "The most overbooking for no-shows, 0 to 20 [default: as before, or 0]",
+        ]))]
+    overbooking: Option<u32>,
+    #[arg(long, value_name = "URL",
+        help = say([
+            "Enlace de las teleconsultas, con {room} por la sala; vacío lo quita",
+            "The link of teleconsultations, with {room} for the room; empty removes it",
+        ]))]
+    video_link: Option<String>,
+    #[arg(long, value_name = "NUMBER",
+        help = say([
+            "Teléfono de las teleconsultas; vacío lo quita",
+            "The number of teleconsultations; empty removes it",
+        ]))]
+    telephone: Option<String>,
     #[command(flatten)]
     care: Care,
 }
@@ -243,7 +270,12 @@ macro_rules! each {
 /// Why it was not done.
 pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
     match about {
-        Standing::Show { of, exceptions } => show(context, of, *exceptions).await?,
+        Standing::Show { of, no_shows: true, .. } => {
+            let rows: Vec<_> = of.hours(context).await?.iter().map(schedules::attendance).collect();
+            context.records(&schedules::ATTENDANCE, &rows)?;
+            context.ends(rows.len(), String::new());
+        }
+        Standing::Show { of, exceptions, .. } => show(context, of, *exceptions).await?,
         Standing::Publish(said) => {
             let requests = said.shifts()?.into_iter().map(|(service, shifts)| {
                 let (horizon_days, release_minute) = (said.horizon_days, said.release);
@@ -252,6 +284,9 @@ pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
                     shifts,
                     horizon_days,
                     release_minute,
+                    overbooking_max_percent: said.overbooking,
+                    video_link: said.video_link.clone(),
+                    telephone: said.telephone.clone(),
                     ..Default::default()
                 }
             });
@@ -380,6 +415,7 @@ impl Publish {
             first_date: date(self.first_date),
             last_date: date(self.last_date),
             on_holidays: self.on_holidays,
+            quotas: Some(self.quotas.message()),
         };
         let named = self.clues.zip(self.service.as_ref());
         let named = named.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));

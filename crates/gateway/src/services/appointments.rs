@@ -1,5 +1,6 @@
 //! Keeping appointments: confirming one, waiting for one, and booking a series.
 
+use super::booking::taken;
 use crate::admission::Call;
 use crate::complaint::Complaint;
 use crate::edge::Edge;
@@ -7,7 +8,7 @@ use crate::relation::Touched;
 use crate::slots::zone_of;
 use crate::touched;
 use calendar::{DAY_MINUTES, Zone};
-use ledger::acts::{Attend, BookSeries, Cancel, JoinWaiting, LeaveWaiting};
+use ledger::acts::{Attend, BookSeries, Cancel, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::limits::{SERIES_VISITS_MAX, WAITER_OFFERS_MAX};
 use ledger::words::{CommitmentId, Moment, PersonId, ServiceId, Waiter};
 use ledger::{Act, Done, Refusal, View};
@@ -29,6 +30,31 @@ pub(super) async fn attend(
         None => return Err(FieldError::new("attending", Problem::Missing).into()),
     };
     edge.plain(call, asked, |_, _| Ok(act.clone())).await
+}
+
+/// Lets two patients change places, and tells the new bookings where those are appointments.
+pub(super) async fn exchange(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::ExchangeBookingsRequest,
+) -> Result<v1::ChangeResponse, Complaint> {
+    let one = names::commitment("name", &asked.name)?;
+    let other = names::commitment("other", &asked.other)?;
+    let changed =
+        edge.change(call, asked, |_, _| Ok(Act::Exchange(Exchange { one, other }))).await?;
+    let view = edge.at_least(call, changed.revision).await.unwrap_or_else(|| edge.replica.view());
+    let told = |id: CommitmentId| match view.commitment(id) {
+        Some(known) => {
+            v1::Commitment { person: Bytes::new(), ..commitment::message(&view, id, known) }
+        }
+        None => v1::Commitment { name: names::booking_name(id), id: id.0, ..Default::default() },
+    };
+    Ok(v1::ChangeResponse {
+        revision: changed.revision.0,
+        exchanged: taken(&changed).map(told).collect(),
+        in_the_way: edge.in_the_way(call, &changed, taken(&changed)).await,
+        ..Default::default()
+    })
 }
 
 /// Enters somebody in a waiting list.

@@ -1,6 +1,6 @@
 //! Finding places, holding and booking them.
 
-use super::{appointments, bookings_list, envelopes, history, stranded};
+use super::{appointments, bookings_list, envelopes, history, stranded, teleconsultations};
 use crate::admission::Call;
 use crate::changing::Changing;
 use crate::complaint::Complaint;
@@ -9,8 +9,8 @@ use crate::streams;
 use crate::streams::bookings::{self, Answers};
 use calendar::Zone;
 use ledger::acts::{
-    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, NoShow,
-    Release, ShredEnvelope,
+    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release,
+    ShredEnvelope,
 };
 use ledger::words::{CommitmentId, Moment, Place, RequestId, Revision, Status as Stands};
 use ledger::{Act, Done, Granted, Refusal, View};
@@ -100,15 +100,16 @@ impl BookingService for Booking {
         &self,
         request: Request<v1::ExchangeBookingsRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        self.one(
-            request,
-            |asked| &asked.name,
-            |one, asked| {
-                let other = names::commitment("other", &asked.other)?;
-                Ok(Act::Exchange(Exchange { one, other }))
-            },
-        )
-        .await
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(appointments::exchange(&self.0, &call, &asked).await)
+    }
+
+    async fn set_modality(
+        &self,
+        request: Request<v1::SetModalityRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(teleconsultations::set_modality(&self.0, &call, &asked).await)
     }
 
     async fn release_hold(
@@ -438,7 +439,7 @@ fn grant(changed: &Changed) -> Result<&Granted, Complaint> {
 }
 
 /// The places that a change took.
-fn taken(changed: &Changed) -> impl Iterator<Item = CommitmentId> + use<> {
+pub(super) fn taken(changed: &Changed) -> impl Iterator<Item = CommitmentId> + use<> {
     let granted = match &changed.done {
         Done::Granted(granted) => Some(*granted),
         _ => None,

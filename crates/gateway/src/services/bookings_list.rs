@@ -27,7 +27,8 @@ pub(super) async fn find(
     edge.own(call, &view, &Touched::Care(care))?;
     edge.told(call, found.person, None, Purpose::Booking);
     let commitment = Some(commitment::message(&view, id, found));
-    Ok(v1::GetBookingResponse { commitment, revision: view.revision().0 })
+    let teleconsultation = super::teleconsultations::message(&view, call, id, edge.now(&view));
+    Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
 }
 
 /// The live holds and bookings of a facility, by service and number.

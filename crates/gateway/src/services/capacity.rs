@@ -15,7 +15,7 @@ use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
 use calendar::Hours;
 use ledger::acts::{PublishAgenda, WithdrawAgenda};
-use ledger::words::{AgendaId, Moment, Place, ServiceId, SlotId};
+use ledger::words::{AgendaId, Booker, Moment, Place, ServiceId, SlotId};
 use ledger::{Act, Done, Refusal, View};
 use router::Suits;
 use std::sync::Arc;
@@ -230,27 +230,27 @@ async fn list_slots(
     let service = service.ok_or_else(unknown)?;
     let earliest = asked.earliest_time.as_ref();
     let earliest = earliest.map(|from| time::moment("earliest_time", from)).transpose()?;
-    let earliest = earliest.unwrap_or_else(|| edge.now(&view)).max(Moment::from_micros(from[0]));
+    let (booker, now) = (slots::booker(&view, call, call.who.author), edge.now(&view));
+    let earliest = earliest.unwrap_or_else(|| slots::bookable_from(&view, service, booker, now));
+    let earliest = earliest.max(Moment::from_micros(from[0]));
     let latest = asked.latest_time.as_ref();
     let latest = latest.map_or(Ok(Moment::MAX), |to| time::moment("latest_time", to))?;
     let hours = slots::hours(asked.hours.as_ref())?;
     let revision = view.revision().0;
     if asked.by_day {
         let (hours, window) = (hours.unwrap_or(Hours::ALL), [earliest, latest]);
-        let (days, next) = slots::free_days(&view, service, &hours, window, size);
+        let (days, next) = slots::free_days(&view, service, &hours, window, size, (booker, now));
         let next_page_token = next_page(&view, next.map(|from| [from.micros(), 0]), filter);
         return Ok(v1::ListSlotsResponse { days, next_page_token, revision, ..Default::default() });
     }
-    let mut found = Window { hours, earliest, latest, from, show_full: asked.show_full }.slots(
-        &view,
-        service,
-        size + 1,
-    );
+    let window = Window { hours, earliest, latest, from, show_full: asked.show_full, booker, now };
+    let mut found = window.slots(&view, service, size + 1);
     let next = found.get(size).map(|(start, slot)| key(*start, *slot));
     found.truncate(size);
     let slot = |slot: &SlotId| {
         let agenda = view.agenda(slot.agenda)?;
-        Some(agenda::slot_message(&view, slot.agenda, agenda, slot.index))
+        let available = agenda.left_for(slot.index, booker, now).into();
+        Some(v1::Slot { available, ..agenda::slot_message(&view, slot.agenda, agenda, slot.index) })
     };
     let slots = found.iter().filter_map(|(_, id)| slot(id)).collect();
     let next_page_token = next_page(&view, next, filter);
@@ -269,6 +269,8 @@ pub(super) struct Window {
     pub latest: Moment,
     pub from: [u64; 2],
     pub show_full: bool,
+    pub booker: Booker,
+    pub now: Moment,
 }
 
 impl Window {
@@ -287,9 +289,11 @@ impl Window {
             let slots = stretches
                 .iter()
                 .flat_map(|(from, until)| slots::between(*id, agenda, *from, *until));
-            let listed = slots
-                .filter(|(start, slot)| key(*start, *slot) >= self.from)
-                .filter(|(_, slot)| self.show_full || agenda.available(slot.index) > 0);
+            let listed = slots.filter(|(start, slot)| key(*start, *slot) >= self.from).filter(
+                |(_, slot)| {
+                    self.show_full || agenda.left_for(slot.index, self.booker, self.now) > 0
+                },
+            );
             found.extend(listed.take(limit));
         }
         found.sort_unstable();

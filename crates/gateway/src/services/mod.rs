@@ -21,6 +21,7 @@ mod renewal;
 mod schedules;
 mod sign_in;
 mod stranded;
+mod teleconsultations;
 mod verify;
 
 pub(crate) use access::Access;

@@ -7,12 +7,12 @@ use crate::edge::Edge;
 use crate::limits::AFFECTED_MAX;
 use crate::relation::Touched;
 use crate::slots::zone_of;
-use calendar::schedule::{lay_out, overlap};
+use calendar::schedule::{lay_out, overlap, sessions};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
 use ledger::acts::PutSchedule;
 use ledger::words::{
-    CommitmentId, Day, Moment, RequestId, Revision, Schedule, ServiceId, Shift, SlotId, Text,
-    Timetable,
+    Added, CommitmentId, Day, Moment, RequestId, Revision, Schedule, ServiceId, ServiceKind, Shift,
+    SlotId, Text, Timetable,
 };
 use ledger::{Act, Refusal, View};
 use replica::Consistency;
@@ -111,6 +111,17 @@ pub(super) async fn of_facility(
     Ok(v1::GetSchedulesResponse { schedules, revision: view.revision().0 })
 }
 
+/// Refuses a link or a number that nobody would ever be told.
+fn judge_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldError> {
+    let (Some(contact), ServiceKind::Outpatient(_)) = (&schedule.contact.0, kind) else {
+        return Ok(());
+    };
+    let field = if contact.link.is_empty() { "telephone" } else { "video_link" };
+    let es = "es solo para servicios de teleconsulta; omítelo".into();
+    let en = "is only for services of teleconsultation; leave it out".into();
+    Err(FieldError::new(field, Problem::Unfit { es, en }))
+}
+
 /// Refuses shifts that are held at the same time.
 fn apart(field: &str, shifts: &[Shift], today: Day) -> Result<(), FieldError> {
     let Some((both, date)) = overlap(shifts, today) else { return Ok(()) };
@@ -146,6 +157,7 @@ async fn change(
     let known = service.timetable.0.as_ref();
     let mut schedule =
         edit(Before { schedule: known.map(|known| known.schedule.clone()), today, repeated })?;
+    judge_contact(&schedule, service.profile.kind)?;
     // Those of yesterday may reach over midnight.
     let yesterday = Day(today.0.saturating_sub(1));
     schedule.closures.retain(|closure| closure.last >= yesterday);
@@ -191,9 +203,10 @@ fn act(
     let open = known.map_or(Moment::ZERO, |known| known.horizon.until);
     let version = known.map_or(Revision::ZERO, |known| known.version);
     let (horizon, shapes) = lay_out(&schedule, zone, now, open).ok()?;
+    let sessions = Added(sessions(&schedule, zone, now, horizon.until).ok()?);
     let (zone, zone_data) = (Text::new(zone.name()).ok()?, Text::new(TZ_DATA_VERSION).ok()?);
     let timetable = Arc::new(Timetable { schedule, zone, zone_data, horizon, version });
-    Some(PutSchedule { service: id, timetable, shapes, strands: true })
+    Some(PutSchedule { service: id, timetable, shapes, sessions, strands: true })
 }
 
 /// The slots of a service that lie ahead and are not blocked.
@@ -268,6 +281,7 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
             source: found.source(),
         })
     });
+    let (came, most) = (service.attendance.0.unwrap_or_default(), known.schedule.overbooking.0);
     Some(v1::Schedule {
         service: names::service_name(view, id),
         open_date: last.to_string(),
@@ -276,6 +290,9 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
         zone_data: known.zone_data.to_string(),
         outdated: (&*known.zone, &*known.zone_data) != (zone.name(), TZ_DATA_VERSION),
         holidays: holidays.collect(),
+        overbooking_percent: came.overbooking(most.unwrap_or(0)).into(),
+        fulfilled: came.fulfilled.into(),
+        no_shows: came.no_shows.into(),
         ..schedule::message(&known.schedule)
     })
 }

@@ -11,7 +11,7 @@ use crate::relation::{Care, Touched};
 use crate::touched;
 use ledger::acts::BlockSlots;
 use ledger::words::{
-    Commitment, CommitmentId, Moment, Place, RequestId, ServiceKind, SlotId, Status,
+    Booker, Commitment, CommitmentId, Moment, Place, Quota, RequestId, ServiceKind, SlotId, Status,
 };
 use ledger::{Act, Command, Outcome, Refusal, View};
 use replica::Consistency;
@@ -125,11 +125,12 @@ pub(super) async fn list(
     found.sort_unstable();
     let total = u32::try_from(found.len()).unwrap_or(u32::MAX);
     let (mut bookings, mut given, mut people) = (Vec::new(), Vec::new(), Vec::new());
+    let caller = crate::slots::booker(&view, call, call.who.author);
     for (start, id) in found.into_iter().take(STRANDED_MAX) {
         let Some(known) = view.commitment(id) else { continue };
-        let mut places = same_service(&view, known, start.max(edge.now(&view)), &given);
+        let mut places = same_service(&view, known, (caller, edge.now(&view)), &given);
         if places.len() < NEXT_PLACES {
-            places.extend(elsewhere(edge, &view, known, start, &given).await);
+            places.extend(elsewhere(edge, &view, known, caller, start, &given).await);
             places.truncate(NEXT_PLACES);
         }
         given.extend(places.first());
@@ -172,11 +173,21 @@ fn wanted(
 }
 
 /// The next free slots of the same service, apart from those that were `given` to others.
-fn same_service(view: &View, known: &Commitment, from: Moment, given: &[SlotId]) -> Vec<SlotId> {
+fn same_service(
+    view: &View,
+    known: &Commitment,
+    (caller, now): (Booker, Moment),
+    given: &[SlotId],
+) -> Vec<SlotId> {
     let Place::Slot(own) = known.place else { return Vec::new() };
     let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
     let (hours, latest, show_full) = (None, Moment::MAX, false);
-    let window = Window { hours, earliest: from, latest, from: [0; 2], show_full };
+    // A follow-up visit stays one, and nobody is sent to what is kept for the counter.
+    let follows =
+        caller.counter == Some(agenda.facility) && agenda.quota(own.index) == Some(Quota::FollowUp);
+    let booker = Booker { counter: None, follows, ..caller };
+    let earliest = view.start_of(known.place).max(now);
+    let window = Window { hours, earliest, latest, from: [0; 2], show_full, booker, now };
     let free = window.slots(view, agenda.service, NEXT_PLACES + 1 + given.len());
     let free = free.into_iter().map(|(_, slot)| slot).filter(|slot| *slot != own);
     free.filter(|slot| has_more(view, *slot, given)).take(NEXT_PLACES).collect()
@@ -193,6 +204,7 @@ async fn elsewhere(
     edge: &Edge,
     view: &Arc<View>,
     known: &Commitment,
+    caller: Booker,
     from: Moment,
     given: &[SlotId],
 ) -> Vec<SlotId> {
@@ -215,8 +227,9 @@ async fn elsewhere(
         known_at: names::facility_name(view, found.facility),
         ..Default::default()
     };
+    let booker = Booker { counter: None, ..caller };
     // Where nobody can be found a place for, the booking is listed all the same.
-    let Ok(answer) = edge.search(view, &asked).await else { return Vec::new() };
+    let Ok(answer) = edge.search(view, &asked, booker).await else { return Vec::new() };
     let own = names::service_name(view, own);
     let others = answer.candidates.into_iter().filter(|candidate| candidate.service != own);
     let slots =

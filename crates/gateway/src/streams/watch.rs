@@ -127,6 +127,7 @@ fn beds_and_slots(view: &View, happened: &Event) -> Option<v1::Event> {
             | Happening::AgendaPublished { .. }
             | Happening::SlotsBlocked { .. }
             | Happening::Scheduled(ledger::Scheduled::SlotsDropped { .. })
+            | Happening::Scheduled(ledger::Scheduled::QuotasSet { .. })
             | Happening::AgendaWithdrawn { .. }
             | Happening::ServiceClosed { .. }
             | Happening::Granted { .. }

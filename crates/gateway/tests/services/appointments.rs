@@ -7,7 +7,7 @@ use crate::world::{book, reason, request_id};
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
+pub const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
 
 /// A changing request with these fields.
 macro_rules! asked {
@@ -15,6 +15,7 @@ macro_rules! asked {
         v1::$request { $($field: $value,)* request_id: request_id(), ..Default::default() }
     };
 }
+pub(crate) use asked;
 
 #[tokio::test]
 async fn a_place_that_is_denied_goes_down_the_waiting_list_until_it_is_taken() {

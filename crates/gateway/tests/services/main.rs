@@ -14,6 +14,7 @@ mod json;
 mod lists;
 mod people;
 mod permission;
+mod quotas;
 mod referrals;
 mod refusals;
 mod retention;

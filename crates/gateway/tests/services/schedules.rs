@@ -157,8 +157,13 @@ async fn the_leader_opens_the_days_that_are_due() {
     let mut late = Timetable { horizon: Horizon::default(), ..known.clone() };
     late.schedule.horizon_days += 20;
     late.schedule.shifts[0].last.0 += 20;
-    let act =
-        PutSchedule { service, timetable: Arc::new(late), shapes: Vec::new(), strands: false };
+    let act = PutSchedule {
+        service,
+        timetable: Arc::new(late),
+        shapes: Vec::new(),
+        sessions: Default::default(),
+        strands: false,
+    };
     let until = tokio::time::Instant::now() + Duration::from_secs(60);
     replica.propose(vec![Command::natural(Act::PutSchedule(act))], until).await.expect("a leader");
     let after = soon(async || Some(slots(&world).await.len()).filter(|now| *now > before)).await;

@@ -1,5 +1,6 @@
 //! Take slots out of use, or back into it.
 
+use crate::Scheduled;
 use crate::event::Happening;
 use crate::outcome::Done;
 use crate::refusal::Refusal;
@@ -32,8 +33,13 @@ impl BlockSlots {
             return Err(Refusal::UnknownSlot);
         }
         let meant = self.first..self.first + self.count;
+        let (opened, kept): (Vec<u16>, _) =
+            known.closed().iter().partition(|slot| !self.blocked && meant.contains(slot));
         let slots: Vec<u16> = meant.filter(|slot| !known.is_dropped(*slot)).collect();
 
+        if !opened.is_empty() {
+            step.scheduled(Scheduled::KeptClosed { agenda: self.agenda, slots: kept });
+        }
         step.block(self.agenda, &slots, self.blocked);
         Ok(Done::Plain)
     }

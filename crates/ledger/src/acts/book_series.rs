@@ -3,7 +3,7 @@
 use super::{Hold, Terms};
 use crate::limits::{CANDIDATES_MAX, SERIES_VISITS_MAX};
 use crate::state::{State, Step};
-use crate::words::{CommitmentId, Moment, PersonId, Place, Service, ServiceId, SlotId};
+use crate::words::{Booker, CommitmentId, Moment, PersonId, Place, Service, ServiceId, SlotId};
 use crate::{Bound, Done, Refusal};
 use alloc::vec::Vec;
 
@@ -41,11 +41,13 @@ impl BookSeries {
     fn book(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (first, mut booked) = (CommitmentId(step.state.next_commitment), 0);
         for (index, &starts) in self.starts.iter().enumerate() {
-            let candidates = free_at(step.state, step.state.clinic(self.service)?, starts);
+            let booker = Booker { follows: index > 0, ..step.booker() };
+            let mut candidates = free_at(step.state, step.state.clinic(self.service)?, starts);
+            candidates.retain(|at| step.state.room_for(booker, *at, step.moment, 0, false).is_ok());
             let granted = if candidates.is_empty() || starts <= step.moment {
                 Err(Refusal::Taken)
             } else {
-                Hold::plain(candidates, Terms::Book, self.person).grant(step, None)
+                Hold::plain(candidates, Terms::Book, self.person).grant_as(booker, step, None)
             };
             match granted {
                 Ok(_) => booked |= 1 << index,

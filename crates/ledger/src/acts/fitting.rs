@@ -2,15 +2,15 @@
 //!
 //! A slot that the hours still have keeps its name and its bookings. One that somebody has booked
 //! also keeps its room; more room at its time is a second slot. A time that was closed by hand
-//! stays closed, however it is cut into slots, as long as the hours have it.
+//! stays closed, however it is cut into slots, also when the hours leave it and come back.
 
 use super::PublishAgenda;
 use super::block_slots::runs;
 use crate::limits::{AGENDAS_PER_SERVICE_MAX, OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
 use crate::state::{State, Step};
 use crate::words::{
-    Agenda, AgendaId, AgendaShape, CommitmentId, FacilityId, Horizon, Moment, Opening, Place,
-    ServiceId, Status,
+    Agenda, AgendaId, AgendaShape, CommitmentId, FacilityId, FeatureLevel, Horizon, Moment,
+    Opening, Place, ServiceId, Sessions, Status,
 };
 use crate::{Bound, Happening, Refusal, Scheduled};
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -40,6 +40,8 @@ struct Change {
     restored: Vec<u16>,
     /// Those that are restored at a time that was closed by hand.
     closed: Vec<u16>,
+    /// Its dropped slots that stay closed by hand, where those are others than before.
+    kept_closed: Option<Vec<u16>>,
     withdrawn: bool,
 }
 
@@ -49,10 +51,11 @@ impl Fitting {
     pub fn plan(
         step: &Step<'_>,
         service: ServiceId,
-        (horizon, shapes): (&Horizon, &[AgendaShape]),
+        (horizon, shapes, sessions): (&Horizon, &[AgendaShape], Option<&Sessions>),
         replaced: Moment,
     ) -> Result<Self, Refusal> {
         let known = step.state.clinic(service)?;
+        judge_sessions(sessions)?;
         let wanted = wanted(service, horizon, shapes, step.moment)?;
         let (facility, changes, new) = (known.facility, BTreeMap::new(), Vec::new());
         let mut plan = Self { service, facility, wanted, changes, new };
@@ -61,14 +64,21 @@ impl Fitting {
         let mut replaceable = Vec::new();
         for (id, agenda) in &agendas {
             let attended = attended(step.state, agenda);
+            let mut kept = Vec::new();
             for (index, slot) in (0..).zip(agenda.shape.openings()) {
                 let stays = slot.start <= step.moment
                     || slot.start >= replaced
                     || attended.contains(&index);
-                if !agenda.is_dropped(index) {
-                    plan.mind(slot, stays, agenda.blocked.contains(&index));
-                }
+                let in_use = !agenda.is_dropped(index);
+                let was_kept = agenda.closed().binary_search(&index).is_ok();
+                let closed = was_kept || (in_use && agenda.blocked.contains(&index));
+                let passed_on = plan.mind(slot, stays && in_use, closed);
+                let is_kept = if stays { was_kept } else { closed && !passed_on };
+                kept.extend(is_kept.then_some(index));
                 replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
+            }
+            if step.state.level >= FeatureLevel::QUOTAS && kept != agenda.closed() {
+                plan.changes.entry(*id).or_default().kept_closed = Some(kept);
             }
         }
         // What is booked goes first, and then what is in use.
@@ -85,7 +95,9 @@ impl Fitting {
             }
             let before = agenda.dropped.0.as_ref().map_or(0, |dropped| dropped.slots.len());
             let dropped = before + change.dropped.len() - change.restored.len();
-            change.withdrawn = dropped == agenda.taken.len() && agenda.live.is_empty();
+            let kept = change.kept_closed.as_deref().unwrap_or(agenda.closed());
+            change.withdrawn =
+                dropped == agenda.taken.len() && agenda.live.is_empty() && kept.is_empty();
         }
         let missing = plan.wanted.iter().map(|wanted| wanted.slot);
         plan.new = AgendaShape::of(missing.filter(|slot| slot.capacity > 0));
@@ -96,8 +108,9 @@ impl Fitting {
         Ok(plan)
     }
 
-    /// Notes what a slot that there is means for those that are wanted at its time.
-    fn mind(&mut self, slot: Opening, stays: bool, closed: bool) {
+    /// Notes what a slot that there is means for those that are wanted at its time. Says whether
+    /// there are any.
+    fn mind(&mut self, slot: Opening, stays: bool, closed: bool) -> bool {
         let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
         for wanted in self.wanted[first..].iter_mut().take_while(|one| one.slot.start < slot.end) {
             wanted.closed |= closed;
@@ -105,6 +118,7 @@ impl Fitting {
                 wanted.slot.capacity = 0;
             }
         }
+        self.wanted.get(first).is_some_and(|one| one.slot.start < slot.end)
     }
 
     fn find(&self, slot: Opening) -> Option<usize> {
@@ -151,6 +165,9 @@ impl Fitting {
                 step.happened(Some(self.facility), Happening::AgendaWithdrawn { agenda });
                 continue;
             }
+            if let Some(slots) = change.kept_closed.clone() {
+                step.scheduled(Scheduled::KeptClosed { agenda, slots });
+            }
             for (slots, dropped) in [(&change.dropped, true), (&change.restored, false)] {
                 for (first, count) in runs(slots) {
                     let known =
@@ -177,6 +194,15 @@ fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
         _ => None,
     });
     slots.filter(|index| !agenda.is_dropped(*index)).collect()
+}
+
+fn judge_sessions(sessions: Option<&Sessions>) -> Result<(), Refusal> {
+    let Some(Sessions { list, .. }) = sessions else { return Ok(()) };
+    let in_order = list.iter().flat_map(|one| [one.from, one.until]).is_sorted();
+    if !in_order || list.len() as u64 > SLOTS_PER_SCHEDULE_MAX {
+        return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+    }
+    Ok(())
 }
 
 /// The slots of these shapes that have not begun.

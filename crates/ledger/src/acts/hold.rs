@@ -10,8 +10,8 @@ use crate::outcome::{Done, Granted};
 use crate::refusal::Refusal;
 use crate::state::{Booked, Comer, Kept, Patient, State, Step, Wish};
 use crate::words::{
-    Added, Author, Basis, BasisKind, Commitment, CommitmentId, Deed, FeatureLevel, Joint, Moment,
-    PersonId, Place, Rare, Referral, ReferralId, Status, Text, Triage, Turn,
+    Added, Author, Basis, BasisKind, Booker, Commitment, CommitmentId, Deed, FeatureLevel, Joint,
+    Moment, PersonId, Place, Rare, Referral, ReferralId, Status, Text, Triage, Turn,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -111,6 +111,17 @@ impl Hold {
         step: &mut Step<'_>,
         referral: Option<ReferralId>,
     ) -> Result<Granted, Refusal> {
+        let booker = if referral.is_some() { Booker::default() } else { step.booker() };
+        self.grant_as(booker, step, referral)
+    }
+
+    /// The same out of the quotas that admit this booker.
+    pub(super) fn grant_as(
+        &self,
+        booker: Booker,
+        step: &mut Step<'_>,
+        referral: Option<ReferralId>,
+    ) -> Result<Granted, Refusal> {
         self.judge_bounds()?;
         if self.overcapacity.as_ref().is_some_and(|why| why.is_empty() || step.author.is_none()) {
             return Err(Refusal::ReasonMissing);
@@ -119,7 +130,7 @@ impl Hold {
         if step.state.commitments.len().saturating_add(legs) > COMMITMENTS_MAX {
             return Err(Refusal::TooManyCommitments);
         }
-        let Chosen { person, choices, mut bases } = self.choose(step, referral)?;
+        let Chosen { person, choices, mut bases } = self.choose(booker, step, referral)?;
 
         let first = CommitmentId(step.state.next_commitment);
         let asked = match person {
@@ -165,7 +176,12 @@ impl Hold {
 
     /// For each leg the first candidate that has room beside what the legs before it take, and
     /// that the law permits.
-    fn choose(&self, step: &Step<'_>, referral: Option<ReferralId>) -> Result<Chosen, Refusal> {
+    fn choose(
+        &self,
+        booker: Booker,
+        step: &Step<'_>,
+        referral: Option<ReferralId>,
+    ) -> Result<Chosen, Refusal> {
         let (mut choices, mut bases) = ([0; LEGS_MAX], [None; LEGS_MAX]);
         let patient = step.state.patient(self.person, step.moment)?;
         step.state.living(self.person)?;
@@ -192,6 +208,7 @@ impl Hold {
             let search = Search {
                 state: step.state,
                 now: step.moment,
+                booker,
                 beyond: self.overcapacity.is_some(),
                 person: self.person,
                 patient,
@@ -294,7 +311,7 @@ impl Hold {
                 (Status::Booked, deadline)
             }
         };
-        let overcapacity = self.overcapacity.clone();
+        let overcapacity = self.overcapacity.clone().or_else(|| step.state.overbooked(place));
         let rare = Rare { basis, overcapacity, referral, ..Rare::default() };
         Commitment {
             place,
@@ -332,6 +349,7 @@ fn number(bases: &mut [Option<Basis>; LEGS_MAX], kind: BasisKind, reference: u64
 pub(super) struct Search<'a, W, T> {
     pub state: &'a State,
     pub now: Moment,
+    pub booker: Booker,
     /// Whether room is asked for at all.
     pub beyond: bool,
     pub person: Option<PersonId>,
@@ -377,7 +395,7 @@ impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W
 
     fn permit(&self, place: Place) -> Result<Option<Basis>, Refusal> {
         let taken = (self.taken)(&place);
-        self.state.room(place, self.now, taken, self.beyond)?;
+        self.state.room_for(self.booker, place, self.now, taken, self.beyond)?;
         if let Some(comer) = self.comer.as_ref().filter(|_| !self.beyond) {
             self.state.beyond_invited(place, self.now, taken, comer)?;
         }

@@ -2,7 +2,7 @@
 
 use crate::limits::{WAITERS_MAX, WAITING_SECONDS_MAX};
 use crate::state::Step;
-use crate::words::{Deed, Moment, PersonId, Place, ServiceId, Waiter};
+use crate::words::{Moment, PersonId, ServiceId, Waiter};
 use crate::{Bound, Done, Refusal, Scheduled};
 use alloc::vec::Vec;
 
@@ -30,13 +30,7 @@ impl JoinWaiting {
         let author = step.author.ok_or(Refusal::RoleMissing)?;
         let known = step.state.clinic(service)?;
         step.judge_named(Some(person))?;
-        let patient = step.state.patient(Some(person), now)?;
-        step.state.living(Some(person))?;
-        if let Some(patient) = patient {
-            // Nobody waits for what they could not be given. No slot is known yet, so the service
-            // is named as that of a bed is.
-            patient.permit(&step.state.wish(Place::Bed(service), Deed::Book, now, 0)?)?;
-        }
+        step.state.may_wait(service, person, now)?;
         let latest = latest.min(now.plus_seconds(WAITING_SECONDS_MAX));
         let waiter = match step.state.waiter(known, person) {
             Some(waiter) => {

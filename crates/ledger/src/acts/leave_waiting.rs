@@ -22,7 +22,7 @@ impl LeaveWaiting {
         let known = step.state.services.get(u64::from(service.0)).ok_or(Refusal::UnknownService)?;
         step.judge_named(Some(self.person))?;
         let waiter = step.state.waiter(known, self.person).ok_or(Refusal::NotWaiting)?;
-        if !step.state.waits_in_vain(known, waiter, step.moment) {
+        if !step.state.waits_in_vain(service, waiter, step.moment) {
             step.judge_waiter(known, waiter)?;
         }
         let (person, hold) = (waiter.person, step.state.held_for(waiter, step.moment));

@@ -1,6 +1,7 @@
 //! Which feature level an act, or a field of one, came with. A program that does not know that
 //! level could not read it, or would pass over the field and come to another state.
 
+use super::PutSchedule;
 use crate::command::Act;
 use crate::words::FeatureLevel;
 
@@ -13,7 +14,7 @@ impl Act {
     /// Self::Hold(act) if act.companion.0.is_some() => FeatureLevel(9),
     /// ```
     #[must_use]
-    pub const fn level(&self) -> FeatureLevel {
+    pub fn level(&self) -> FeatureLevel {
         match self {
             Self::RaiseLevel(act) => act.to,
             Self::HandOut(_) | Self::Tell(_) => FeatureLevel::OWNING,
@@ -23,6 +24,9 @@ impl Act {
             Self::EndLogins(_) => FeatureLevel::ENDING_LOGINS,
             Self::Exchange(_) | Self::RecordDeath(_) => FeatureLevel::MINDING,
             Self::Hold(act) if act.another.0.is_some() => FeatureLevel::MINDING,
+            Self::SetModality(_) => FeatureLevel::QUOTAS,
+            Self::PutSchedule(act) if says_more_than_hours(act) => FeatureLevel::QUOTAS,
+            Self::RollSchedule(act) if act.sessions.0.is_some() => FeatureLevel::QUOTAS,
             Self::PutSchedule(_)
             | Self::RollSchedule(_)
             | Self::Attend(_)
@@ -33,4 +37,12 @@ impl Act {
             _ => FeatureLevel::FIRST,
         }
     }
+}
+
+fn says_more_than_hours(act: &PutSchedule) -> bool {
+    let said = &act.timetable.schedule;
+    act.sessions.0.is_some()
+        || said.overbooking.0.is_some()
+        || said.contact.0.is_some()
+        || said.shifts.iter().chain(&said.extras).any(|shift| shift.quotas.0.is_some())
 }

@@ -69,6 +69,7 @@ mod revoke_consent;
 mod rights;
 mod roll_schedule;
 mod set_intake;
+mod set_modality;
 mod shred_envelope;
 mod tell;
 mod transfer;
@@ -147,6 +148,7 @@ pub use review_booking::ReviewBooking;
 pub use revoke_consent::RevokeConsent;
 pub use roll_schedule::RollSchedule;
 pub use set_intake::SetIntake;
+pub use set_modality::SetModality;
 pub use shred_envelope::ShredEnvelope;
 pub use tell::Tell;
 pub use transfer::Transfer;
@@ -179,5 +181,5 @@ applied! {
     AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey
     RequestReferral TriageReferral MakeOffers AnswerOffer AdvanceReferral CloseReferral
     ReturnReferral
-    PutSchedule RollSchedule Attend JoinWaiting LeaveWaiting OfferPlace BookSeries
+    PutSchedule RollSchedule Attend JoinWaiting LeaveWaiting OfferPlace BookSeries SetModality
 }

@@ -279,6 +279,7 @@ impl PutService {
                 ward: self.profile.kind.is_bed().then(Ward::default),
                 timetable: Default::default(),
                 waiting: Default::default(),
+                attendance: Default::default(),
                 agendas: Derived::default(),
             },
         );

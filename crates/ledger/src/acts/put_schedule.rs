@@ -3,7 +3,9 @@
 use super::fitting::Fitting;
 use crate::limits::NAMED_COMMITMENTS_MAX;
 use crate::state::Step;
-use crate::words::{AgendaShape, CommitmentId, Revision, ServiceId, Timetable};
+use crate::words::{
+    Added, AgendaId, AgendaShape, CommitmentId, Revision, ServiceId, Sessions, Timetable,
+};
 use crate::{Bound, Done, Refusal, Scheduled};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -18,6 +20,8 @@ pub struct PutSchedule {
     pub timetable: Arc<Timetable>,
     /// Their slots, in the order of time.
     pub shapes: Vec<AgendaShape>,
+    /// The quotas of these slots, and the most overbooking that the clinic accepts.
+    pub sessions: Added<Sessions>,
     /// Whether bookings may lose their slots.
     pub strands: bool,
 }
@@ -42,12 +46,14 @@ impl PutSchedule {
         if !said.schedule.is_bounded() {
             return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
         }
-        let plan = Fitting::plan(step, service, (&said.horizon, &self.shapes), said.horizon.until)?;
+        let hours = (&said.horizon, &self.shapes[..], self.sessions.0.as_ref());
+        let plan = Fitting::plan(step, service, hours, said.horizon.until)?;
         self.judge_stranded(plan.stranded(step.state))?;
 
         let timetable = Arc::new(Timetable { version: step.revision, ..said.clone() });
         step.scheduled(Scheduled::Put { service, timetable });
         plan.write(step);
+        step.set_sessions(service, AgendaId(0), self.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 

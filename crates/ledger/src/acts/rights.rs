@@ -52,6 +52,7 @@ table! {
     ANYBODY => Report CountBeds Heartbeat Acknowledge PublishAgenda BlockSlots WithdrawAgenda;
     ANYBODY => PutSchedule RollSchedule Attend LeaveWaiting OfferPlace BookSeries;
     PATIENTS => JoinWaiting;
+    STAFF => SetModality;
     ANYBODY => Hold Confirm Release Extend Cancel Transfer Exchange;
     ANYBODY => Arrive Discharge Fulfil NoShow Dispute AttachEnvelope ShredEnvelope;
     ANYBODY => RegisterPerson LinkPerson UnlinkPerson MergePersons ErasePerson;

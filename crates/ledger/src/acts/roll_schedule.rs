@@ -2,7 +2,7 @@
 
 use super::fitting::Fitting;
 use crate::state::Step;
-use crate::words::{AgendaShape, Horizon, Moment, Revision, ServiceId};
+use crate::words::{Added, AgendaId, AgendaShape, Horizon, Moment, Revision, ServiceId, Sessions};
 use crate::{Done, Refusal, Scheduled};
 use alloc::vec::Vec;
 
@@ -18,6 +18,8 @@ pub struct RollSchedule {
     pub horizon: Horizon,
     /// The slots between the old one and the new one, in the order of time.
     pub shapes: Vec<AgendaShape>,
+    /// The quotas of these slots, and the most overbooking that the clinic accepts.
+    pub sessions: Added<Sessions>,
 }
 
 impl RollSchedule {
@@ -30,10 +32,13 @@ impl RollSchedule {
         if known.version != self.version || step.moment < known.horizon.next {
             return Err(Refusal::ScheduleMoved);
         }
-        let plan = Fitting::plan(step, service, (&self.horizon, &self.shapes), Moment::ZERO)?;
+        let hours = (&self.horizon, &self.shapes[..], self.sessions.0.as_ref());
+        let plan = Fitting::plan(step, service, hours, Moment::ZERO)?;
 
         step.scheduled(Scheduled::Rolled { service, horizon: self.horizon.clone() });
+        let first = AgendaId(step.state.next_agenda);
         plan.write(step);
+        step.set_sessions(service, first, self.sessions.0.as_ref());
         Ok(Done::Plain)
     }
 }

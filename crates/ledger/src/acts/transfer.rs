@@ -60,6 +60,7 @@ impl Transfer {
         let search = Search {
             state: step.state,
             now: step.moment,
+            booker: step.booker(),
             beyond: false,
             person,
             patient,
@@ -85,7 +86,11 @@ impl Transfer {
 
         let place = self.candidates[usize::from(choice)];
         let booking = Commitment { person, ..booking };
-        let first = self.take_new(step, &booking, place, basis);
+        let rare = Rare { basis, overcapacity: step.state.overbooked(place), ..Rare::default() };
+        // The new place is taken before the old one is given up, so a transfer within one full ward
+        // is refused rather than left to the order of two steps.
+        let new = step.successor((self.commitment, &booking), place, self.arrival_seconds, rare);
+        let first = step.take(new, false);
         step.moved(self.commitment, first);
         step.end(self.commitment, Ending::Transferred);
         if booking.status == Status::Arrived {
@@ -95,31 +100,30 @@ impl Transfer {
         choices[0] = choice;
         Ok(Done::Granted(Granted { first, fencing: step.revision, legs: 1, choices }))
     }
+}
 
-    /// The new place is taken before the old one is given up, so a transfer within one full ward
-    /// is refused rather than left to the order of two steps.
-    fn take_new(
+impl Step<'_> {
+    /// The booking that replaces another, at this place.
+    pub(super) fn successor(
         &self,
-        step: &mut Step<'_>,
-        booking: &Commitment,
+        (id, booking): (CommitmentId, &Commitment),
         place: Place,
-        basis: Option<Basis>,
-    ) -> CommitmentId {
-        let rare = Rare { basis, transferred_from: Some(self.commitment), ..Rare::default() };
-        let commitment = Commitment {
+        arrival_seconds: u32,
+        rare: Rare,
+    ) -> Commitment {
+        Commitment {
             place,
             number: 0,
             status: Status::Booked,
             joint: Joint { index: 0, count: 1 },
             overdue: false,
-            fencing: step.revision,
-            deadline: step.state.booking_deadline(place, step.moment, self.arrival_seconds),
-            granted: step.moment,
-            arrival_seconds: self.arrival_seconds,
+            fencing: self.revision,
+            deadline: self.state.booking_deadline(place, self.moment, arrival_seconds),
+            granted: self.moment,
+            arrival_seconds,
             person: booking.person,
-            author: step.heir(booking),
-            rare: Some(Arc::new(rare)),
-        };
-        step.take(commitment, false)
+            author: self.heir(booking),
+            rare: Some(Arc::new(Rare { transferred_from: Some(id), ..rare })),
+        }
     }
 }

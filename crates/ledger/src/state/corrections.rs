@@ -43,7 +43,7 @@ impl Step<'_> {
             Place::Slot(slot) => {
                 let agenda = self.state.agenda_of(slot)?;
                 self.state.no_second_visit(place, booking.person, false, self.moment)?;
-                let most = if beyond { u8::MAX } else { agenda.shape.capacity };
+                let most = if beyond { u8::MAX } else { agenda.capacity(slot.index) };
                 let free = agenda.taken[usize::from(slot.index)] < most;
                 if free { Ok(0) } else { Err(Refusal::GivenAway) }
             }
@@ -156,6 +156,9 @@ impl Step<'_> {
                     let at = agenda.live.partition_point(|other| *other < id);
                     agenda.live.insert(at, id);
                 });
+                if let Status::Ended(ending) = booking.status {
+                    self.state.count_visit(slot, ending, -1);
+                }
             }
         }
     }

@@ -24,6 +24,7 @@ mod requests;
 mod resting;
 mod restore;
 mod scheduling;
+mod sessions;
 mod vacancies;
 mod waiting;
 

@@ -8,8 +8,8 @@ use crate::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX, HOLD_SECON
 use crate::refusal::Refusal;
 use crate::words::{
     Affiliation, Basis, BasisKind, Commitment, CommitmentId, ConsentRequestId, Day, Deed,
-    FeatureLevel, InstitutionCode, Moment, OrderId, Person, PersonId, Place, Policy, PolicyVersion,
-    Purpose, Scope, ServiceKind, Status, Triage,
+    FeatureLevel, InstitutionCode, Modality, Moment, OrderId, Person, PersonId, Place, Policy,
+    PolicyVersion, Purpose, Scope, ServiceKind, Status, Triage,
 };
 
 /// What is to be done for somebody, and where.
@@ -144,7 +144,7 @@ impl State {
     pub fn right_then(&self, commitment: &Commitment) -> Result<Option<Basis>, Refusal> {
         let begins = self.start_of(commitment.place);
         let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
-        let right = patient.permit(&self.wish(commitment.place, Deed::Receive, begins, 0)?)?;
+        let right = patient.permit(&self.wish_of(commitment, Deed::Receive, begins)?)?;
         right.iter().try_for_each(|right| self.room_on(right, 1))?;
         Ok(right)
     }
@@ -184,6 +184,15 @@ impl State {
             asks: false,
         })
     }
+
+    /// The same for a commitment: a teleconsultation that is held in person is a visit.
+    fn wish_of(&self, commitment: &Commitment, deed: Deed, now: Moment) -> Result<Wish, Refusal> {
+        let mut wish = self.wish(commitment.place, deed, now, commitment.arrival_seconds)?;
+        if commitment.modality() == Some(Modality::InPerson) {
+            wish.purpose = Purpose::Booking;
+        }
+        Ok(wish)
+    }
 }
 
 impl Step<'_> {
@@ -200,7 +209,7 @@ impl Step<'_> {
         deed: Deed,
         current: Option<Basis>,
     ) -> Result<Option<Basis>, Refusal> {
-        self.right_of(id, deed, current, None)
+        self.right_of(id, self.state.known(id)?, deed, current, None)
     }
 
     /// By what right a place that is kept for somebody who is in danger now may be booked. Where it
@@ -211,7 +220,7 @@ impl Step<'_> {
         triage: Option<Triage>,
     ) -> Result<Option<Basis>, Refusal> {
         let current = self.state.known(id)?.carried_by().copied();
-        let found = self.right_of(id, Deed::Book, current, triage)?;
+        let found = self.right_of(id, self.state.known(id)?, Deed::Book, current, triage)?;
         let is_emergency = |basis: &Basis| basis.kind == BasisKind::Emergency;
         let (Some(basis), Some(person)) = (found, self.state.known(id)?.person) else {
             return Ok(found);
@@ -225,14 +234,14 @@ impl Step<'_> {
     }
 
     /// The same for a commitment whose person is as urgent as this.
-    fn right_of(
+    pub fn right_of(
         &self,
         id: CommitmentId,
+        commitment: &Commitment,
         deed: Deed,
         current: Option<Basis>,
         triage: Option<Triage>,
     ) -> Result<Option<Basis>, Refusal> {
-        let commitment = self.state.known(id)?;
         if commitment.person.is_none() && deed == Deed::Receive {
             // It was taken while policy did not ask for whom; whoever comes is received.
             return Ok(None);
@@ -246,8 +255,7 @@ impl Step<'_> {
         let Some(patient) = patient else {
             return Ok(commitment.basis().copied());
         };
-        let Commitment { place, arrival_seconds, .. } = *commitment;
-        let wish = self.state.wish(place, deed, self.moment, arrival_seconds)?;
+        let wish = self.state.wish_of(commitment, deed, self.moment)?;
         let found = patient.permit(&Wish { current, triage, ..wish });
         let found = found.map_err(|refusal| self.put_off(id, refusal))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);

@@ -5,8 +5,8 @@ use crate::event::Happening;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
 use crate::refusal::Refusal;
 use crate::words::{
-    Agenda, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service, ServiceId,
-    ServiceStatus, SlotId, Status,
+    Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service,
+    ServiceId, ServiceStatus, SlotId, Status,
 };
 use crate::{limits, words::Registered};
 use alloc::sync::Arc;
@@ -53,9 +53,21 @@ impl State {
         taken: usize,
         beyond: bool,
     ) -> Result<(), Refusal> {
+        self.room_for(Booker::default(), place, now, taken, beyond)
+    }
+
+    /// The same for somebody who need not be a desk elsewhere.
+    pub fn room_for(
+        &self,
+        booker: Booker,
+        place: Place,
+        now: Moment,
+        taken: usize,
+        beyond: bool,
+    ) -> Result<(), Refusal> {
         match place {
             // An agenda is withdrawn with its service and its facility: where it is, they are open.
-            Place::Slot(slot) => slot_room(self.agenda_of(slot)?, slot, now, taken, beyond),
+            Place::Slot(slot) => slot_room(self.agenda_of(slot)?, slot, booker, now, taken, beyond),
             Place::Bed(id) => bed_room(self.open_service(id)?, now, taken, beyond),
         }
     }
@@ -154,11 +166,12 @@ fn bed_room(service: &Service, now: Moment, taken: usize, beyond: bool) -> Resul
 fn slot_room(
     agenda: &Agenda,
     slot: SlotId,
+    booker: Booker,
     now: Moment,
     taken: usize,
     beyond: bool,
 ) -> Result<(), Refusal> {
-    if agenda.shape.slot_start(slot.index) <= now {
+    if agenda.closes(slot.index, booker) <= now {
         return Err(Refusal::SlotBegun);
     }
     if agenda.blocked.contains(&slot.index) {
@@ -166,11 +179,10 @@ fn slot_room(
     }
     let countable =
         usize::from(agenda.taken[usize::from(slot.index)]) + taken < usize::from(u8::MAX);
-    if countable && (beyond || usize::from(agenda.available(slot.index)) > taken) {
-        Ok(())
-    } else {
-        Err(Refusal::Taken)
+    if !countable || (!beyond && usize::from(agenda.left(slot.index, now)) <= taken) {
+        return Err(Refusal::Taken);
     }
+    if beyond || agenda.is_for(slot.index, booker, now) { Ok(()) } else { Err(Refusal::OtherQuota) }
 }
 
 impl Step<'_> {
@@ -198,7 +210,7 @@ impl Step<'_> {
             }
             Place::Slot(slot) => {
                 self.state.agendas.derive(u64::from(slot.agenda.0), |agenda| {
-                    let capacity = agenda.shape.capacity;
+                    let capacity = agenda.capacity(slot.index);
                     let taken = &mut agenda.taken[usize::from(slot.index)];
                     assert!(beyond || *taken < capacity, "a slot was granted without room");
                     *taken += 1;
@@ -266,7 +278,8 @@ impl Step<'_> {
             Place::Slot(slot) => self.leave_slot(slot, id),
         }
         let (service, facility, start) = self.whereabouts(place);
-        if matches!(place, Place::Slot(_)) {
+        if let Place::Slot(slot) = place {
+            self.state.count_visit(slot, ending, 1);
             self.state.note_slot(service, start, self.moment);
         }
         self.state.ended.insert(self.state.next_ended, id);

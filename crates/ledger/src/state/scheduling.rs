@@ -2,7 +2,7 @@
 //! and a restoration from the journal write by the same code.
 
 use super::{State, Step};
-use crate::words::{AgendaId, FacilityId, Service, ServiceId};
+use crate::words::{Agenda, AgendaId, FacilityId, Service, ServiceId, SlotList};
 use crate::{Happening, Refusal, Scheduled};
 use alloc::sync::Arc;
 use core::ops::Range;
@@ -54,6 +54,18 @@ impl Step<'_> {
             Scheduled::SlotsDropped { agenda, first, count, dropped } => {
                 self.drop_slots(*agenda, *first..first.saturating_add(*count), *dropped)
             }
+            Scheduled::QuotasSet { agenda, sessions } => {
+                self.at_agenda(*agenda, |known| known.sessions.0.clone_from(sessions))
+            }
+            Scheduled::KeptClosed { agenda, slots } => self.at_agenda(*agenda, |known| {
+                let slots = slots.clone();
+                known.closed.0 = (!slots.is_empty()).then(|| Arc::new(SlotList { slots }));
+            }),
+            Scheduled::ModalitySet { commitment, modality } => {
+                let all = &mut self.state.commitments;
+                all.update(commitment.0, |one| one.rare_mut().modality.0 = Some(*modality));
+                self.facility_of(*commitment)
+            }
         };
         self.happened(facility, Happening::Scheduled(what));
         facility.is_some()
@@ -71,7 +83,7 @@ impl Step<'_> {
     }
 
     fn drop_slots(&mut self, id: AgendaId, slots: Range<u16>, dropped: bool) -> Option<FacilityId> {
-        let (service, facility) = self.state.agendas.update(u64::from(id.0), |agenda| {
+        self.at_agenda(id, |agenda| {
             let mut known = agenda.dropped.0.take().unwrap_or_default();
             for set in [&mut known.slots, &mut agenda.blocked] {
                 if dropped {
@@ -81,6 +93,12 @@ impl Step<'_> {
                 }
             }
             agenda.dropped.0 = (!known.slots.is_empty()).then_some(known);
+        })
+    }
+
+    fn at_agenda(&mut self, id: AgendaId, change: impl FnOnce(&mut Agenda)) -> Option<FacilityId> {
+        let (service, facility) = self.state.agendas.update(u64::from(id.0), |agenda| {
+            change(agenda);
             (agenda.service, agenda.facility)
         })?;
         self.state.find_opening(service, self.moment);

@@ -2,7 +2,8 @@
 
 use super::{State, Step};
 use crate::words::{
-    CommitmentId, Moment, PersonId, Place, Role, Service, ServiceStatus, Status, Waiter,
+    CommitmentId, Deed, FeatureLevel, Moment, PersonId, Place, Role, Service, ServiceId,
+    ServiceStatus, Status, Waiter,
 };
 use crate::{Refusal, Scheduled};
 
@@ -23,14 +24,26 @@ impl State {
         waiter.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
     }
 
+    /// Nobody waits for what they could not be given.
+    pub fn may_wait(&self, id: ServiceId, person: PersonId, now: Moment) -> Result<(), Refusal> {
+        let patient = self.patient(Some(person), now)?;
+        self.living(Some(person))?;
+        let Some(patient) = patient else { return Ok(()) };
+        // No slot is known yet, so the service is named as that of a bed is.
+        patient.permit(&self.wish(Place::Bed(id), Deed::Book, now, 0)?).map(drop)
+    }
+
     /// Whether nothing is held for somebody, and nothing more can be.
-    pub fn waits_in_vain(&self, service: &Service, waiter: &Waiter, now: Moment) -> bool {
+    pub fn waits_in_vain(&self, id: ServiceId, waiter: &Waiter, now: Moment) -> bool {
         let gone = match self.people.person(waiter.person) {
             Ok((_, person)) => person.has_died(),
             Err(refusal) => refusal == Refusal::PersonErased,
         };
-        let closed = service.status != ServiceStatus::Open;
-        (gone || closed || waiter.is_spent(now)) && self.held_for(waiter, now).is_none()
+        let service = self.services.get(u64::from(id.0));
+        let closed = service.is_none_or(|service| service.status != ServiceStatus::Open);
+        let unlawful = self.level >= FeatureLevel::QUOTAS
+            && self.may_wait(id, waiter.person, now).is_err_and(|why| why.denial().is_some());
+        (gone || closed || unlawful || waiter.is_spent(now)) && self.held_for(waiter, now).is_none()
     }
 }
 

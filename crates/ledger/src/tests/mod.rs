@@ -24,6 +24,7 @@ mod people;
 mod permission_property;
 mod policies;
 mod queue;
+mod quotas;
 mod redo;
 mod referral_property;
 mod referrals;

@@ -22,7 +22,7 @@ pub fn check(table: &str) -> Script {
 }
 
 /// The hours at which there is room, and how much.
-fn free(script: &Script) -> Vec<(u64, u8)> {
+pub fn free(script: &Script) -> Vec<(u64, u8)> {
     let agendas = script.ledger.agendas_from(AgendaId(0));
     let open = agendas.flat_map(|(_, agenda)| agenda.open(Moment::ZERO, Moment::MAX));
     let mut free: Vec<_> =

@@ -4,9 +4,11 @@
 use super::added::Added;
 use super::ids::{CommitmentId, FacilityId, ServiceId, SlotId};
 use super::moment::Moment;
+use super::quota::Sessions;
 use crate::derived::Derived;
 use crate::limits::UNREPORTED_AFTER_SECONDS;
 use alloc::collections::BTreeSet;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The pattern of a block of slots: `rows` days of `columns` slots each.
@@ -136,6 +138,12 @@ pub struct Agenda {
     pub blocked: BTreeSet<u16>,
     /// Those of them that the hours of its service no longer have.
     pub dropped: Added<Dropped>,
+    /// Dropped slots that were closed by hand: their time is closed when the hours have it again.
+    pub closed: Added<Arc<SlotList>>,
+    /// The quotas and the overbooking of its slots.
+    pub sessions: Added<Arc<Sessions>>,
+    /// The slot of each visit that has taken place.
+    pub served: Added<Arc<SlotList>>,
     /// How many commitments each slot has.
     pub taken: Derived<Vec<u8>>,
     /// Its live commitments, in the order in which they were granted.
@@ -149,7 +157,20 @@ pub struct Dropped {
     pub slots: BTreeSet<u16>,
 }
 
+/// Some slots of an agenda.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct SlotList {
+    /// Which, in order.
+    pub slots: Vec<u16>,
+}
+
 impl Agenda {
+    /// The dropped slots that were closed by hand.
+    #[must_use]
+    pub fn closed(&self) -> &[u16] {
+        self.closed.0.as_ref().map_or(&[], |list| &list.slots)
+    }
+
     /// Whether the hours of its service no longer have a slot.
     #[must_use]
     pub fn is_dropped(&self, index: u16) -> bool {
@@ -163,7 +184,7 @@ impl Agenda {
             return 0;
         }
         let taken = self.taken.get(usize::from(index)).copied().unwrap_or(u8::MAX);
-        self.shape.capacity.saturating_sub(taken)
+        self.capacity(index).saturating_sub(taken)
     }
 
     /// Slots with room that begin from one moment on and before another, in order, and how many
@@ -176,10 +197,11 @@ impl Agenda {
         let index = |moment| usize::try_from(self.shape.first_from(moment)).unwrap_or(usize::MAX);
         let (first, end) = (index(from), index(before));
         let taken = self.taken.get(first..end).unwrap_or_default();
-        let all = taken.iter().zip(first..).filter(|(taken, _)| **taken < self.shape.capacity);
+        let all = taken.iter().zip(first..);
         let all = all.filter_map(|(taken, index)| Some((*taken, u16::try_from(index).ok()?)));
+        let all = all.filter(|(taken, index)| *taken < self.capacity(*index));
         all.filter(|(_, index)| !self.blocked.contains(index)).map(|(taken, index)| {
-            (index, self.shape.slot_start(index), self.shape.capacity - taken)
+            (index, self.shape.slot_start(index), self.capacity(index) - taken)
         })
     }
 

@@ -7,6 +7,7 @@ use super::ids::{CommitmentId, ReferralId, ServiceId, SlotId};
 use super::moment::{Moment, Revision};
 use super::numbered::numbered;
 use super::person::PersonId;
+use super::remote::Modality;
 use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;
@@ -135,6 +136,8 @@ pub struct Rare {
     pub settled: Added<Moment>,
     /// When its patient said that they will come.
     pub attending: Added<Moment>,
+    /// How its teleconsultation is held, where that was changed.
+    pub modality: Added<Modality>,
 }
 
 impl Commitment {
@@ -173,6 +176,12 @@ impl Commitment {
     pub fn was_there(&self, moment: Moment) -> bool {
         let arrived = self.rare.as_deref().and_then(|rare| rare.arrived.0);
         self.status == Status::Arrived && arrived.is_none_or(|arrived| arrived <= moment)
+    }
+
+    /// How its teleconsultation is held, where that was changed.
+    #[must_use]
+    pub fn modality(&self) -> Option<Modality> {
+        self.rare.as_deref().and_then(|rare| rare.modality.0)
     }
 
     /// The referral that lives from it, if one does.

@@ -2,6 +2,7 @@
 
 mod added;
 mod agenda;
+mod attendance;
 mod author;
 mod basis;
 mod clues;
@@ -21,9 +22,11 @@ mod offer;
 mod opening;
 mod person;
 mod policy;
+mod quota;
 mod reach;
 mod referral;
 mod referral_times;
+mod remote;
 mod request;
 mod restoration;
 mod routing;
@@ -37,7 +40,8 @@ mod waiting;
 mod ward;
 
 pub use added::Added;
-pub use agenda::{Agenda, AgendaShape, Dropped};
+pub use agenda::{Agenda, AgendaShape, Dropped, SlotList};
+pub use attendance::Attendance;
 pub use author::{Author, Presence, Role, Roles};
 pub use basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
 pub use clues::{Clues, CluesError};
@@ -64,10 +68,12 @@ pub use person::{
     Standing,
 };
 pub use policy::{Cohort, JournalDays, Policy, Rule};
+pub use quota::{Booker, Quota, Quotas, Session, Sessions};
 pub use reach::Reach;
 pub(crate) use referral::Clocks;
 pub use referral::{Referral, Suggestion};
 pub use referral_times::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes};
+pub use remote::{Contact, Modality};
 pub use request::{RequestId, is_uuid_v7, uuid_millis};
 pub use restoration::Restoration;
 pub use routing::{Detour, Routing};

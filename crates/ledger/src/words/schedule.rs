@@ -3,7 +3,7 @@
 //! The ledger keeps local times and never converts one. Commands bring the moments, so nodes agree
 //! whatever zone data their programs carry. A [`Day`] here is a date on the clinic's own calendar.
 
-use super::{Day, Moment, Revision, Text};
+use super::{Added, Contact, Day, Moment, Quotas, Revision, Text};
 use crate::limits::{EXCEPTIONS_PER_SCHEDULE_MAX, SHIFTS_MAX, ZONE_BYTES_MAX};
 use alloc::vec::Vec;
 
@@ -33,6 +33,8 @@ pub struct Shift {
     pub last: Day,
     /// Whether it is held on official holidays too.
     pub on_holidays: bool,
+    /// For whom its slots are kept.
+    pub quotas: Added<Quotas>,
 }
 
 /// Days without slots, or the same hours of each of them.
@@ -61,6 +63,10 @@ pub struct Schedule {
     pub horizon_days: u16,
     /// The minute of the day at which one more day opens.
     pub release_minute: u16,
+    /// Extra places for every hundred that it accepts at most, where patients do not come.
+    pub overbooking: Added<u8>,
+    /// How its teleconsultations are reached.
+    pub contact: Added<Contact>,
 }
 
 impl Schedule {

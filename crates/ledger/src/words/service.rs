@@ -1,6 +1,7 @@
 //! What a facility offers: beds by type, outpatient specialties, teleconsultation.
 
 use super::added::Added;
+use super::attendance::Attendance;
 use super::ids::{AgendaId, FacilityId};
 use super::moment::Moment;
 use super::numbered::numbered;
@@ -283,6 +284,8 @@ pub struct Service {
     pub timetable: Added<Arc<Timetable>>,
     /// Who waits for an appointment, where anybody does.
     pub waiting: Added<Arc<WaitingList>>,
+    /// How many came to their appointments, where that was recorded.
+    pub attendance: Added<Attendance>,
     /// Its published agendas that are not over yet, when it is a service by agenda.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }

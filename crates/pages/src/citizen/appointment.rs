@@ -5,10 +5,10 @@ use crate::failure::Answer;
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
-use crate::{consent, forms, frame, places};
+use crate::{consent, forms, frame, places, remote};
 use maud::{Markup, html};
 use terminal::catalogue;
-use wire::v1::{CommitmentStatus as Status, Disposal};
+use wire::v1::{CommitmentStatus as Status, Disposal, Modality};
 
 catalogue! {
     /// What is said of an appointment.
@@ -26,8 +26,6 @@ catalogue! {
         Keep: "La conservo" | "I keep it";
         GiveUp: "Ya no la quiero" | "I give it up";
         Home: "Volver a mis citas" | "Back to my appointments";
-        Remote: "Es a distancia. Llama a la unidad para saber cómo conectarte."
-            | "It is remote. Call the facility to learn how to connect.";
         Moved: "Sustituye al folio {}. Si lo tenías en tu calendario, bórralo."
             | "It replaces number {}. If that is in your calendar, delete it.";
         Attend: "Avisar que sí iré" | "Say that I will come";
@@ -39,6 +37,7 @@ catalogue! {
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let (it, id) = (&booking.it, with("id", booking.it.id));
+    let remote = remote::shown(visit, &booking).await?;
     let body = html! {
         @if it.undecided_time.is_some() {
             @let due = visit.when(it.undecided_time, &it.time_zone);
@@ -49,6 +48,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             }
         }
         (booking.slip(visit))
+        (remote)
         (consent::question(visit, &booking))
         @if it.status() == Status::Held && booking.question().is_none() { (booking.decide(visit)) }
         @if it.status() == Status::Booked { (actions(visit, &booking)) }
@@ -61,9 +61,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
 fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
     let calendar = with("id", booking.it.id).to("calendar");
     let it = &booking.it;
-    let is_remote = places::is_remote(places::kind_at(&booking.at, &it.service));
+    let is_remote = places::is_remote(places::kind_at(&booking.at, &it.service))
+        && it.modality() != Modality::InPerson;
     html! {
-        p { (visit.say(if is_remote { Text::Remote } else { Text::Bring })) }
+        @if !is_remote { p { (visit.say(Text::Bring)) } }
         @if !it.transferred_from.is_empty() {
             p { (visit.fill(Text::Moved, &[&client::records::code(&it.transferred_from)])) }
         }

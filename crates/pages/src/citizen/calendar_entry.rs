@@ -21,7 +21,7 @@ const LINE_BYTES_MAX: usize = 75;
 
 /// The entry of the booking `id`.
 pub async fn download(visit: &Visit<'_>) -> Answer {
-    let Booking { it, at } = Booking::named(visit).await?;
+    let Booking { it, at, .. } = Booking::named(visit).await?;
     if it.slot_start_time.is_none() || it.status() != CommitmentStatus::Booked {
         return Err(Failure::NoPage);
     }

@@ -37,6 +37,8 @@ catalogue! {
         Keys: "↑ ↓ eligen, Enter toma el lugar." | "↑ ↓ choose, Enter takes the place.";
         Free: "libres: {}" | "free: {}";
         OtherHour: "otro día u hora" | "another day or time";
+        Series: "serie de citas" | "a series of visits";
+        Sides: "con consultorio aquí, o en serie" | "with a room here, or as a series";
         Own: "no hace falta permiso" | "no permission needed";
         Asks: "falta su permiso" | "their permission is missing";
         By: "por {}" | "by {}";
@@ -119,6 +121,11 @@ pub fn made(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
 }
 
+/// The patient that the field `case` names.
+pub fn remembered(visit: &Visit<'_>) -> Result<Case, Failure> {
+    Case::named(visit).ok_or_else(|| Failure::Wrong(visit.say(Text::Forgotten).to_owned()))
+}
+
 /// What is asked for somebody.
 struct Wanted {
     case: Case,
@@ -128,8 +135,7 @@ struct Wanted {
 
 impl Wanted {
     fn read(visit: &Visit<'_>) -> Result<Self, Failure> {
-        let forgotten = || Failure::Wrong(visit.say(Text::Forgotten).to_owned());
-        let case = Case::named(visit).ok_or_else(forgotten)?;
+        let case = remembered(visit)?;
         let (need, triage) =
             written::need::read(visit.fields.text("need")).map_err(|error| visit.unread(&error))?;
         Ok(Self { case, need, triage })
@@ -253,9 +259,12 @@ fn row(visit: &Visit<'_>, place: &v1::Candidate, is_emergency: bool, is_first: b
             strong { (place.facility_display_name) } " · " (places::institution(&place.institution))
             " · " (right) br; (visit.kind(place.kind)) " · " (visit.way(place)) " · "
             @if place.start_time.is_some() {
-                strong { (visit.when(place.start_time, &place.time_zone)) } " · "
-                @let to = asked(visit).with("service", &place.service).to("hours");
-                a href=(to) { (visit.say(Text::OtherHour)) }
+                strong { (visit.when(place.start_time, &place.time_zone)) }
+                (hours::kept_for(visit, place.quota)) " · "
+                @let to = asked(visit).with("service", &place.service);
+                a href=(to.to("hours")) { (visit.say(Text::OtherHour)) } " · "
+                @let label = if places::is_remote(place.kind) { Text::Sides } else { Text::Series };
+                a href=(to.with("several", 1).to("hours")) { (visit.say(label)) }
             } @else {
                 strong { (visit.fill(Text::Free, &[&place.free])) } " · "
                 (visit.heard(place.heard_time, place.freshness()))
@@ -267,6 +276,11 @@ fn row(visit: &Visit<'_>, place: &v1::Candidate, is_emergency: bool, is_first: b
 
 /// Days and hours of one place.
 pub async fn hours(visit: &Visit<'_>) -> Answer {
+    if visit.fields.has("several") {
+        let link =
+            |slot: Fields, hour: &str| html! { a.button href=(slot.to("several")) { (hour) } };
+        return hours::page(visit, link).await;
+    }
     hours::page(visit, |slot, hour| forms::button("keep", slot, hour)).await
 }
 
@@ -277,7 +291,9 @@ pub async fn keep(visit: &Visit<'_>) -> Answer {
         "" => hours::chosen(visit).await?.name,
         place => place.to_owned(),
     };
-    let legs = vec![v1::Leg { candidates: only(&place) }];
+    let all = [&place, visit.fields.text("room"), visit.fields.text("station")];
+    let all = all.into_iter().filter(|place| !place.is_empty());
+    let legs = all.map(|place| v1::Leg { candidates: only(place) }).collect();
     let (person, triage, ask_person) = (wanted.case.person(), wanted.triage, true);
     let taken = if visit.fields.has("now") {
         change!(visit, Bookings.book(BookRequest { legs, person, triage }))?

@@ -7,7 +7,7 @@ use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
-use crate::{consent, forms, frame};
+use crate::{consent, forms, frame, remote};
 use client::records;
 use maud::{Markup, html};
 use terminal::catalogue;
@@ -39,6 +39,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let status = booking.it.status();
     let case = Case::all(visit).into_iter().find(|case| case.person() == booking.it.person);
     let referral = records::code(&booking.it.referral);
+    let remote = remote::shown(visit, &booking).await?;
     let body = html! {
         @if let Some(case) = &case { p { strong { (case.0.text("mark")) } } }
         @if let Some(other) = visit.fields.parsed::<u64>("other") {
@@ -52,6 +53,8 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
                 @if status == Status::Booked { (booking.print_or_cancel(visit)) }
             } }
         }
+        (remote)
+        (remote::fall_backs(visit, &booking))
         p.screen { @if !referral.is_empty() {
             a href=(with("id", referral).to("referral")) { (visit.say(Text::Referral)) }
         } @else if let Some(case) = case {
@@ -71,7 +74,8 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let all = ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))?.commitments;
     let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
     let rows = all.into_iter().map(|it| {
-        let one = Booking { at: directory.of(&it.service).clone(), it };
+        let at = directory.of(&it.service).clone();
+        let one = Booking::listed(it, at);
         html! { div {
             @if one.it.author == visit.caller.author {
                 a href=(booking::address(one.it.id)) { (one.title(visit)) }

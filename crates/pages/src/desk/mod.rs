@@ -4,6 +4,7 @@
 mod case;
 mod kept;
 pub mod referral;
+mod several;
 
 use crate::booking::{self, Booking};
 use crate::cases::Case;
@@ -11,7 +12,7 @@ use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::forms::{self, Line};
 use crate::visit::Visit;
-use crate::{card, consent, live, when};
+use crate::{card, consent, live, remote, when};
 use client::records;
 use ledger::words::Moment;
 use maud::{Markup, html};
@@ -42,6 +43,9 @@ routes! {
     POST "case" => case::say_need;
     GET "hours" => case::hours;
     POST "keep" => case::keep;
+    GET "several" => several::page;
+    POST "series" => several::series;
+    POST "modality" => remote::change;
     POST "refer" => case::refer;
     GET "booking" => kept::page;
     GET "bookings" => kept::of_person;

@@ -1,5 +1,6 @@
 //! A ward's pages: offers and arrivals first, then the beds. They show numbers, and name nobody.
 
+mod appointments;
 mod beds;
 mod count;
 mod patients;
@@ -10,7 +11,7 @@ use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
-use crate::{forms, frame, live, places, when};
+use crate::{forms, frame, live, places, remote, when};
 use client::records::{self, words};
 use maud::{Markup, html};
 use terminal::catalogue;
@@ -40,6 +41,10 @@ routes! {
     GET "patients" => patients::in_beds;
     GET "day" => patients::of_today;
     POST "record" => patients::record;
+    GET "booking" => appointments::page;
+    POST "modality" => remote::change;
+    GET "exchange" => appointments::ask_to_exchange;
+    POST "exchange" => appointments::exchange;
     GET "services" => schedule::services;
     GET "schedule" => schedule::page;
     POST "schedule" => schedule::change;

@@ -8,7 +8,7 @@ use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{forms, frame, places, when};
-use client::records::words;
+use client::records::{schedules, words};
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status};
@@ -27,6 +27,7 @@ catalogue! {
         More: "Egreso o corrección" | "Discharge or correction";
         Discharge: "Egresó: su cama queda sucia" | "Discharged: their bed is dirty";
         Mistake: "La llegada se anotó por error" | "The arrival was recorded by mistake";
+        Beyond: "sobrecupo" | "overbooked";
         Held: "aún sin confirmar" | "not confirmed yet";
         Attends: "confirmó que viene" | "confirmed that they come";
     }
@@ -100,6 +101,12 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
                 strong { (visit.soon(one.slot_start_time, &one.time_zone)) } " · "
                 (named(visit, one, &here)) " · " (visit.word(words::commitment_status(one.status)))
                 @if one.attending_time.is_some() { " · " (visit.say(Text::Attends)) }
+                @if !one.overcapacity_reason.is_empty() { " · " (visit.say(Text::Beyond)) }
+                @if one.modality != 0 {
+                    " · " a href=(booking::address(one.id)) {
+                        (visit.word(schedules::modality(one.modality)))
+                    }
+                }
             }
             @if one.status() == Status::Arrived {
                 (button(visit, one, "seen", Text::Seen))
@@ -109,7 +116,10 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
             }
         }
     });
-    let body = html! { div id="day" data-live { (forms::counted(visit.say(Text::Today), rows)) } };
+    let body = html! {
+        div id="day" data-live { (forms::counted(visit.say(Text::Today), rows)) }
+        (super::appointments::finder(visit))
+    };
     visit.live_page(&here.display_name, "live", body)
 }
 

@@ -24,6 +24,22 @@ catalogue! {
         From: "Desde (8:00)" | "From (8:00)";
         To: "Hasta (14:00)" | "To (14:00)";
         Minutes: "Minutos por cita" | "Minutes a visit";
+        Quotas: "Cuotas: cuántas citas del turno se guardan" | "Quotas: how many slots are kept";
+        WalkIn: "Fichas" | "Walk-in";
+        Desk: "Mesa" | "Desk";
+        App: "Por internet" | "On line";
+        FirstVisit: "Primera vez" | "First visits";
+        FollowUp: "Subsecuentes" | "Follow-ups";
+        Overbooking: "Sobrecupo" | "Overbooking";
+        NoShows: "Atendidos: {}. Inasistencias: {}. Los días que se abran tendrán {} % más lugares."
+            | "Seen: {}. No-shows: {}. Days that open get {} % more places.";
+        Most: "Sobrecupo máximo, de 0 a 20 %" | "The most overbooking, 0 to 20 %";
+        Remote: "Teleconsulta" | "Teleconsultation";
+        Link: "Enlace (https://video.example/{room})" | "Link (https://video.example/{room})";
+        Telephone: "Teléfono al que llama el paciente" | "The number that patients call";
+        Known: "Ya hay uno, que solo se muestra a la hora de cada cita. Vacío lo quita."
+            | "There is one, shown only at the time of each appointment. Empty removes it.";
+        Save: "Guardar" | "Save";
         Add: "Agregar el turno" | "Add the shift";
         Remove: "Quitar" | "Remove";
         Exceptions: "Cierres y sesiones extra" | "Closures and extra sessions";
@@ -43,6 +59,17 @@ catalogue! {
             | "The first shift replaces all slots that were published in another way.";
     }
 }
+
+/// The columns that are the same for all shifts.
+const OF_SERVICE: [&str; 5] = ["service", "open_date", "time_zone", "zone_data", "outdated"];
+
+const QUOTAS: [(&str, Text); 5] = [
+    ("walk_in", Text::WalkIn),
+    ("desk", Text::Desk),
+    ("app", Text::App),
+    ("first_visit", Text::FirstVisit),
+    ("follow_up", Text::FollowUp),
+];
 
 /// The services that have appointments.
 pub async fn services(visit: &Visit<'_>) -> Answer {
@@ -82,7 +109,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let stranded = stranded(visit, &here).await?;
     let named = with("service", &hours.service);
     let row = |columns: &[Column], cells: &[Cell], field: &str, key: String| {
-        let said = columns.iter().zip(cells).skip(1).take_while(|(of, _)| of.key != "open_date");
+        let said = columns.iter().zip(cells).filter(|(of, _)| !OF_SERVICE.contains(&of.key));
         html! {
             p { @for (column, cell) in said.filter(|(_, cell)| **cell != Cell::Nothing) {
                 (visit.say(column.titles)) ": " strong { (cell.human(visit.language)) } "; "
@@ -104,6 +131,13 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
                 @let value = visit.fields.text(name);
                 input type=(kind) name=(name) value=(value) required[*name != "last"];
             } } }
+            @if button == Text::Add { details {
+                summary { (visit.say(Text::Quotas)) }
+                div.numbers { @for (name, label) in QUOTAS { label {
+                    (visit.say(label))
+                    input type="number" min="0" name=(name) value=(visit.fields.text(name));
+                } } }
+            } }
             p { button { (visit.say(button)) } }
         };
         forms::form("schedule", named.clone(), inside)
@@ -119,8 +153,37 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         (form("text", &shift, Text::Add))
         (forms::counted(visit.say(Text::Exceptions), exceptions))
         (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))
+        @if !hours.shifts.is_empty() { (settings(visit, &hours, &here)) }
     };
     visit.page(&visit.kind(places::kind_at(&here, &hours.service)), body)
+}
+
+/// Overbooking, and how teleconsultations are reached: a form for each value.
+fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Markup {
+    let line = |name: &str, label: Text, value: &str, is_known: bool| {
+        let is_sent = visit.fields.text("set") == name;
+        let inside = html! {
+            label for=(name) { (visit.say(label)) }
+            @if is_known { p.hint { (visit.say(Text::Known)) } }
+            div.line {
+                @let value = if is_sent { visit.fields.text(name) } else { value };
+                input id=(name) name=(name) value=(value) autocomplete="off";
+                button { (visit.say(Text::Save)) }
+            }
+        };
+        forms::form("schedule", with("service", &hours.service).with("set", name), inside)
+    };
+    let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = hours;
+    html! {
+        h2 { (visit.say(Text::Overbooking)) }
+        p { (visit.fill(Text::NoShows, &[fulfilled, no_shows, overbooking_percent])) }
+        (line("overbooking", Text::Most, &hours.overbooking_max_percent.to_string(), false))
+        @if places::is_remote(places::kind_at(here, &hours.service)) {
+            h2 { (visit.say(Text::Remote)) }
+            (line("link", Text::Link, "", hours.has_video_link))
+            (line("telephone", Text::Telephone, "", hours.has_telephone))
+        }
+    }
 }
 
 async fn stranded(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
@@ -196,11 +259,23 @@ async fn changed(visit: &Visit<'_>) -> Result<(), Failure> {
         return Ok(());
     }
     shifts.retain(|one| key(one) != fields.text("shift"));
-    if !fields.has("shift") {
+    if !fields.has("shift") && !fields.has("set") {
         shifts.push(shift(visit).map_err(|error| visit.unread(&error))?);
     }
-    change!(visit, Capacities.publish_schedule(PublishScheduleRequest { service, shifts, strand }))
-        .map(drop)
+    let set = |name| (fields.text("set") == name).then(|| fields.text(name).trim());
+    let most = set("overbooking").map(shifts::number::<0>).transpose();
+    change!(
+        visit,
+        Capacities.publish_schedule(PublishScheduleRequest {
+            service,
+            shifts,
+            strand,
+            overbooking_max_percent: most.map_err(|error| visit.unread(&error))?,
+            video_link: set("link").map(str::to_owned),
+            telephone: set("telephone").map(str::to_owned)
+        })
+    )
+    .map(drop)
 }
 
 fn closure(visit: &Visit<'_>) -> Result<v1::ScheduleException, ValueError> {
@@ -212,11 +287,19 @@ fn closure(visit: &Visit<'_>) -> Result<v1::ScheduleException, ValueError> {
 fn shift(visit: &Visit<'_>) -> Result<v1::Shift, ValueError> {
     let no_minutes =
         values::wrong("los minutos son un número, como 20", "minutes are a number: 20");
+    let kept = |name| shifts::number::<0>(visit.fields.text(name));
     Ok(v1::Shift {
         weekdays: shifts::days(visit.fields.text("days"))?,
         from_minute: shifts::minute(visit.fields.text("from"))?,
         until_minute: shifts::minute(visit.fields.text("to"))?,
         slot_minutes: visit.fields.parsed("minutes").ok_or(no_minutes)?,
+        quotas: Some(v1::Quotas {
+            walk_in: kept("walk_in")?,
+            desk: kept("desk")?,
+            app: kept("app")?,
+            first_visit: kept("first_visit")?,
+            follow_up: kept("follow_up")?,
+        }),
         ..Default::default()
     })
 }

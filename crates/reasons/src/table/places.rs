@@ -145,6 +145,21 @@ rows! {
         "elige otra hora, o acepta las citas que haya (best effort)"
             | "choose another hour, or take the visits that there are (best effort)",
         "cupo booking series --best-effort";
+    72 OTHER_QUOTA: FailedPrecondition, NoCapacity,
+        "esa hora se guarda para otro canal u otro tipo de consulta"
+            | "this slot is kept for another channel or kind of visit",
+        "elige una de las que se te muestran, o pregunta ese día en la ventanilla"
+            | "choose one of those that you are shown, or ask at the counter on its day",
+        "cupo place slots PLACE";
+    73 NOT_EXCHANGEABLE: FailedPrecondition, Conflict,
+        "solo se intercambian citas del mismo servicio a distinta hora"
+            | "only appointments of one service at different times can be exchanged",
+        "revisa los folios, o cambia cada cita por separado"
+            | "check their numbers, or move each by itself",
+        "cupo booking transfer BOOKING";
+    74 NOT_REMOTE: FailedPrecondition, Conflict,
+        "la reserva no es una teleconsulta" | "the booking is no teleconsultation",
+        "revisa el folio" | "check its number", "cupo booking get BOOKING";
 
     80 UNKNOWN_COMMITMENT: NotFound, NotFound,
         "no existe ese apartado ni esa reserva" | "there is no such hold or booking",

@@ -91,6 +91,7 @@ choices! {
         114 LeaveWaiting(act),
         115 OfferPlace(act),
         116 BookSeries(act),
+        117 SetModality(act),
     }
 }
 

@@ -179,7 +179,7 @@ messages! {
     EnvelopeKey { 1 one clues, 2 one public, 3 one fingerprint, 4 one since }
     Service {
         1 one facility, 2 one code, 3 one profile, 4 one status, 5 maybe ward, 6 one intake,
-        7 one trust, 8 added timetable, 9 added waiting; agendas
+        7 one trust, 8 added timetable, 9 added waiting, 10 added attendance; agendas
     }
     Intake { 1 one sex, 2 one reserved, 3 one accepts }
     Trust { 1 one broken, 2 one since }
@@ -194,7 +194,8 @@ messages! {
     }
     Claim { 1 one beds, 2 one sequence, 3 one at }
     Agenda {
-        1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 added dropped; taken, live
+        1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 added dropped,
+        6 added closed, 7 added sessions, 8 added served; taken, live
     }
     Commitment {
         1 one place, 2 one number, 3 one status, 4 one joint, 5 one overdue, 6 one fencing,
@@ -203,7 +204,8 @@ messages! {
     }
     Rare {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
-        5 maybe undecided, 6 maybe referral, 7 added settled, 10 added arrived, 11 added attending
+        5 maybe undecided, 6 maybe referral, 7 added settled, 10 added arrived, 11 added attending,
+        12 added modality
     }
 }
 

@@ -1,30 +1,34 @@
 //! The hours of clinics and what happens there, by their numbers.
 
 use super::message::{choice_messages, choices, messages};
+use super::value::numbered;
 use ledger::Scheduled;
 use ledger::acts::{
     Attend, BookSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RollSchedule,
+    SetModality,
 };
 use ledger::words::{
-    Closure, Dropped, Horizon, Offset, Schedule, Shift, Timetable, Waiter, WaitingList,
+    Attendance, Closure, Contact, Dropped, Horizon, Modality, Offset, Quotas, Schedule, Session,
+    Sessions, Shift, SlotList, Timetable, Waiter, WaitingList,
 };
 
 messages! {
     Shift {
         1 one weekdays, 2 one from_minute, 3 one until_minute, 4 one slot_minutes,
         5 one buffer_minutes, 6 one capacity, 7 one every_weeks, 8 one month_weeks, 9 one first,
-        10 one last, 11 one on_holidays
+        10 one last, 11 one on_holidays, 12 added quotas
     }
     Closure { 1 one first, 2 one last, 3 one from_minute, 4 one until_minute }
     Schedule {
-        1 many shifts, 2 many extras, 3 many closures, 4 one horizon_days, 5 one release_minute
+        1 many shifts, 2 many extras, 3 many closures, 4 one horizon_days, 5 one release_minute,
+        6 added overbooking, 7 added contact
     }
     Offset { 1 one from, 2 one seconds }
     Horizon { 1 one until, 2 one next, 3 many offsets }
     Timetable { 1 one schedule, 2 one zone, 3 one zone_data, 4 one horizon, 5 one version }
     Dropped { 1 many slots }
-    PutSchedule { 1 one service, 2 one timetable, 3 many shapes, 4 one strands }
-    RollSchedule { 1 one service, 2 one version, 3 one horizon, 4 many shapes }
+    PutSchedule { 1 one service, 2 one timetable, 3 many shapes, 4 one strands, 5 added sessions }
+    RollSchedule { 1 one service, 2 one version, 3 one horizon, 4 many shapes, 5 added sessions }
     Waiter {
         1 one person, 2 one author, 3 one since, 4 one earliest, 5 one latest, 6 many offered,
         7 maybe hold
@@ -35,6 +39,13 @@ messages! {
     LeaveWaiting { 1 one service, 2 one person }
     OfferPlace { 1 one place, 2 one person }
     BookSeries { 1 one service, 2 maybe person, 3 many starts, 4 one best_effort }
+    Quotas { 1 one walk_in, 2 one desk, 3 one app, 4 one first_visit, 5 one follow_up }
+    Session { 1 one from, 2 one until, 3 one step_seconds, 4 one quotas }
+    Sessions { 1 many list, 2 one overbooking }
+    SlotList { 1 many slots }
+    Attendance { 1 one fulfilled, 2 one no_shows }
+    Contact { 1 one link, 2 one telephone, 3 one salt }
+    SetModality { 1 one commitment, 2 one modality }
 }
 
 choices! {
@@ -46,7 +57,11 @@ choices! {
         5 Waiting { 1 one service, 2 one waiter },
         6 PlaceOffered { 1 one service, 2 one waiter },
         7 Left { 1 one service, 2 one person },
+        8 QuotasSet { 1 one agenda, 2 maybe sessions },
+        9 KeptClosed { 1 one agenda, 2 many slots },
+        10 ModalitySet { 1 one commitment, 2 one modality },
     }
 }
 
 choice_messages!(Scheduled);
+numbered!(Modality);

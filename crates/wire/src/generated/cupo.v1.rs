@@ -200,6 +200,8 @@ pub struct Commitment {
     pub attending_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "30")]
     pub referral: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "26")]
+    pub modality: i32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -213,6 +215,38 @@ pub struct Grant {
     pub place: ::prost::alloc::string::String,
     #[prost(uint64, tag = "5")]
     pub place_number: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Modality {
+    Unspecified = 0,
+    Video = 1,
+    Telephone = 2,
+    InPerson = 3,
+}
+impl Modality {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "MODALITY_UNSPECIFIED",
+            Self::Video => "MODALITY_VIDEO",
+            Self::Telephone => "MODALITY_TELEPHONE",
+            Self::InPerson => "MODALITY_IN_PERSON",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "MODALITY_UNSPECIFIED" => Some(Self::Unspecified),
+            "MODALITY_VIDEO" => Some(Self::Video),
+            "MODALITY_TELEPHONE" => Some(Self::Telephone),
+            "MODALITY_IN_PERSON" => Some(Self::InPerson),
+            _ => None,
+        }
+    }
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -852,6 +886,9 @@ pub enum ErrorReason {
     NoSchedule = 69,
     NotWaiting = 70,
     SeriesBroken = 71,
+    OtherQuota = 72,
+    NotExchangeable = 73,
+    NotRemote = 74,
     UnknownCommitment = 80,
     Forgotten = 81,
     NotYours = 82,
@@ -1009,6 +1046,9 @@ impl ErrorReason {
             Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
             Self::NotWaiting => "ERROR_REASON_NOT_WAITING",
             Self::SeriesBroken => "ERROR_REASON_SERIES_BROKEN",
+            Self::OtherQuota => "ERROR_REASON_OTHER_QUOTA",
+            Self::NotExchangeable => "ERROR_REASON_NOT_EXCHANGEABLE",
+            Self::NotRemote => "ERROR_REASON_NOT_REMOTE",
             Self::UnknownCommitment => "ERROR_REASON_UNKNOWN_COMMITMENT",
             Self::Forgotten => "ERROR_REASON_FORGOTTEN",
             Self::NotYours => "ERROR_REASON_NOT_YOURS",
@@ -1163,6 +1203,9 @@ impl ErrorReason {
             "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
             "ERROR_REASON_NOT_WAITING" => Some(Self::NotWaiting),
             "ERROR_REASON_SERIES_BROKEN" => Some(Self::SeriesBroken),
+            "ERROR_REASON_OTHER_QUOTA" => Some(Self::OtherQuota),
+            "ERROR_REASON_NOT_EXCHANGEABLE" => Some(Self::NotExchangeable),
+            "ERROR_REASON_NOT_REMOTE" => Some(Self::NotRemote),
             "ERROR_REASON_UNKNOWN_COMMITMENT" => Some(Self::UnknownCommitment),
             "ERROR_REASON_FORGOTTEN" => Some(Self::Forgotten),
             "ERROR_REASON_NOT_YOURS" => Some(Self::NotYours),
@@ -1329,6 +1372,8 @@ pub struct ChangeResponse {
     pub stranded: ::prost::alloc::vec::Vec<Commitment>,
     #[prost(string, repeated, tag = "3")]
     pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "4")]
+    pub exchanged: ::prost::alloc::vec::Vec<Commitment>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportFacilitiesRequest {
@@ -3757,6 +3802,8 @@ pub struct Slot {
     pub blocked: bool,
     #[prost(string, tag = "10")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(enumeration = "Quota", tag = "11")]
+    pub quota: i32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Hours {
@@ -3779,6 +3826,44 @@ pub struct FreeDay {
     pub start_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "5")]
     pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Quota {
+    Unspecified = 0,
+    WalkIn = 1,
+    Desk = 2,
+    App = 3,
+    FirstVisit = 4,
+    FollowUp = 5,
+}
+impl Quota {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "QUOTA_UNSPECIFIED",
+            Self::WalkIn => "QUOTA_WALK_IN",
+            Self::Desk => "QUOTA_DESK",
+            Self::App => "QUOTA_APP",
+            Self::FirstVisit => "QUOTA_FIRST_VISIT",
+            Self::FollowUp => "QUOTA_FOLLOW_UP",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "QUOTA_UNSPECIFIED" => Some(Self::Unspecified),
+            "QUOTA_WALK_IN" => Some(Self::WalkIn),
+            "QUOTA_DESK" => Some(Self::Desk),
+            "QUOTA_APP" => Some(Self::App),
+            "QUOTA_FIRST_VISIT" => Some(Self::FirstVisit),
+            "QUOTA_FOLLOW_UP" => Some(Self::FollowUp),
+            _ => None,
+        }
+    }
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -3938,6 +4023,34 @@ pub struct Visit {
     pub start_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "2")]
     pub booking: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Teleconsultation {
+    #[prost(message, repeated, tag = "1")]
+    pub sides: ::prost::alloc::vec::Vec<Slot>,
+    #[prost(message, optional, tag = "2")]
+    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub close_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "4")]
+    pub video_link: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub telephone: ::prost::alloc::string::String,
+    #[prost(bool, tag = "6")]
+    pub has_contact: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetModalityRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "2")]
+    pub modality: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Findings {
@@ -4474,6 +4587,8 @@ pub struct Candidate {
     pub basis: i32,
     #[prost(message, repeated, tag = "18")]
     pub days: ::prost::alloc::vec::Vec<FreeDay>,
+    #[prost(enumeration = "Quota", tag = "19")]
+    pub quota: i32,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Cost {
@@ -5535,6 +5650,8 @@ pub mod agenda_change {
         ScheduleRolled = 6,
         WaitingJoined = 7,
         WaitingLeft = 8,
+        QuotasSet = 9,
+        KeptClosed = 10,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5552,6 +5669,8 @@ pub mod agenda_change {
                 Self::ScheduleRolled => "KIND_SCHEDULE_ROLLED",
                 Self::WaitingJoined => "KIND_WAITING_JOINED",
                 Self::WaitingLeft => "KIND_WAITING_LEFT",
+                Self::QuotasSet => "KIND_QUOTAS_SET",
+                Self::KeptClosed => "KIND_KEPT_CLOSED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5566,6 +5685,8 @@ pub mod agenda_change {
                 "KIND_SCHEDULE_ROLLED" => Some(Self::ScheduleRolled),
                 "KIND_WAITING_JOINED" => Some(Self::WaitingJoined),
                 "KIND_WAITING_LEFT" => Some(Self::WaitingLeft),
+                "KIND_QUOTAS_SET" => Some(Self::QuotasSet),
+                "KIND_KEPT_CLOSED" => Some(Self::KeptClosed),
                 _ => None,
             }
         }
@@ -5605,6 +5726,8 @@ pub struct CommitmentChange {
     pub joint_count: u32,
     #[prost(string, tag = "16")]
     pub reason: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "17")]
+    pub modality: i32,
 }
 /// Nested message and enum types in `CommitmentChange`.
 pub mod commitment_change {
@@ -5633,6 +5756,7 @@ pub mod commitment_change {
         Exchanged = 9,
         Attending = 10,
         Offered = 11,
+        ModalitySet = 12,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5653,6 +5777,7 @@ pub mod commitment_change {
                 Self::Exchanged => "KIND_EXCHANGED",
                 Self::Attending => "KIND_ATTENDING",
                 Self::Offered => "KIND_OFFERED",
+                Self::ModalitySet => "KIND_MODALITY_SET",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5670,6 +5795,7 @@ pub mod commitment_change {
                 "KIND_EXCHANGED" => Some(Self::Exchanged),
                 "KIND_ATTENDING" => Some(Self::Attending),
                 "KIND_OFFERED" => Some(Self::Offered),
+                "KIND_MODALITY_SET" => Some(Self::ModalitySet),
                 _ => None,
             }
         }
@@ -6828,12 +6954,14 @@ pub struct GetBookingRequest {
     #[prost(message, optional, tag = "2")]
     pub consistency: ::core::option::Option<Consistency>,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetBookingResponse {
     #[prost(message, optional, tag = "1")]
     pub commitment: ::core::option::Option<Commitment>,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
+    #[prost(message, optional, tag = "3")]
+    pub teleconsultation: ::core::option::Option<Teleconsultation>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetStrandedBookingsRequest {
@@ -7355,6 +7483,27 @@ pub mod booking_service_client {
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmAttendance"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn set_modality(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetModalityRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/SetModality",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "SetModality"));
             self.inner.unary(req, path, codec).await
         }
         pub async fn join_waiting_list(
@@ -7881,6 +8030,10 @@ pub mod booking_service_server {
         async fn confirm_attendance(
             &self,
             request: tonic::Request<super::ConfirmAttendanceRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn set_modality(
+            &self,
+            request: tonic::Request<super::SetModalityRequest>,
         ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
         async fn join_waiting_list(
             &self,
@@ -8418,6 +8571,51 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmAttendanceSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/SetModality" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetModalitySvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::SetModalityRequest>
+                    for SetModalitySvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetModalityRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::set_modality(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetModalitySvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -9463,6 +9661,21 @@ pub struct Shift {
     pub last_date: ::prost::alloc::string::String,
     #[prost(bool, tag = "11")]
     pub on_holidays: bool,
+    #[prost(message, optional, tag = "12")]
+    pub quotas: ::core::option::Option<Quotas>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Quotas {
+    #[prost(uint32, tag = "1")]
+    pub walk_in: u32,
+    #[prost(uint32, tag = "2")]
+    pub desk: u32,
+    #[prost(uint32, tag = "3")]
+    pub app: u32,
+    #[prost(uint32, tag = "4")]
+    pub first_visit: u32,
+    #[prost(uint32, tag = "5")]
+    pub follow_up: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ScheduleException {
@@ -9512,6 +9725,18 @@ pub struct Schedule {
     pub outdated: bool,
     #[prost(message, repeated, tag = "11")]
     pub holidays: ::prost::alloc::vec::Vec<Holiday>,
+    #[prost(uint32, tag = "12")]
+    pub overbooking_max_percent: u32,
+    #[prost(uint32, tag = "13")]
+    pub overbooking_percent: u32,
+    #[prost(uint32, tag = "14")]
+    pub fulfilled: u32,
+    #[prost(uint32, tag = "15")]
+    pub no_shows: u32,
+    #[prost(bool, tag = "16")]
+    pub has_video_link: bool,
+    #[prost(bool, tag = "17")]
+    pub has_telephone: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PublishScheduleRequest {
@@ -9523,6 +9748,12 @@ pub struct PublishScheduleRequest {
     pub horizon_days: ::core::option::Option<u32>,
     #[prost(uint32, optional, tag = "4")]
     pub release_minute: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "5")]
+    pub overbooking_max_percent: ::core::option::Option<u32>,
+    #[prost(string, optional, tag = "6")]
+    pub video_link: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "7")]
+    pub telephone: ::core::option::Option<::prost::alloc::string::String>,
     #[prost(bool, tag = "11")]
     pub preview: bool,
     #[prost(bool, tag = "12")]

@@ -35,11 +35,17 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
         }
     }
     let mut found = notes.contradicted.clone();
+    let mut clinics = BTreeMap::new();
     for one in &notes.asked {
         match &one.act {
             Act::Hold(_) => {
                 let granted = grants.remove(&one.principal);
                 found.extend(judge_grant(one, &granted.unwrap_or_default()));
+            }
+            Act::BookSeries(_) | Act::Exchange(_) | Act::OfferPlace(_) => {
+                let all = || grants.remove(&one.principal).unwrap_or_default();
+                let granted: &Vec<_> = clinics.entry(one.principal).or_insert_with(all);
+                found.extend(judge_visits(one, granted));
             }
             // What is granted for a referral is in the name of who asked for that.
             Act::RequestReferral(_) => drop(grants.remove(&one.principal)),
@@ -91,6 +97,19 @@ fn judge_grant(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String>
         Outcome::Refused(refusal) => (!granted.is_empty())
             .then(|| format!("refused with {refusal:?} and granted {granted:?}: {:?}", asked.act)),
     }
+}
+
+/// A clinic asks many times in one name: at the revision of each answer it got what that says.
+fn judge_visits(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String> {
+    let (_, applied) = asked.answer.as_ref()?;
+    let (first, count) = match &applied.outcome {
+        Outcome::Done(Done::Granted(grant)) => (grant.first.0, grant.legs.into()),
+        Outcome::Done(Done::Series { first, booked }) => (first.0, booked.count_ones()),
+        _ => (0, 0),
+    };
+    let then = granted.iter().filter(|(at, _)| *at == applied.revision.0).map(|(_, id)| id.0);
+    let so = then.eq(first..first + u64::from(count));
+    (!so).then(|| format!("{:?} was answered {applied:?}, and has {granted:?}", asked.act))
 }
 
 /// Whoever was told that they have permitted or withdrawn something has, and nobody else.

@@ -122,6 +122,7 @@ fn services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &service.facility, &expected.facility)?;
         same(&what, &service.code, &expected.code)?;
         same(&what, &service.profile, &expected.profile)?;
+        same(&what, &service.attendance.0.unwrap_or_default(), &expected.attendance)?;
         same(&what, &service.waiters(), &&expected.waiters[..])?;
         same(&what, &service.timetable.0.as_deref(), &expected.timetable.as_ref())?;
         same(&what, &(service.status == ServiceStatus::Open), &expected.open)?;
@@ -167,6 +168,9 @@ fn agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &(agenda.service, agenda.facility), &(expected.service, facility))?;
         same(&what, &agenda.shape, &expected.shape)?;
         same(&what, &agenda.blocked, &expected.blocked)?;
+        same(&what, &agenda.closed().iter().copied().collect(), &expected.closed)?;
+        same(&what, &agenda.sessions.0.as_deref(), &expected.sessions.as_ref())?;
+        same(&what, &agenda.served.0.clone().unwrap_or_default().slots, &expected.served)?;
         same(&what, &agenda.dropped.0.clone().unwrap_or_default().slots, &expected.dropped)?;
         same(&what, &agenda.live.0, &model.live_in(id))?;
     }

@@ -15,6 +15,12 @@ pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> O
         "attend" => {
             return Some(Act::Attend(Attend { commitment: CommitmentId(number(words[1])) }));
         }
+        "modality" => {
+            let named = |one: &Modality| alloc::format!("{one:?}") == words[2];
+            let modality = Modality::ALL.into_iter().find(named)?;
+            let commitment = CommitmentId(number(words[1]));
+            return Some(Act::SetModality(SetModality { commitment, modality }));
+        }
         "offer-place" => {
             return Some(Act::OfferPlace(OfferPlace {
                 place: script.place(words[1]),
@@ -37,14 +43,35 @@ pub fn act(script: &Script, words: &[&str], options: &BTreeMap<&str, &str>) -> O
     let version = Revision(option("version", known.map_or(0, |known| known.version.0)));
     let (until, next) = (hour(option("until", 24)), hour(option("next", 1)));
     let horizon = Horizon { until, next, ..Horizon::default() };
+    // `quotas=10200` has a digit for each quota.
+    let sessions = Added(options.get("quotas").map(|digits| {
+        let [walk_in, desk, app, first_visit, follow_up] =
+            core::array::from_fn(|at| number(&digits[at..=at]) as u16);
+        let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
+        let session = |of: AgendaShape| Session {
+            from: of.start,
+            until: of.end(),
+            step_seconds: of.step_seconds,
+            quotas,
+        };
+        let list = shapes().into_iter().map(session).collect();
+        Sessions { list, overbooking: option("overbook", 0) as u8 }
+    }));
     Some(match words[0] {
         "hours" => Act::PutSchedule(PutSchedule {
             service,
             timetable: Arc::new(Timetable { horizon, version, ..Timetable::default() }),
             shapes: shapes(),
+            sessions,
             strands: options.contains_key("strand"),
         }),
-        "roll" => Act::RollSchedule(RollSchedule { service, version, horizon, shapes: shapes() }),
+        "roll" => Act::RollSchedule(RollSchedule {
+            service,
+            version,
+            horizon,
+            shapes: shapes(),
+            sessions,
+        }),
         "join-list" => Act::JoinWaiting(JoinWaiting {
             service,
             person: person?,

@@ -1,0 +1,72 @@
+//! Who takes part in a teleconsultation, and how they connect.
+
+use crate::admission::Call;
+use crate::complaint::Complaint;
+use crate::edge::Edge;
+use crate::limits::{CONNECT_EARLY_SECONDS, CONNECT_LATE_SECONDS};
+use ledger::acts::SetModality;
+use ledger::words::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
+use ledger::{Act, View};
+use sha2::{Digest, Sha256};
+use wire::{FieldError, Problem, agenda, commitment, names, schedule, time, v1};
+
+/// Says how a teleconsultation is held.
+pub(super) async fn set_modality(
+    edge: &Edge,
+    call: &Call,
+    asked: &v1::SetModalityRequest,
+) -> Result<v1::ChangeResponse, Complaint> {
+    let (commitment, given) = (names::commitment("name", &asked.name)?, asked.modality);
+    let modality = u8::try_from(given).ok().and_then(Modality::from_number);
+    let modality =
+        modality.ok_or_else(|| FieldError::new("modality", Problem::Choice { given }))?;
+    edge.plain(call, asked, |_, _| Ok(Act::SetModality(SetModality { commitment, modality }))).await
+}
+
+/// The teleconsultation that a commitment is a side of, as a caller may know it now.
+pub(super) fn message(
+    view: &View,
+    call: &Call,
+    id: CommitmentId,
+    now: Moment,
+) -> Option<v1::Teleconsultation> {
+    let (specialist, (modality, contact)) = (view.specialist(id)?, commitment::remote(view, id)?);
+    let booking = view.commitment(specialist)?;
+    let Place::Slot(slot) = booking.place else { return None };
+    let shape = view.agenda(slot.agenda)?.shape;
+    let start = shape.slot_start(slot.index).seconds();
+    let opens = Moment::from_seconds(start.saturating_sub(CONNECT_EARLY_SECONDS));
+    // The counter books slots that are over.
+    let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
+    let is_open = (opens..closes).contains(&now)
+        && matches!(booking.status, Status::Booked | Status::Arrived)
+        && booking.rare.as_ref().is_none_or(|rare| rare.undecided.is_none())
+        && !view.is_stranded(booking)
+        && call.who.author.is_none_or(|author| author.role != Role::Auditor);
+    let contact = contact.filter(|contact| match modality {
+        Modality::Video => true,
+        Modality::Telephone => !contact.telephone.is_empty(),
+        Modality::InPerson => false,
+    });
+    let told = contact.filter(|_| is_open);
+    let video = told.filter(|_| modality == Modality::Video);
+    let others = view.sides(id).filter(|(one, _)| *one != specialist).map(|(_, one)| one);
+    let sides = [booking].into_iter().chain(others).filter_map(|one| {
+        let Place::Slot(slot) = one.place else { return None };
+        Some(agenda::slot_message(view, slot.agenda, view.agenda(slot.agenda)?, slot.index))
+    });
+    Some(v1::Teleconsultation {
+        sides: sides.collect(),
+        open_time: time::timestamp(opens),
+        close_time: time::timestamp(closes),
+        video_link: video.map(|contact| link(contact, specialist)).unwrap_or_default(),
+        telephone: told.map(|contact| contact.telephone.to_string()).unwrap_or_default(),
+        has_contact: contact.is_some(),
+    })
+}
+
+/// The link to the room of one booking, which says nothing of it or of any other.
+fn link(contact: &Contact, booking: CommitmentId) -> String {
+    let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
+    contact.link.replace(schedule::ROOM, &audit::hexadecimal(&room[..12]))
+}

@@ -1,0 +1,169 @@
+//! What each caller is shown of a clinic's slots, and when a teleconsultation's link is told.
+
+use crate::appointments::{DESK, asked};
+use crate::schedules::{ROOM, clinic, hour, soon};
+use crate::world::{World, book, hospital, leg, reason, request_id};
+use calendar::Zone;
+use tonic::Request;
+use wire::v1;
+
+const ZONE: &str = "America/Tijuana";
+const REMOTE: &str = "facilities/OCIMB000010/services/room";
+
+/// A request of a desk at the facility of this service.
+fn at<T>(service: &str, message: T) -> Request<T> {
+    let mut request = Request::new(message);
+    let clues = service.split('/').nth(1).expect("it names a facility");
+    for (key, value) in [("x-cupo-author", "desk:1"), ("x-cupo-facility", clues)] {
+        request.metadata_mut().insert(key, value.parse().expect("it is plain text"));
+    }
+    request
+}
+
+/// What the counter of a service is shown.
+async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
+    let asked = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
+    world.capacity().await.list_slots(at(service, asked)).await.expect("a list").into_inner().slots
+}
+
+#[tokio::test]
+async fn nobody_is_shown_or_offered_what_is_kept_for_others() {
+    let (world, mut hours) = clinic(ZONE, 366).await;
+    hours.request_id = request_id();
+    hours.shifts[0].until_minute = 660;
+    hours.shifts[0].quotas = Some(v1::Quotas { walk_in: 1, desk: 1, ..Default::default() });
+    world.capacity().await.publish_schedule(hours).await.expect("they fit");
+    let public = crate::schedules::slots(&world).await;
+    assert!(public.len() > 350 && public.iter().all(|slot| hour(ZONE, slot.start_time) == 10));
+
+    let mut booking = world.booking().await;
+    let slot = v1::SlotNeed { specialty: 8, ..Default::default() };
+    let need = v1::Need { kind: Some(v1::need::Kind::Outpatient(slot)), ..Default::default() };
+    for (author, expected) in [(None, (10, 1)), (DESK, (9, 2))] {
+        let asked =
+            v1::SearchPlacesRequest { need: Some(need.clone()), author, ..Default::default() };
+        let found = booking.search_places(asked).await.expect("a search").into_inner().candidates;
+        assert_eq!((hour(ZONE, found[0].start_time), found[0].free), expected);
+    }
+    let kept = listed(&world, ROOM).await.remove(0);
+    assert_eq!(kept.quota(), v1::Quota::Desk);
+    assert_eq!(reason(&booking.book(book(&kept.name)).await.expect_err("no desk")), "OTHER_QUOTA");
+
+    let citizen = Some(v1::Author { principal: 2, role: v1::Role::Citizen.into() });
+    let join = asked!(JoinWaitingListRequest {
+        service: ROOM.into(),
+        person: vec![1; 16].into(),
+        author: citizen
+    });
+    booking.join_waiting_list(join).await.expect("the list has room");
+    let offer = soon(async || {
+        let asked = v1::GetWaitingListRequest { service: ROOM.into(), ..Default::default() };
+        booking.get_waiting_list(asked).await.expect("a list").into_inner().waiters.remove(0).offer
+    });
+    assert_eq!(offer.await.place, public[0].name);
+}
+
+#[tokio::test]
+async fn the_counter_is_shown_the_session_that_is_under_way() {
+    let (world, _) = clinic(ZONE, 8).await;
+    let now = world.nodes[0].replica.view().moment().seconds();
+    let start_time = wire::time::timestamp(ledger::words::Moment::from_seconds(now - 5_400));
+    let shape = v1::AgendaShape {
+        start_time,
+        step_seconds: 3_600,
+        length_seconds: 3_600,
+        columns: 2,
+        rows: 1,
+        capacity: 1,
+        ..Default::default()
+    };
+    let publish = asked!(PublishAgendaRequest { service: ROOM.into(), shape: Some(shape) });
+    world.capacity().await.publish_agenda(publish).await.expect("it is not over");
+    let own = listed(&world, ROOM).await;
+    assert_eq!(own[2..], crate::schedules::slots(&world).await);
+    world.booking().await.book(at(ROOM, book(&own[0].name))).await.expect("there is room");
+}
+
+/// A clinic, and in another zone a specialist whose slots of a day each begin in ten minutes.
+async fn remote() -> (World, v1::PublishScheduleRequest) {
+    let (world, _) = clinic(ZONE, 8).await;
+    let mut record = hospital("OCIMB000010", 1);
+    let kind = Some(v1::service_kind::Kind::Teleconsultation(8));
+    record.services[1].kind = Some(v1::ServiceKind { kind });
+    world.import(vec![record]).await;
+    let begins = Zone::CAPITAL.local(world.nodes[0].replica.view().moment().plus_seconds(600));
+    let minute = begins.time.second_of_day() / 60;
+    let shift = v1::Shift {
+        weekdays: (1..=7).collect(),
+        from_minute: minute,
+        until_minute: minute,
+        slot_minutes: 1_440,
+        capacity: 2,
+        on_holidays: true,
+        ..Default::default()
+    };
+    let hours = asked!(PublishScheduleRequest {
+        service: REMOTE.into(),
+        shifts: vec![shift],
+        video_link: Some("https://video.example/{room}".into()),
+        telephone: Some("951 555 0100".into())
+    });
+    world.capacity().await.publish_schedule(hours.clone()).await.expect("they are hours");
+    (world, hours)
+}
+
+#[tokio::test]
+async fn each_teleconsultation_has_its_own_room_which_is_told_at_its_time_alone() {
+    let (world, _) = remote().await;
+    let (mut desk, slots) = (world.booking().await, listed(&world, REMOTE).await);
+    let room = listed(&world, ROOM).await.remove(0);
+    let start = |slot: &v1::Slot| slot.start_time.map(|time| time.seconds);
+    let then = slots.iter().rfind(|slot| start(slot) <= start(&room)).expect("every day has one");
+    let both = asked!(BookRequest { legs: vec![leg(&room.name), leg(&then.name)] });
+    for asked in [book(&slots[0].name), book(&slots[0].name), both] {
+        desk.book(asked).await.expect("there is room");
+    }
+    let told = async |id: u64| {
+        let asked = v1::GetBookingRequest { name: format!("bookings/{id}"), consistency: None };
+        let found = world.booking().await.get_booking(asked).await.expect("it is known");
+        found.into_inner().teleconsultation.expect("it is one")
+    };
+    let (one, other, later) = (told(0).await, told(1).await, told(2).await);
+    assert!(
+        one.video_link.starts_with("https://video.example/") && one.video_link != other.video_link
+    );
+    assert_eq!((&*later.video_link, &*later.telephone, later.has_contact), ("", "", true));
+    let zones: Vec<_> = later.sides.iter().map(|side| &*side.time_zone).collect();
+    assert_eq!(zones, ["America/Mexico_City", ZONE]);
+
+    let by_telephone = asked!(SetModalityRequest {
+        name: "bookings/0".into(),
+        modality: v1::Modality::Telephone.into(),
+        author: DESK
+    });
+    desk.set_modality(by_telephone).await.expect("it falls back");
+    desk.cancel_booking(asked!(CancelBookingRequest { name: "bookings/1".into() }))
+        .await
+        .expect("it stood");
+    let (one, other) = (told(0).await, told(1).await);
+    assert_eq!([one.video_link, one.telephone, other.video_link], ["", "951 555 0100", ""]);
+}
+
+#[tokio::test]
+async fn wrong_links_numbers_and_shares_are_refused_by_name() {
+    type Edit = fn(&mut v1::PublishScheduleRequest);
+    let (world, hours) = remote().await;
+    let wrong: [(&str, Edit); 5] = [
+        ("video_link", |it| it.video_link = Some("http://video.example/{room}".into())),
+        ("video_link", |it| it.video_link = Some("https://video.example/all".into())),
+        ("video_link", |it| it.service = ROOM.into()),
+        ("telephone", |it| it.telephone = Some("555".into())),
+        ("overbooking_max_percent", |it| it.overbooking_max_percent = Some(21)),
+    ];
+    for (field, edit) in wrong {
+        let mut asked = v1::PublishScheduleRequest { request_id: request_id(), ..hours.clone() };
+        edit(&mut asked);
+        let refused = world.capacity().await.publish_schedule(asked).await.expect_err(field);
+        assert!(refused.message().contains(field), "{refused}");
+    }
+}

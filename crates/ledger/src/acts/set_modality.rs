@@ -1,0 +1,37 @@
+//! Hold a teleconsultation in another way.
+
+use crate::state::Step;
+use crate::words::{CommitmentId, Deed, Modality};
+use crate::{Done, Refusal, Scheduled};
+
+/// A teleconsultation falls back to the telephone or to a visit in person, or returns to video.
+/// All its sides keep their places.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct SetModality {
+    /// The booking of any of its sides.
+    pub commitment: CommitmentId,
+    /// How it is held from now on.
+    pub modality: Modality,
+}
+
+impl SetModality {
+    /// Refusals: those of a [booking](Step::booking), in its order, [`Refusal::NotRemote`],
+    /// [`Refusal::AlreadyEnded`] for the specialist, then what the law has against it: who
+    /// permitted a teleconsultation has not permitted a visit by that.
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        step.booking(self.commitment)?;
+        let commitment = step.state.specialist(self.commitment).ok_or(Refusal::NotRemote)?;
+        let mut changed = step.state.known(commitment)?.clone();
+        if !changed.status.is_live() {
+            return Err(Refusal::AlreadyEnded);
+        }
+        changed.rare_mut().modality.0 = Some(self.modality);
+        let current = changed.carried_by().copied();
+        let right = step.right_of(commitment, &changed, Deed::Book, current, None);
+        let basis = right.inspect_err(|why| step.tried(changed.person, Deed::Book, why))?;
+
+        step.rebase(commitment, basis);
+        step.scheduled(Scheduled::ModalitySet { commitment, modality: self.modality });
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,91 @@
+//! One appointment at this facility, and its exchange with another.
+
+use crate::booking::{self, Booking};
+use crate::failure::Answer;
+use crate::fields::with;
+use crate::forms::Line;
+use crate::visit::Visit;
+use crate::{forms, remote};
+use client::records;
+use maud::{Markup, html};
+use terminal::catalogue;
+use wire::v1::CommitmentStatus as Status;
+
+catalogue! {
+    Text {
+        Find: "Buscar una cita" | "Find an appointment";
+        Number: "Su folio, como 27." | "Its number, like 27.";
+        Open: "Ver" | "Show";
+        With: "Intercambiar con otra cita del servicio"
+            | "Exchange with another appointment of the service";
+        Ask: "¿Intercambiar estas dos citas?" | "Exchange these two appointments?";
+        Yes: "Sí, intercambiarlas" | "Yes, exchange them";
+        No: "No cambiar nada" | "Change nothing";
+        Done: "Citas intercambiadas: avisa a las dos personas"
+            | "Appointments exchanged: tell both patients";
+        Now: "El folio {} ahora es el {}: {}" | "Number {} is now {}: {}";
+        Clash: "Una de ellas tiene otra cita a su nueva hora: folio {}."
+            | "One of them has another appointment at their new hour: number {}.";
+    }
+}
+
+fn number(visit: &Visit<'_>, name: &str, label: Text) -> Markup {
+    let [label, hint, button] = [label, Text::Number, Text::Open].map(|text| visit.say(text));
+    Line { name, label, hint, value: "", wrong: None, button }.shown(false)
+}
+
+/// The form that leads to an appointment of any day.
+pub fn finder(visit: &Visit<'_>) -> Markup {
+    html! { form action="booking" { (number(visit, "id", Text::Find)) } }
+}
+
+/// The page of the booking `id`.
+pub async fn page(visit: &Visit<'_>) -> Answer {
+    let booking = Booking::named(visit).await?;
+    let (it, remote) = (&booking.it, remote::shown(visit, &booking).await?);
+    let body = html! {
+        (booking.slip(visit))
+        (remote)
+        (remote::fall_backs(visit, &booking))
+        @if it.status() == Status::Booked && it.slot_start_time.is_some() && it.joint_count == 1 {
+            form.screen action="exchange" {
+                (forms::hidden(&with("id", it.id))) (number(visit, "other", Text::With))
+            }
+        }
+    };
+    visit.page(&booking.title(visit), body)
+}
+
+/// Shows `id` and `other` first: a mistyped number would move a stranger.
+pub async fn ask_to_exchange(visit: &Visit<'_>) -> Answer {
+    let one = Booking::named(visit).await?;
+    let other = Booking::numbered(visit, visit.needs("other")?).await?;
+    let both = visit.fields.only(&["id", "other"]);
+    let body = html! {
+        div.columns { div { (one.slip(visit)) } div { (other.slip(visit)) } }
+        div.actions {
+            (forms::main_button("exchange", both, visit.say(Text::Yes)))
+            a.button href=(booking::address(one.it.id)) { (visit.say(Text::No)) }
+        }
+    };
+    visit.page(visit.say(Text::Ask), body)
+}
+
+/// Exchanges them, and says their new numbers.
+pub async fn exchange(visit: &Visit<'_>) -> Answer {
+    let (name, other) =
+        (booking::name(visit)?, format!("bookings/{}", visit.needs::<u64>("other")?));
+    let done = change!(visit, Bookings.exchange_bookings(ExchangeBookingsRequest { name, other }))?;
+    let both = done.exchanged.iter().map(|one| {
+        let (was, when) =
+            (records::code(&one.transferred_from), visit.when(one.slot_start_time, &one.time_zone));
+        (visit.fill(Text::Now, &[&was, &one.id, &when]), booking::address(one.id))
+    });
+    let body = html! {
+        @for other in &done.in_the_way {
+            (forms::alarm(&visit.fill(Text::Clash, &[&records::code(other)])))
+        }
+        (forms::choices(both))
+    };
+    visit.page(visit.say(Text::Done), body)
+}
