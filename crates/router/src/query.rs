@@ -1,7 +1,7 @@
 //! A search: what is needed, and for whom.
 
 use ledger::words::{
-    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, ServiceKind,
+Booker,    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, ServiceKind,
     Turn,
 };
 use ledger::{Seeker, View};
@@ -21,6 +21,8 @@ pub struct Query {
     pub need: Need,
     /// For whom, as far as the legal basis depends on it.
     pub seeker: Seeker,
+    /// Who would book: slots of other quotas are left out.
+    pub booker: Booker,
     /// Whose turn it is, if a place is taken at once: one to which somebody was invited who goes
     /// before is full.
     pub turn: Option<Turn>,
@@ -56,6 +58,7 @@ impl Query {
         Self {
             need,
             seeker: Seeker::default(),
+            booker: Booker::default(),
             turn: None,
             suits: None,
             also: Vec::new(),

@@ -110,6 +110,7 @@ const ACTS: &[(&str, &[&str])] = &[
     ("LeaveWaiting", &["Plain UnknownService OtherPerson NotWaiting NotYours UpgradeUnfinished"]),
     ("OfferPlace", &["Granted NotWaiting UpgradeUnfinished"]),
     ("BookSeries", &["Series SeriesBroken OutOfBounds:Visits NeedsPermission", CLINIC]),
+    ("SetModality", &["Plain NotRemote RoleMissing UpgradeUnfinished", BOOKED]),
     ("WithdrawAgenda", &["Plain UnknownAgenda HasCommitments"]),
     (
         "Hold",
@@ -117,7 +118,7 @@ const ACTS: &[(&str, &[&str])] = &[
             "Granted OutOfBounds:Legs OutOfBounds:Candidates OutOfBounds:HoldSeconds",
             "OutOfBounds:ArrivalSeconds OutOfBounds:PerBasis OutOfBounds:ConsentRequests",
             "ReasonMissing PersonMissing PermissionTooShort Reserved RoleMissing HoldsAnother",
-            "HasAnother PersonDied",
+            "HasAnother PersonDied OtherQuota",
             ROOM,
             LAW,
         ],
@@ -171,6 +172,7 @@ const ACTS: &[(&str, &[&str])] = &[
         &[
             "Plain UpgradeUnfinished NotArrived WrongKind SameWard PersonDied PersonMissing",
             "PermissionTooShort RoleMissing OutOfBounds:PerBasis",
+            "Granted NotExchangeable GrantedTogether SlotBegun Blocked",
             BOOKED,
             LAW,
         ],
@@ -344,7 +346,14 @@ const SELDOM: &[(&str, &str)] = &[
     ("BookSeries", OF_ITS_HOLD),
     ("PutSchedule", LAID_OUT),
     ("RollSchedule", LAID_OUT),
-    ("Transfer", "RoleMissing"),
+    ("Transfer", "RoleMissing OtherQuota"),
+    ("Exchange", "SlotTwice AlreadyArrived"),
+    ("SetModality", OF_ITS_HOLD),
+    ("SetModality", "NeedsPermission AwaitingDecision"),
+    ("OfferPlace", "OtherQuota"),
+    ("MakeOffers", "OtherQuota"),
+    ("AnswerOffer", "OtherQuota"),
+    ("ReturnReferral", "OtherQuota"),
 ];
 
 /// Every act and outcome that may be reached and need not.

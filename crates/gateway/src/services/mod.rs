@@ -22,6 +22,7 @@ mod representatives;
 mod schedules;
 mod sign_in;
 mod stranded;
+mod teleconsultations;
 mod verify;
 
 pub(crate) use access::Access;

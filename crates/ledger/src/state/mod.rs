@@ -25,6 +25,7 @@ mod requests;
 mod resting;
 mod restore;
 mod scheduling;
+mod sessions;
 mod vacancies;
 mod waiting;
 
