@@ -210,7 +210,9 @@ pub(crate) fn service<C: table::Column>(
         }
         (text, _) => values::clues(text).map_err(|error| at(of_clues, &error))?,
     };
-    let code = ServiceCode::parse(row.of(of_code)).ok_or_else(|| {
+    // A spreadsheet begins a cell with a capital by itself.
+    let code = row.of(of_code).trim_end_matches('.').to_ascii_lowercase();
+    let code = ServiceCode::parse(&code).ok_or_else(|| {
         let problem = wrong(
             "debe ser la clave de un servicio, como en cupo facility get CLUES",
             "must be a service's code, as in cupo facility get CLUES",
@@ -296,7 +298,7 @@ mod tests {
             ("icu,three,1,,", "free: must be a number of beds"),
             ("icu,igual,1,,", "stands alone"),
             ("icu,-1,1,,", "free: must be a number of beds"),
-            ("Terapia,1,1,,", "service: must be a service's code"),
+            ("Terapia intensiva,1,1,,", "service: must be a service's code"),
             ("icu,3,1,2,", "available: is missing: say how many"),
             ("icu,3,1,,4", "no more places available than beds free"),
             ("icu,3,1,,soon", "available: must be a number"),

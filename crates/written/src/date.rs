@@ -20,6 +20,36 @@ pub fn either([day_first, month_first]: [LocalDate; 2]) -> ValueError {
     })
 }
 
+/// How a table writes its days: whether some can only be read with the day first, and some only
+/// with the month first.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Order([bool; 2]);
+
+impl Order {
+    /// Takes in the [`readings`] of one more day.
+    pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
+        self.0[0] |= month_first.is_none() && day_first.is_some();
+        self.0[1] |= day_first.is_none() && month_first.is_some();
+    }
+
+    /// Which of two readings is like the others.
+    pub fn settle(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
+        match self.0 {
+            [true, false] => Ok(days[0]),
+            [false, true] => Ok(days[1]),
+            _ => Err(either(days)),
+        }
+    }
+
+    /// The day of a text.
+    pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
+        match readings(text) {
+            [Some(day), Some(other)] if day != other => self.settle([day, other]),
+            [day, other] => day.or(other).ok_or(NO_DAY),
+        }
+    }
+}
+
 /// A day as it is said from today on; none where it is said otherwise.
 #[must_use]
 pub fn said_from(text: &str, today: LocalDate) -> Option<LocalDate> {

@@ -1,9 +1,10 @@
 //! A clinic's hours as it writes them, in a command or in a table with one row a shift.
 
 use crate::counts::{at, service};
+use crate::date::{Order, readings};
 use crate::plain::plain;
 use crate::table::{self, Broken, Faults, TableError};
-use crate::values::{self, ValueError, wrong};
+use crate::values::{ValueError, wrong};
 use crate::{hours, time};
 use client::records;
 use ledger::words::Clues;
@@ -151,10 +152,15 @@ pub fn read_shifts(
     facility: Option<Clues>,
 ) -> Result<BTreeMap<String, Vec<Shift>>, TableError> {
     let (mut shifts, mut faults) = (BTreeMap::<_, Vec<_>>::new(), Faults::default());
+    let mut order = Order::default();
+    table::read(bytes, |_, row| {
+        let days = row.iter().flat_map(|row| [row.of(Column::First), row.of(Column::Last)]);
+        days.for_each(|text| order.learn(readings(text)));
+    })?;
     table::read(bytes, |line, row| {
         let row = row.map_err(|broken: Broken| broken.texts());
         let named = [Column::Clues, Column::Service];
-        match row.and_then(|row| Ok((service(&row, named, facility)?.1, one(&row)?))) {
+        match row.and_then(|row| Ok((service(&row, named, facility)?.1, one(&row, order)?))) {
             Ok((name, shift)) => shifts.entry(name).or_default().push(shift),
             Err(problem) => faults.add(line.number, problem),
         }
@@ -167,7 +173,11 @@ pub fn read_shifts(
     faults.unless(shifts)
 }
 
-fn one(row: &table::Row<'_, Column>) -> Result<Shift, Texts<String>> {
+fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String>> {
+    let date = |text: &str| match text {
+        "" => Ok(String::new()),
+        text => order.day(text).map(|day| day.to_string()),
+    };
     let shift = Shift {
         weekdays: cell(row, Column::Days, days)?,
         from_minute: cell(row, Column::From, minute)?,
@@ -191,7 +201,7 @@ fn one(row: &table::Row<'_, Column>) -> Result<Shift, Texts<String>> {
 fn cell<T>(
     row: &table::Row<'_, Column>,
     column: Column,
-    read: fn(&str) -> Result<T, ValueError>,
+    read: impl Fn(&str) -> Result<T, ValueError>,
 ) -> Result<T, Texts<String>> {
     read(row.of(column)).map_err(|error| at(column, &error))
 }
@@ -206,10 +216,6 @@ fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
             en: format!("must be a whole number, {MIN} or more").into(),
         })),
     }
-}
-
-fn date(text: &str) -> Result<String, ValueError> {
-    if text.is_empty() { Ok(String::new()) } else { values::day(text).map(|day| day.to_string()) }
 }
 
 fn yes(text: &str) -> Result<bool, ValueError> {
@@ -258,6 +264,16 @@ mod tests {
         };
         let expected = [(480, 840, 20, 0, false), (1_200, 480, 30, 2, true)];
         assert_eq!(shifts.iter().map(told).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn a_day_is_read_like_the_others_and_a_code_whatever_its_capitals() {
+        let text = "service,days,from,to,minutes,first_date\nDental,mon,8,9,20,03/02/2027\n";
+        assert!(read(text).is_err(), "it may be in February or in March");
+        for (other, expected) in [("15/01/2027", "2027-02-03"), ("1/15/2027", "2027-03-02")] {
+            let shifts = read(&format!("{text}DENTAL,tue,8,9,20,{other}")).expect("it is clear");
+            assert_eq!(shifts[0].first_date, expected);
+        }
     }
 
     #[test]

@@ -204,10 +204,7 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
 
 /// A day of the calendar; one that can be read in two ways is refused with both.
 pub fn day(text: &str) -> Result<LocalDate, ValueError> {
-    match date::readings(text) {
-        [Some(day), Some(other)] if day != other => Err(date::either([day, other])),
-        [day, other] => day.or(other).ok_or(date::NO_DAY),
-    }
+    date::Order::default().day(text)
 }
 
 /// A day of the calendar, also as people say it from today: `hoy`, `mañana`, `jueves` for the next

@@ -60,8 +60,7 @@ struct Feed {
     faults: Faults,
     /// Days with two readings: of which of the lines, and in which column.
     open: Vec<(usize, Column, [LocalDate; 2])>,
-    /// Whether some day can only be read with the day first, and some only with the month first.
-    only: [bool; 2],
+    order: date::Order,
 }
 
 impl Feed {
@@ -92,8 +91,7 @@ impl Feed {
         let text = row.of(column).trim_end_matches("00:00:00").trim_end_matches([' ', 'T']);
         let readings = readings(text);
         let [day_first, month_first] = readings;
-        self.only[0] |= month_first.is_none() && day_first.is_some();
-        self.only[1] |= day_first.is_none() && month_first.is_some();
+        self.order.learn(readings);
         let day = day_first.or(month_first).ok_or_else(|| at(column, &date::NO_DAY))?;
         Ok(readings.map(|reading| reading.unwrap_or(day)))
     }
@@ -102,11 +100,10 @@ impl Feed {
     fn settle(mut self) -> Result<Vec<AffiliationLine>, TableError> {
         for (index, column, days) in self.open {
             let (number, line) = &mut self.lines[index];
-            match self.only {
-                [true, false] => {}
-                [false, true] if column == Column::From => line.from_date = days[1].to_string(),
-                [false, true] => line.until_date = days[1].to_string(),
-                _ => self.faults.add(*number, at(column, &date::either(days))),
+            match self.order.settle(days) {
+                Ok(day) if column == Column::From => line.from_date = day.to_string(),
+                Ok(day) => line.until_date = day.to_string(),
+                Err(error) => self.faults.add(*number, at(column, &error)),
             }
         }
         for (number, line) in &self.lines {

@@ -129,7 +129,7 @@ impl<C: Column> Search<C> {
             return ControlFlow::Continue(());
         }
         if let Some(heading) = &self.heading {
-            if !torn(heading.width[0], line, each) {
+            if !is_sum(line) && !torn(heading.width[0], line, each) {
                 let open = Broken::OpenQuote { line: line.number };
                 each(line, if is_endless { Err(open) } else { heading.row(line) });
             }
@@ -170,6 +170,13 @@ impl<C: Column> Search<C> {
             (None, Some((_, column, seen))) => Err(TableError::ColumnMissing { column, seen }),
         }
     }
+}
+
+/// Whether a line only adds the others up. In small letters the word may be a service's code.
+fn is_sum(line: &Line<'_>) -> bool {
+    let mut cells = line.cells.iter().map(str::trim).filter(|cell| !cell.is_empty());
+    matches!(cells.next(), Some("Total" | "TOTAL" | "Totales" | "TOTALES"))
+        && cells.all(|cell| cell.parse::<f64>().is_ok())
 }
 
 /// Whether a quotation mark that nobody closes has made one row of this line and others: then

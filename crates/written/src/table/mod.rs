@@ -78,7 +78,7 @@ pub fn load(mut from: impl Read) -> Result<Vec<u8>, TableError> {
 }
 
 /// Reads a table: `each` is given every line under the heading that is not empty, with what its
-/// cells say or why nobody can tell. Titles above the heading are passed over.
+/// cells say or why nobody can tell. Titles above the heading and totals are passed over.
 ///
 /// # Errors
 /// When no sheet or text with these columns is in it; then `each` was given nothing, unless the

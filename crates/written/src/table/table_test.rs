@@ -40,6 +40,7 @@ const PLAIN: &str = "Clave,Nombre,Camas\r\n07,Clínica del Niño,12\r\n08,\"Uno,
 fn a_table_says_the_same_however_it_was_saved() {
     let expected = ["2 07/Clínica del Niño/12", "3 08/Uno, dos/"];
     check(PLAIN.as_bytes(), &expected);
+    check(format!("{PLAIN}Total,,12").as_bytes(), &expected);
     let semicolons = PLAIN.replace("o, d", "o! d").replace(',', ";").replace('!', ",");
     let tabs = semicolons.replace(';', "\t");
     let utf16 = tabs.encode_utf16().flat_map(u16::to_le_bytes);
