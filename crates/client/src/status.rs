@@ -29,7 +29,7 @@ pub(super) fn heard(status: &Status) -> Texts<String> {
     }
     let message = status.message();
     Texts {
-        es: format!("se perdió la conexión: {message}"),
+        es: format!("se perdió la conexión: {}", terminal::spanish(message)),
         en: format!("the connection was lost: {message}"),
     }
 }

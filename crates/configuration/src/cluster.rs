@@ -126,7 +126,11 @@ impl Cluster {
         Err(ConfigurationError::OutOfBounds {
             key: "jurisdictions",
             value: format!("{:?}", self.jurisdictions),
-            bound: "[\"MX\", …]: ISO 3166-1, A-Z, in order, each once".to_owned(),
+            bound: [
+                "[\"MX\", …]: ISO 3166-1, A-Z, en orden, sin repetir",
+                "[\"MX\", …]: ISO 3166-1, A-Z, in order, each once",
+            ]
+            .map(String::from),
         })
     }
 
@@ -136,7 +140,9 @@ impl Cluster {
             return Err(ConfigurationError::OutOfBounds {
                 key: "name",
                 value: format!("{:?}", self.name),
-                bound: format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX),
+                bound: std::array::from_fn(|_| {
+                    format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)
+                }),
             });
         }
         let Consensus { heartbeat_milliseconds: heartbeat, .. } = self.consensus;
@@ -157,7 +163,7 @@ impl Cluster {
             return Err(ConfigurationError::OutOfBounds {
                 key: "members",
                 value: format!("{numbers:?}"),
-                bound: "node ≥ 1, each once".to_owned(),
+                bound: ["node ≥ 1, sin repetir", "node ≥ 1, each once"].map(String::from),
             });
         }
         bounded("members", count as u64, 0, limits::MEMBERS_MAX as u64, "")?;
@@ -189,7 +195,11 @@ pub fn check_addresses(
             return Err(ConfigurationError::OutOfBounds {
                 key: "members",
                 value: address.to_string(),
-                bound: "the address by which others reach it".to_owned(),
+                bound: [
+                    "la dirección por la que otros lo alcanzan",
+                    "the address by which others reach it",
+                ]
+                .map(String::from),
             });
         }
         let port = u32::from(address.port());
@@ -216,7 +226,11 @@ pub(super) fn bounded(
         return Ok(());
     }
     let bound = format!("{least}..={most} {unit}").trim_end().to_owned();
-    Err(ConfigurationError::OutOfBounds { key, value: value.to_string(), bound })
+    Err(ConfigurationError::OutOfBounds {
+        key,
+        value: value.to_string(),
+        bound: [bound.clone(), bound],
+    })
 }
 
 /// Reads and checks the file.

@@ -52,14 +52,14 @@ pub enum ConfigurationError {
         expected: String,
     },
     /// A value out of its bounds.
-    #[error("{key}: {value} is not within {bound}")]
+    #[error("{key}: {value} is not within {}", bound[1])]
     OutOfBounds {
         /// The key.
         key: &'static str,
         /// The value.
         value: String,
-        /// Its bounds and unit.
-        bound: String,
+        /// Its bounds and unit, in Spanish and in English.
+        bound: [String; 2],
     },
     /// Two members whose ports are in each other's way.
     #[error("members: nodes {one} and {other} both need {address}")]

@@ -47,7 +47,7 @@ impl Explain for ConfigurationError {
                 Exit::Usage,
                 "CONFIGURATION_TYPE",
                 [
-                    format!("{key} ({origin}) no lleva {found}"),
+                    format!("{key} ({origin}) no lleva {}", found_in_spanish(found)),
                     format!("{key} ({origin}) does not take {found}"),
                 ],
                 [format!("se esperaba {expected}"), format!("{expected} was expected")],
@@ -57,7 +57,7 @@ impl Explain for ConfigurationError {
                 Exit::Usage,
                 "CONFIGURATION_OUT_OF_BOUNDS",
                 [format!("{key} no puede ser {value}"), format!("{key} cannot be {value}")],
-                [format!("va de {bound}"), format!("it is within {bound}")],
+                [format!("admite {}", bound[0]), format!("it takes {}", bound[1])],
                 CORRECT,
             ),
             Self::SharedAddress { one, other, address } => shared_address(*one, *other, address),
@@ -65,6 +65,14 @@ impl Explain for ConfigurationError {
             Self::OutsideJurisdiction { here, allowed } => outside(here, allowed),
             Self::NotLoopback { address, missing } => not_loopback(address, missing),
         }
+    }
+}
+
+fn found_in_spanish(found: &str) -> String {
+    match found {
+        "sequence" => "una lista".into(),
+        "map" => "una tabla".into(),
+        value => terminal::spanish(value),
     }
 }
 

@@ -232,7 +232,7 @@ impl Node {
             Some((key, _)) => Err(ConfigurationError::OutOfBounds {
                 key,
                 value: "\"\"".to_owned(),
-                bound: "a file (PEM)".to_owned(),
+                bound: ["un archivo (PEM)", "a file (PEM)"].map(String::from),
             }),
             None => Ok(()),
         }
@@ -244,25 +244,25 @@ impl Node {
             return Err(ConfigurationError::OutOfBounds {
                 key: "data",
                 value: "\"\"".to_owned(),
-                bound: "a directory".to_owned(),
+                bound: ["un directorio", "a directory"].map(String::from),
             });
         }
         if self.jurisdiction.parse::<Jurisdiction>().is_err() {
             return Err(ConfigurationError::OutOfBounds {
                 key: "jurisdiction",
                 value: format!("{:?}", self.jurisdiction),
-                bound: "MX …: ISO 3166-1".to_owned(),
+                bound: ["MX …: ISO 3166-1"; 2].map(String::from),
             });
         }
         self.check_tls()?;
         self.check_reach(self.listen)?;
-        bounded("listen", self.listen.port().into(), 1, 55_535, "(port)")?;
+        bounded("listen", self.listen.port().into(), 1, 55_535, "(TCP)")?;
         bounded("worker_threads", self.worker_threads, 1, limits::WORKER_THREADS_MAX, "")?;
         if EnvFilter::try_new(&self.log).is_err() {
             return Err(ConfigurationError::OutOfBounds {
                 key: "log",
                 value: format!("{:?}", self.log),
-                bound: "info, replica=debug,warn …".to_owned(),
+                bound: ["info, replica=debug,warn …"; 2].map(String::from),
             });
         }
         // With a path or a slash behind it, no browser would ever name it so.
@@ -271,7 +271,7 @@ impl Node {
             return Err(ConfigurationError::OutOfBounds {
                 key: "origins",
                 value: format!("{wrong:?}"),
-                bound: "https://citas.example.mx, http://localhost:3000 …".to_owned(),
+                bound: ["https://citas.example.mx, http://localhost:3000 …"; 2].map(String::from),
             });
         }
         bounded("stop_seconds", self.stop_seconds, 1, 300, "s")?;

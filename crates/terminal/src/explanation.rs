@@ -40,11 +40,13 @@ impl Explanation {
         fn both([es, en]: [impl Into<String>; 2]) -> Texts<String> {
             Texts { es: es.into(), en: en.into() }
         }
+        // A cause often repeats what the system or a library said.
+        let Texts { es, en } = both(why);
         Self {
             exit,
             reason: reason.to_owned(),
             what: both(what),
-            why: both(why),
+            why: Texts { es: crate::spanish(&es), en },
             remedy: both(remedy),
             request: None,
         }

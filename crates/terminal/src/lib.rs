@@ -11,8 +11,10 @@ mod catalogue;
 mod explanation;
 pub mod language;
 pub mod output;
+mod phrases;
 
 pub use explanation::{Explain, Explanation};
+pub use phrases::spanish;
 pub use reasons::Exit;
 
 use language::Texts;

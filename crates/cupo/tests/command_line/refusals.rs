@@ -198,3 +198,29 @@ fn what_is_wrong_with_keys_and_credentials_is_told_in_spanish() {
         assert!(told.contains(expected) && !told.contains(" the "), "{words}: {told}");
     }
 }
+
+#[test]
+fn what_is_wrong_with_a_file_of_settings_is_said_in_spanish() {
+    let site = Site::new();
+    let named = format!("callers = {:?}", site.path("callers.toml"));
+    let issuer = |more| format!("[[issuer]]\nissuer = 'a'\n{more}");
+    for (node, callers, expected) in [
+        ("log = info", String::new(), "error de TOML en la línea 4, columna 7"),
+        ("node = 'a'", String::new(), "el texto \"a\"\npor qué: se esperaba un número entero"),
+        ("[tls]\nkey = 'k'", String::new(), "admite un archivo (PEM)"),
+        (&named, "x = 1".into(), "no se conoce la clave `x`, se esperaba uno de `audience`"),
+        (&named, "issuer = 1".into(), "no puede ser el número `1`, se esperaba una lista"),
+        (&named, issuer(""), "emisor \"a\": indica `keys`"),
+        (&named, issuer("keys = 'none'"), "none: no existe el archivo o el directorio"),
+        (&named, issuer("algorithms = ['HS256']"), "HS256 no se acepta"),
+        (&named, issuer("institution = 'x'"), "una institución son tres letras"),
+        (&named, issuer("roles = { a = 'b' }"), "un papel es desk"),
+    ] {
+        site.node(node);
+        std::fs::write(site.path("callers.toml"), callers).expect("written");
+        let mut server = cupo();
+        server.args(["--lang", "es", "server", "run", "--config"]).arg(site.path("node.toml"));
+        let said = text(&server.timeout(Duration::from_secs(20)).output().expect("it runs").stderr);
+        assert!(said.contains(expected), "{said}");
+    }
+}
