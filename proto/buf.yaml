@@ -10,6 +10,10 @@ lint:
   ignore:
     # Google's, under Google's names.
     - google
+  ignore_only:
+    # What is stored is written from the code, with the comments that it has there.
+    COMMENT_FIELD: [cupo/internal/v1/stored.proto]
+    COMMENT_MESSAGE: [cupo/internal/v1/stored.proto]
 breaking:
   use:
     - FILE

@@ -139,6 +139,36 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn pages_are_served_over_https_and_a_certificate_opens_its_own_workplace() {
+    let mut cluster = Cluster::files().await;
+    let certificates = Certificates(cluster.directory().join("certificates"));
+    certificates.make("authority three");
+    certificates.nodes(30);
+    cluster.nodes.iter().for_each(|node| certificates.secure(node));
+    cluster.begin().await;
+    let nation = Nation::found(&cluster.client(), 0, 1).await;
+    cluster.agreed().await;
+    let clues = nation.facilities[0].trim_start_matches("facilities/");
+    certificates.make(&format!("facility {clues}"));
+    let own = format!("--cert facility-{clues}.pem --key facility-{clues}.key");
+    for version in ["--http1.1", "--http2"] {
+        for (shown, page, expected) in [
+            ("", "", "Hay cupo"),
+            ("", "ward/", "location: /web/ward/sign-in"),
+            (&own, "ward/", "Vienen en camino"),
+            (&own, "auditor/", "location: /web/auditor/sign-in"),
+        ] {
+            let mut curl = std::process::Command::new("curl");
+            curl.args(["-sSi", "--noproxy", "*", "--cacert", "authority.pem", version]);
+            curl.arg(format!("https://{}/web/{page}", cluster.nodes[0].address));
+            curl.args(shown.split_whitespace()).current_dir(&certificates.0);
+            let said = run(curl).done();
+            assert!(said.contains(expected), "{version} {shown} {page}: {said}");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_machines_are_set_up_as_the_page_says() {
     let mut terminal = Terminal::open().await;
     let page = fs::read_to_string(root().join("cluster/README.md")).expect("it is a page");
@@ -215,6 +245,8 @@ async fn change_keys() {
         comes("the node has its new key", has_seen).await;
         for token in &tokens {
             book_at_each(&cluster, &certificates, token, &ward).await;
+            let signature = token.trim().rsplit('.').next().expect("it has three parts");
+            assert!(!cluster.nodes.iter().any(|node| node.words().contains(signature)), "logged");
         }
         comes("desks go on booking", async || desk.notes.given() > given).await;
     }

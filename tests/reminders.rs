@@ -1,9 +1,11 @@
-//! Reminders reach a file and a webhook that fails at first: each at least once, and none of what
-//! was cancelled.
+//! Reminders reach a file, and a webhook or a mail server that fails at first: each at least once,
+//! and none of what was cancelled.
 
 use crate::support::desk::legs;
 use crate::support::nation::somebody;
 use crate::support::{Cluster, Desk, Nation};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -76,4 +78,76 @@ async fn every_appointment_that_stands_is_recalled_at_least_once() {
         assert_eq!(said.code, Some(code), "{}", said.err);
         assert_eq!(heard.try_iter().collect::<Vec<_>>(), expected);
     }
+}
+
+/// A mail server that has no room for its first message: its address, and the messages it takes.
+fn mail_server() -> (String, Receiver<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let address = format!("smtp://{}", listener.local_addr().expect("it listens"));
+    let (hear, heard) = channel();
+    std::thread::spawn(move || {
+        for (nth, stream) in listener.incoming().map_while(Result::ok).enumerate() {
+            let reply = |text: &str| write!(&stream, "{text}\r\n").expect("the caller waits");
+            let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
+            reply("220 here");
+            while let Some(line) = lines.next() {
+                reply(match &line[..4] {
+                    "EHLO" => "250-here\r\n250 8BITMIME",
+                    "RCPT" if nth == 0 => "452 later",
+                    "MAIL" | "RCPT" => "250 ok",
+                    "DATA" => {
+                        reply("354 go on");
+                        let head: Vec<_> =
+                            lines.by_ref().take_while(|one| !one.is_empty()).collect();
+                        let body: String = lines.by_ref().take_while(|one| one != ".").collect();
+                        let body = STANDARD.decode(body).expect("base64");
+                        hear.send(head.join("\n") + &String::from_utf8_lossy(&body))
+                            .expect("heard");
+                        "250 taken"
+                    }
+                    "QUIT" => "221 bye",
+                    _ => "502 unknown",
+                });
+            }
+        }
+    });
+    (address, heard)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_offer_and_a_closed_hour_are_mailed_at_once() {
+    let cluster = Cluster::start().await;
+    let nation = Nation::found(&cluster.client(), 1, 0).await;
+    let clues = nation.facilities[0].trim_start_matches("facilities/");
+    let typed = async |line: String| {
+        let line = format!("{line} --author operator:1 --lang es -o json");
+        cluster.ask(&line.split(' ').collect::<Vec<_>>()).await
+    };
+    typed("cluster upgrade".into()).await.done();
+    let ((server, heard), folder) = (mail_server(), cluster.directory().display());
+    let remind = format!(
+        "remind --before 1 --quiet none --outbox {folder}/outbox --smtp {server} \
+         --mail-from citas@clinic.example --mail-to {{person}}@people.example"
+    );
+    let mailed = async |person, words: &str| {
+        for _ in 0..100 {
+            typed(remind.clone()).await;
+            if let Ok(mail) = heard.recv_timeout(Duration::from_millis(200)) {
+                assert!(mail.contains(&format!("To: {person}@people.example")), "{mail}");
+                return assert!(mail.contains(words) && !mail.contains("general"), "{mail}");
+            }
+        }
+        panic!("nobody was told: {words}");
+    };
+    let [ana, luis] = [1, 2].map(uuid::Uuid::from_u128);
+    let slot = nation.slots().find(|name| name.ends_with("-100")).expect("it is open");
+    typed(format!("booking create {slot} --person {ana}")).await.done();
+    let booked = typed(format!("booking list --person {ana}")).await.json();
+    let day = &booked[0]["slot_start_time"].as_str().expect("it has an hour")[..10];
+    typed(format!("schedule close {clues} general-practice --day {day}")).await.done();
+    mailed(ana, "debe cambiarse").await;
+    let service = format!("facilities/{clues}/services/general-practice");
+    typed(format!("booking wait {service} --person {luis}")).await.done();
+    mailed(luis, "Confírmalo antes de las").await;
+    assert_eq!(typed(remind.clone()).await.json()["sent"], 0);
 }

@@ -303,6 +303,19 @@ export const tasks = {
     await ward.chooses("Quitar", 'li:has-text("cerrado")');
   },
 
+  async "a telephone subscribes to a calendar until its address is ended"({ citizen }) {
+    await citizen.opens("/web/citizen/");
+    await citizen.chooses("Las citas en tu calendario");
+    await citizen.chooses("Crear una dirección");
+    await citizen.sees("Agregar a mi calendario", "citizen-subscribed");
+    const address = (await citizen.page.textContent("pre")) ?? "";
+    assert.match(await (await fetch(address)).text(), /^BEGIN:VCALENDAR\r\n/);
+    await citizen.opens("/web/citizen/subscription");
+    await citizen.chooses("Desactivar la dirección");
+    await citizen.sees("ya no sirve", "citizen-subscription");
+    assert.equal((await fetch(address)).status, 404);
+  },
+
   async "the operations room sees what is late, and whose it is"({ desk, operator }) {
     await operator.opens("/web/operator/");
     await operator.sees("El sistema reserva");

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Programs from npm against a demo: buf lints the messages, a gRPC-Web client books in a browser,
-# oidc-provider signs a clerk in, and standardwebhooks checks the signatures of reminders.
+# dpop proves a key, oidc-provider signs a clerk in, and standardwebhooks checks reminders.
 # Needs Node.js 20, a package index, chromium (or CHROMIUM), and the built program (cargo build).
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
@@ -17,8 +17,7 @@ cd "$work"
 if [ -n "${NODE_MODULES:-}" ]; then ln -s "$NODE_MODULES" node_modules; else npm install --silent; fi
 PATH=$work/node_modules/.bin:$PATH
 
-# What is stored is written from the code, with the comments that it has there.
-(cd "$root/proto" && buf lint --exclude-path cupo/internal/v1/stored.proto)
+(cd "$root/proto" && buf lint)
 buf generate "$root/proto" \
     --template '{"version":"v2","plugins":[{"local":"protoc-gen-es","out":"made","opt":"target=ts"}]}'
 biome check --error-on-warnings --indent-style=space --line-width=100 ./*.ts

@@ -6,10 +6,12 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
+import { connect } from "node:http2";
 import type { AddressInfo } from "node:net";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
+import { generateKeyPair, generateProof } from "dpop";
 import Provider from "oidc-provider";
 import { chromium, type Page } from "playwright-core";
 import { Webhook } from "standardwebhooks";
@@ -42,7 +44,6 @@ function says(output: Readable | null, wanted: RegExp): Promise<string> {
 }
 
 async function bookByGrpcWeb(page: Page, site: string) {
-  const node = `http://${/127\.0\.0\.1:\d+/.exec(readFileSync(env.CUPO_CLUSTER, "utf8"))}`;
   const token = readFileSync("demo/logins/citizen.token", "utf8");
   const visit = async (from: string) => {
     await page.goto(from);
@@ -55,6 +56,38 @@ async function bookByGrpcWeb(page: Page, site: string) {
   await assert.rejects(visit(await emptySite()), /Failed to fetch/);
   console.log(`gRPC-Web: ${name}, a stream, a refusal; nothing from a site that is not named`);
   return { name, clues: facility.replace("facilities/", "") };
+}
+
+async function proveAKey() {
+  const keys = await generateKeyPair("ES256");
+  writeFileSync("app.jwk", JSON.stringify(await crypto.subtle.exportKey("jwk", keys.publicKey)));
+  const issue = "token issue --keys demo/logins/token-keys.toml --for desk:77 --bound-to app.jwk";
+  const token = (await cupo(issue)).stdout.trim();
+  const session = connect(node);
+  /** Why a call is refused; nothing if it is not. */
+  const refusal = async (headers: Record<string, string>) => {
+    const call = session.request(headers);
+    if (headers[":method"] === "POST") call.end(Buffer.alloc(5));
+    const [[head], body] = await Promise.all([once(call, "response"), text(call)]);
+    return head[":status"] === 200 ? decodeURIComponent(head["grpc-message"] ?? "") : body;
+  };
+  for (const [kind, method, path] of [
+    ["json", "GET", "/v1/caller"],
+    ["grpc", "POST", "/cupo.v1.AccessService/GetCaller"],
+    ["grpc-web", "POST", "/cupo.v1.AccessService/GetCaller"],
+  ]) {
+    const call = { ":method": method, ":path": path, "content-type": `application/${kind}` };
+    const dpop = await generateProof(keys, node + path, method, undefined, token);
+    const proven = { ...call, authorization: `DPoP ${token}`, dpop };
+    assert.equal(await refusal(proven), "");
+    assert.match(await refusal(proven), /was used before/);
+    assert.match(await refusal({ ...call, authorization: `Bearer ${token}` }), /bound to a key/);
+  }
+  session.close();
+  const dpop = await generateProof(keys, `${node}/v1/caller`, "GET", undefined, token);
+  const headers = { authorization: `DPoP ${token}`, dpop };
+  assert.match(await (await fetch(`${node}/v1/caller`, { headers })).text(), /"77"/);
+  console.log("dpop: a proof counts once by JSON, gRPC and gRPC-Web; the token alone never");
 }
 
 function emptySite(): Promise<string> {
@@ -145,6 +178,7 @@ const demo = spawn(program, "demo --facilities 64 --rate 1 --for 600s --data dem
 const ended = once(demo, "exit");
 process.on("exit", () => demo.kill());
 await says(demo.stdout, /kill -9/);
+const node = `http://${/127\.0\.0\.1:\d+/.exec(readFileSync(env.CUPO_CLUSTER, "utf8"))}`;
 // The provider's pages ask for fonts from elsewhere. Requests are not intercepted for that: the
 // browser would then skip its questions before a call to another site.
 const args = ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
@@ -152,6 +186,7 @@ const browser = await chromium.launch({ executablePath, args });
 try {
   const page = await browser.newPage();
   const { name, clues } = await bookByGrpcWeb(page, site);
+  await proveAKey();
   await signInAtASecondIssuer(page, clues);
   await remindByWebhook(name, clues);
 } finally {

@@ -1,5 +1,6 @@
 //! How citizens sign in: by Llave MX, or at a counter. Either way they get a token of cupo's own.
 
+use crate::Binding;
 use crate::files::secret_text;
 use crate::issuer::{Issuer, IssuerError, Login};
 use crate::limits::SIGN_INS_MAX;
@@ -106,25 +107,31 @@ impl Citizens {
         &self,
         person: PersonId,
         verified: bool,
+        bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, verified, self.lasts)
+        self.issue(person, verified, bound_to, self.lasts)
     }
 
     /// The same for somebody at a counter or kiosk, whose credential its staff have looked at.
     ///
     /// # Errors
     /// The issuer's.
-    pub fn token_at_counter(&self, person: PersonId) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, true, AT_COUNTER)
+    pub fn token_at_counter(
+        &self,
+        person: PersonId,
+        bound_to: Option<Binding>,
+    ) -> Result<(String, Duration), IssuerError> {
+        self.issue(person, true, bound_to, AT_COUNTER)
     }
 
     fn issue(
         &self,
         person: PersonId,
         verified: bool,
+        bound_to: Option<Binding>,
         lasts: Duration,
     ) -> Result<(String, Duration), IssuerError> {
-        let (facility, institution, bound_to) = (None, None, None);
+        let (facility, institution) = (None, None);
         let (author, person) = (Self::author(person), Some(person));
         let login = Login { author, facility, institution, person, verified, lasts, bound_to };
         Ok((self.issuer.issue(&login)?, lasts))

@@ -4,7 +4,7 @@ use crate::caller::{NAMED_ELSEWHERE, principal};
 use crate::callers::{Issuer, OF_CITIZENS, OWN};
 use crate::limits::{LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
 use crate::remembered::Proof;
-use crate::{Caller, Unproven};
+use crate::{Binding, Caller, Unproven};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ledger::words::{Author, Clues, InstitutionCode, PersonId, Role};
@@ -73,7 +73,7 @@ impl Issuer {
 /// what they say and leave out.
 fn is_for_access(claims: &Claims) -> bool {
     match claims.get("typ").and_then(Value::as_str) {
-        Some(kind) => kind.eq_ignore_ascii_case("bearer"),
+        Some(kind) => kind.eq_ignore_ascii_case("bearer") || kind == "DPoP",
         None => {
             let says = |names: &[&str]| names.iter().any(|claim| claims.contains_key(*claim));
             says(&OF_ACCESS_TOKENS) && !says(&OF_ID_TOKENS)
@@ -101,13 +101,18 @@ fn life(claims: &Claims, now: u64) -> Result<(u64, u64), Unproven> {
     }
 }
 
-/// The certificate that a token is bound to. What binds it to something else would be lost here.
-fn bound_to(claims: &Claims) -> Result<Option<[u8; 32]>, Unproven> {
+/// What a token is bound to. What binds it to something else would be lost here.
+fn bound_to(claims: &Claims) -> Result<Option<Binding>, Unproven> {
     let Some(confirmation) = claims.get("cnf") else { return Ok(None) };
-    let thumbprint = confirmation.get("x5t#S256").and_then(Value::as_str);
-    let thumbprint = thumbprint.ok_or(Unproven::OtherKind)?;
-    let bytes = URL_SAFE_NO_PAD.decode(thumbprint).ok().and_then(|bytes| bytes.try_into().ok());
-    bytes.map(Some).ok_or(Unproven::OtherCertificate)
+    let binding = match ["x5t#S256", "jkt"].map(|name| confirmation.get(name)?.as_str()) {
+        [Some(hash), _] => {
+            let bytes = URL_SAFE_NO_PAD.decode(hash).ok().and_then(|bytes| bytes.try_into().ok());
+            bytes.map(Binding::Certificate).ok_or(Unproven::OtherCertificate)
+        }
+        [None, Some(key)] => Binding::of_thumbprint(key).ok_or(Unproven::OtherKey),
+        _ => Err(Unproven::OtherKind),
+    };
+    binding.map(Some)
 }
 
 fn person(text: &str) -> Option<PersonId> {

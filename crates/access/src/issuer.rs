@@ -2,8 +2,8 @@
 
 use crate::caller::NAMED_ELSEWHERE;
 use crate::callers::{OF_CITIZENS, OWN};
-use crate::cryptography;
 use crate::limits::{ANSWER_BYTES_MAX, OWN_KEYS_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use crate::{Binding, cryptography};
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse, ThumbprintHash};
@@ -51,8 +51,8 @@ pub struct Login {
     pub verified: bool,
     /// How long it holds: to the second, a day at most.
     pub lasts: Duration,
-    /// SHA-256 of the certificate without which it is worth nothing.
-    pub bound_to: Option<[u8; 32]>,
+    /// The certificate or key without which it is worth nothing.
+    pub bound_to: Option<Binding>,
 }
 
 /// Why there is no such issuer or token. Nothing of a secret is repeated.
@@ -265,8 +265,12 @@ impl Issuer {
         if !login.verified {
             claims["verified"] = false.into();
         }
-        if let Some(thumbprint) = login.bound_to {
-            claims["cnf"] = json!({ "x5t#S256": URL_SAFE_NO_PAD.encode(thumbprint) });
+        if let Some(binding) = login.bound_to {
+            let (name, thumbprint) = match binding {
+                Binding::Certificate(thumbprint) => ("x5t#S256", thumbprint),
+                Binding::Key(thumbprint) => ("jkt", thumbprint),
+            };
+            claims["cnf"] = json!({ name: URL_SAFE_NO_PAD.encode(thumbprint) });
         }
         let secret = EncodingKey::from_ed_der(&key.secret[..]);
         let token = jsonwebtoken::encode(&header, &claims, &secret);

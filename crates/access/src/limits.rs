@@ -59,3 +59,12 @@ const _: () = assert!(KEYS_PATIENCE.as_secs() < ANSWER_PATIENCE.as_secs());
 
 /// Bytes of the secret of a webhook, as Standard Webhooks bounds them.
 pub const WEBHOOK_SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
+
+/// Proofs of possession that a node remembers, each until it is too old to be taken.
+pub const PROOFS_MAX: usize = 1 << 20;
+
+/// Those of one login: a thousand calls a second.
+pub const PROOFS_PER_LOGIN_MAX: usize = 1 << 16;
+
+/// How long a mail server may stay silent.
+pub const MAIL_PATIENCE: Duration = Duration::from_secs(30);

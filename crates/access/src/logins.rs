@@ -3,6 +3,7 @@
 use crate::callers::{Callers, Issuer};
 use crate::claims::Claims;
 use crate::limits::{FILE_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
+use crate::possession::{Binding, Possession, Spent, Target};
 use crate::remembered::Proof;
 use crate::{Caller, Certificate, Citizens, cryptography, web};
 use base64::Engine;
@@ -14,7 +15,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use tokio::sync::watch;
 
@@ -41,6 +42,18 @@ pub enum Unproven {
     Early,
     /// It is bound to a certificate that was not presented.
     OtherCertificate,
+    /// It is bound to a key that was not proven, or comes with a proof and is bound to none.
+    OtherKey,
+    /// The proof of its key is missing, incomplete or wrongly signed.
+    BadProof,
+    /// That proof is for another method, address or token.
+    OtherRequest,
+    /// That proof was not made about now.
+    StaleProof,
+    /// That proof was taken before.
+    Replayed,
+    /// There is no room to remember that proof.
+    TooManyProofs,
     /// It gives no role that cupo knows.
     NoRole,
     /// A facility, institution or person that it names is none.
@@ -62,6 +75,12 @@ impl Unproven {
             Self::Expired => "expired",
             Self::Early => "early",
             Self::OtherCertificate => "otherCertificate",
+            Self::OtherKey => "otherKey",
+            Self::BadProof => "badProof",
+            Self::OtherRequest => "otherRequest",
+            Self::StaleProof => "staleProof",
+            Self::Replayed => "replayed",
+            Self::TooManyProofs => "tooManyProofs",
             Self::NoRole => "noRole",
             Self::BadClaim => "badClaim",
         }
@@ -72,6 +91,7 @@ impl Unproven {
 #[derive(Debug)]
 pub struct Logins {
     callers: watch::Receiver<Arc<Callers>>,
+    spent: Mutex<Spent>,
 }
 
 /// What a token says of itself before anything is checked.
@@ -90,7 +110,7 @@ struct Claimed {
 
 impl Default for Logins {
     fn default() -> Self {
-        Self { callers: watch::channel(Arc::default()).1 }
+        Self { callers: watch::channel(Arc::default()).1, spent: Mutex::default() }
     }
 }
 
@@ -109,7 +129,7 @@ impl Logins {
         let thread = thread::Builder::new().name("callers".to_owned());
         let kept = thread.spawn(move || keep(&file, &cluster, text, &sender));
         kept.map_err(|error| error.to_string())?;
-        Ok(Self { callers })
+        Ok(Self { callers, spent: Mutex::default() })
     }
 
     /// Who holds this token, if it was issued for this cluster and for whoever presents it: a token
@@ -122,20 +142,49 @@ impl Logins {
         token: &str,
         certificate: Option<&Certificate>,
     ) -> Result<Caller, Unproven> {
+        let Proof { caller, bound_to } = self.proven(token).await?;
+        let presented = certificate.map(|certificate| certificate.thumbprint);
+        match bound_to {
+            Some(Binding::Key(_)) => Err(Unproven::OtherKey),
+            Some(Binding::Certificate(bound)) if presented != Some(bound) => {
+                Err(Unproven::OtherCertificate)
+            }
+            _ => Ok(caller),
+        }
+    }
+
+    /// The same of a token that is bound to a key, with the proof that was made for this request.
+    ///
+    /// # Errors
+    /// Why they prove nothing.
+    pub async fn check_possession(
+        &self,
+        token: &str,
+        proof: &str,
+        target: &Target,
+    ) -> Result<Caller, Unproven> {
+        let Proof { caller, bound_to } = self.proven(token).await?;
+        let proof = Possession::read(proof).ok_or(Unproven::BadProof)?;
+        if bound_to != Some(proof.key) {
+            return Err(Unproven::OtherKey);
+        }
+        if !proof.is_for(token, target) {
+            return Err(Unproven::OtherRequest);
+        }
+        let mut spent = self.spent.lock().unwrap_or_else(PoisonError::into_inner);
+        spent.take(&proof, caller.author, get_current_timestamp()).map(|()| caller)
+    }
+
+    async fn proven(&self, token: &str) -> Result<Proof, Unproven> {
         if token.len() > TOKEN_BYTES_MAX {
             return Err(Unproven::Malformed);
         }
         let callers = self.callers.borrow().clone();
         let digest: [u8; 32] = Sha256::digest(token).into();
         let now = get_current_timestamp();
-        let proof = match callers.remembered.find(&digest, now) {
-            Some(proof) => proof,
-            None => callers.prove(token, digest, now).await?,
-        };
-        let presented = certificate.map(|certificate| certificate.thumbprint);
-        match proof.bound_to {
-            Some(bound) if presented != Some(bound) => Err(Unproven::OtherCertificate),
-            _ => Ok(proof.caller),
+        match callers.remembered.find(&digest, now) {
+            Some(proof) => Ok(proof),
+            None => callers.prove(token, digest, now).await,
         }
     }
 

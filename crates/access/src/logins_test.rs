@@ -121,7 +121,8 @@ async fn a_bad_token_is_refused_for_its_reason() {
         (BadClaim, json!({ "clues": ["OCIMB000011", "OCIMB000023"] })),
         (BadClaim, json!({ "person": "0" })),
         (OtherCertificate, json!({ "cnf": { "x5t#S256": encoded([7; 32]) } })),
-        (OtherKind, json!({ "cnf": { "jkt": encoded([7; 32]) } })),
+        (OtherKind, json!({ "cnf": { "kid": "1" } })),
+        (OtherKey, json!({ "cnf": { "jkt": encoded([7; 32]) } })),
     ] {
         let token = rsa.token(&good, &claim(changes.clone()));
         assert_eq!(logins.check(&token, None).await, Err(reason), "{changes}");
@@ -217,7 +218,7 @@ async fn own_tokens_number_people() {
         person: NonZeroU128::new(5).map(PersonId),
         verified: true,
         lasts: Duration::from_secs(3_600),
-        bound_to: Some([7; 32]),
+        bound_to: Some(Binding::Certificate([7; 32])),
     };
     let token = issuer.issue(&login).expect("it is issued");
     let caller = logins.check(&token, Some(&certificate([7; 32]))).await.expect("it holds");
@@ -251,5 +252,49 @@ fn a_wrong_file_is_refused_with_what_is_wrong() {
         std::fs::write(&file, text).expect("there is room");
         let refused = Logins::open(&file, "three").expect_err(text);
         assert!(refused.contains(told), "{text}: {refused}");
+    }
+}
+
+#[tokio::test]
+async fn a_token_that_is_bound_to_a_key_needs_a_new_proof_for_each_request() {
+    use Unproven::{BadProof, OtherKey, OtherRequest, Replayed, StaleProof};
+    let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
+    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
+    let Some(Binding::Key(key)) = crate::binding(app.published("").to_string().as_bytes()) else {
+        panic!("it is a key")
+    };
+    let mut claims = clerk();
+    claims["cnf"] = json!({ "jkt": encoded(key) });
+    let token = rsa.token(&header("RS256", "1"), &claims);
+    let target =
+        Target { method: http::Method::GET, host: "cupo.example".into(), path: "/a:b".into() };
+    // Header and claims have no name in common, so that one object serves as both.
+    let good = json!({
+        "typ": "dpop+jwt", "alg": "ES256", "jwk": app.published(""), "jti": "1", "iat": now(),
+        "htm": "GET", "htu": "https://Cupo.example:443/a%3Ab",
+        "ath": encoded(Sha256::digest(&token)),
+    });
+    for (signer, name, value, expected) in [
+        (&app, "jti", json!("1"), Ok(())),
+        (&app, "jti", json!("1"), Err(Replayed)),
+        (&app, "jti", json!("2"), Ok(())),
+        (&app, "jti", Value::Null, Err(BadProof)),
+        (&app, "typ", json!("JWT"), Err(BadProof)),
+        (&app, "alg", json!("none"), Err(BadProof)),
+        (&app, "alg", json!("HS256"), Err(BadProof)),
+        (&app, "jwk", json!({ "kty": "none" }), Err(BadProof)),
+        (&other, "jti", json!("3"), Err(BadProof)),
+        (&other, "jwk", other.published(""), Err(OtherKey)),
+        (&app, "htm", json!("POST"), Err(OtherRequest)),
+        (&app, "htu", json!("https://other.example/a:b"), Err(OtherRequest)),
+        (&app, "htu", json!("https://cupo.example/a"), Err(OtherRequest)),
+        (&app, "ath", json!(encoded([7; 32])), Err(OtherRequest)),
+        (&app, "iat", json!(now() - 120), Err(StaleProof)),
+        (&app, "iat", json!(now() + 120), Err(StaleProof)),
+    ] {
+        let mut said = good.clone();
+        said[name] = value;
+        let checked = logins.check_possession(&token, &signer.token(&said, &said), &target).await;
+        assert_eq!(checked.map(drop), expected, "{name}: {}", said[name]);
     }
 }

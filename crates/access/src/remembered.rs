@@ -1,9 +1,9 @@
 //! Tokens that were checked: nobody pays twice for the same signature.
 
-use crate::Caller;
 use crate::keyring::Keyring;
 use crate::keys::Keys;
 use crate::limits::REMEMBERED_MAX;
+use crate::{Binding, Caller};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -12,8 +12,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 pub(crate) struct Proof {
     /// Who holds it.
     pub caller: Caller,
-    /// The certificate it is worth nothing without.
-    pub bound_to: Option<[u8; 32]>,
+    /// What it is worth nothing without.
+    pub bound_to: Option<Binding>,
 }
 
 /// Tokens by their SHA-256, as long as they hold and their issuer's keys are the same.

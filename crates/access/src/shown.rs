@@ -1,5 +1,6 @@
 //! What a token says to whoever holds it. Nothing is checked.
 
+use crate::Binding;
 use crate::claims::Claims;
 use crate::logins::unchecked;
 use ring::digest::{SHA256, digest};
@@ -35,9 +36,11 @@ impl Said {
     }
 }
 
-/// SHA-256 of the first certificate in a PEM text, to which a token can be bound.
+/// What binds a token to the first certificate in a PEM text, or to a key as a JWK.
 #[must_use]
-pub fn thumbprint(pem: &[u8]) -> Option<[u8; 32]> {
-    let certificate = CertificateDer::from_pem_slice(pem).ok()?;
-    digest(&SHA256, &certificate).as_ref().try_into().ok()
+pub fn binding(file: &[u8]) -> Option<Binding> {
+    match CertificateDer::from_pem_slice(file) {
+        Ok(first) => digest(&SHA256, &first).as_ref().try_into().ok().map(Binding::Certificate),
+        Err(_) => Binding::of_key(&serde_json::from_slice(file).ok()?),
+    }
 }

@@ -108,7 +108,7 @@ fn check(address: &str, may_be_plain: bool) -> Result<(), String> {
 }
 
 /// Whether this is an address of this machine.
-fn is_here(address: &str) -> bool {
+pub(crate) fn is_here(address: &str) -> bool {
     let uri: Option<Uri> = address.parse().ok();
     uri.as_ref().and_then(Uri::host).is_some_and(|host| {
         let bare = host.trim_start_matches('[').trim_end_matches(']');

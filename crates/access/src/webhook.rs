@@ -21,7 +21,7 @@ pub struct Webhook {
 /// Why a message was not taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Undelivered {
-    /// The receiver answered with this status of HTTP.
+    /// The receiver answered with this status of HTTP or SMTP.
     Refused(u16),
     /// It did not answer; the system says why.
     Silent(String),

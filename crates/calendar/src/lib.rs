@@ -22,6 +22,8 @@ pub mod schedule;
 mod zone;
 
 #[cfg(test)]
+mod oracle_test;
+#[cfg(test)]
 mod pattern_test;
 #[cfg(test)]
 mod schedule_test;

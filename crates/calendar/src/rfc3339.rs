@@ -42,12 +42,11 @@ pub fn format_local(moment: Moment, zone: Zone) -> String {
     format!("{}T{}{decimals}{sign}{hours:02}:{minutes:02}", local.date, local.time)
 }
 
-/// What people read for a moment in UTC that goes with no place: Mexico City's clocks. None for any
-/// other text, and for "never".
+/// What people in a zone read for a moment in UTC. None for any other text, and for "never".
 #[must_use]
-pub fn shown(text: &str) -> Option<String> {
+pub fn shown(text: &str, zone: Zone) -> Option<String> {
     let moment = text.ends_with('Z').then(|| parse(text).ok()).flatten()?;
-    (utc(moment).year() < YEAR_MAX).then(|| Zone::CAPITAL.told(moment))
+    (utc(moment).year() < YEAR_MAX).then(|| zone.told(moment))
 }
 
 #[cfg(test)]
@@ -74,7 +73,7 @@ mod tests {
 
     #[test]
     fn people_read_no_utc() {
-        let told = |text| shown(text);
+        let told = |text| shown(text, Zone::CAPITAL);
         let evening = Some("2027-01-05 23:30 (America/Mexico_City)".to_owned());
         assert_eq!(told("2027-01-06T05:30:00Z"), evening);
         for text in ["2027-01-05T23:30:00-06:00", "9999-12-30T23:59:59Z", "IMZ", ""] {

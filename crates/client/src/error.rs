@@ -4,6 +4,7 @@ use super::purpose::Purpose;
 use super::reason::reason_of;
 use super::status::{heard, slow};
 use access::{FileError, Problem, Unsecured};
+use calendar::Zone;
 use configuration::ConfigurationError;
 use reasons::{Code, Facts};
 use std::io;
@@ -403,9 +404,10 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
     }
     let named = details.resource_info().map(|resource| resource.resource_name.clone());
     // What went wrong below is part of the message already, in the caller's language.
-    let told = facts.iter().filter(|(key, _)| *key != "problem");
+    let told = facts.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
+    let zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
     let told = told.map(|(key, value)| {
-        let shown = calendar::rfc3339::shown(value);
+        let shown = calendar::rfc3339::shown(value, zone.unwrap_or(Zone::CAPITAL));
         format!("{key} = {}", shown.as_ref().unwrap_or(value))
     });
     let further: Vec<String> = named.into_iter().chain(told).collect();

@@ -93,4 +93,6 @@ changing! {
     ReturnReferralRequest,
     SetIntakeRequest,
     EndLoginsRequest,
+    ShareCalendarRequest,
+    EndCalendarRequest,
 }

@@ -5,12 +5,13 @@ use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::identify::Named;
 use crate::relation::Touched;
-use ledger::acts::{Disclose, HandOut, Tell};
+use ledger::acts::{Disclose, HandOut, ReadList, Tell};
 use ledger::words::{
-    Author, FeatureLevel, InstitutionCode, PersonId, Purpose, RequestId, Revision, Role,
+    Author, FacilityId, FeatureLevel, InstitutionCode, Moment, PersonId, Purpose, RequestId,
+    Revision, Role,
 };
 use ledger::{Act, Command, Outcome, Refusal, View};
-use replica::Consistency;
+use replica::{Consistency, Instant};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use wire::v1::ErrorReason;
@@ -109,7 +110,7 @@ impl Edge {
     }
 
     /// Has it journalled what was told about people without a right of its own. Nobody waits for
-    /// it; where no majority answers, it leaves no event.
+    /// it.
     pub(crate) fn told(
         &self,
         call: &Call,
@@ -118,8 +119,8 @@ impl Edge {
         purpose: Purpose,
     ) {
         let view = self.replica.view();
-        let Ok(presence) = self.presence(call) else { return };
-        if view.level() < FeatureLevel::OWNING || !self.is_ready() {
+        let presence = self.presence(call).unwrap_or_default();
+        if view.level() < FeatureLevel::OWNING {
             return;
         }
         let (request, not_after, author) = (RequestId::Natural, call.not_after, call.who.author);
@@ -132,21 +133,55 @@ impl Edge {
         self.note(call, commands.collect());
     }
 
-    /// The same of a list about which somebody says who they are: a facility's own, who read theirs
-    /// all day long, leave no event, and neither do machines that do not say.
+    /// The same of a list about which somebody says who they are. A facility's own read theirs all
+    /// day long, and leave one event in a while.
     pub(crate) fn listed(&self, call: &Call, people: impl IntoIterator<Item = PersonId>) {
-        if call.who.author.is_some_and(|author| author.role != Role::Facility) {
-            self.told(call, people, None, Purpose::Booking);
+        let Some(author) = call.who.author else { return };
+        let counts = |person: &PersonId| {
+            author.role != Role::Facility || self.reads.is_new((author, person), Instant::now())
+        };
+        self.told(call, people.into_iter().filter(counts), None, Purpose::Booking);
+    }
+
+    /// The same of all that a facility has: its own leave one event for the whole list.
+    pub(crate) fn listed_at(
+        &self,
+        call: &Call,
+        facility: FacilityId,
+        people: impl IntoIterator<Item = PersonId>,
+    ) {
+        match call.who.author {
+            Some(Author { role: Role::Facility, .. }) => self.read_list(call, facility),
+            _ => self.listed(call, people),
         }
     }
 
-    /// Proposes what nobody waits for.
-    pub(crate) fn note(&self, call: &Call, commands: Vec<Command>) {
-        if commands.is_empty() || !self.is_ready() {
+    /// Has it journalled, once in a while, that somebody reads a facility's bookings or events.
+    pub(crate) fn read_list(&self, call: &Call, facility: FacilityId) {
+        let author = call.who.author;
+        if author.is_some()
+            && self.replica.look_up(|view| view.level() >= FeatureLevel::SHOWING)
+            && self.reads.is_new((author, facility), Instant::now())
+        {
+            let act = Act::ReadList(ReadList { facility, at: self.clock.now() });
+            let presence = self.presence(call).unwrap_or_default();
+            self.note(call, vec![Command { author, presence, ..Command::natural(act) }]);
+        }
+    }
+
+    /// Proposes looks that nobody waits for: now, or once there is a majority again.
+    pub(crate) fn note(&self, call: &Call, mut looks: Vec<Command>) {
+        if looks.is_empty() {
             return;
         }
-        let (replica, until) = (self.replica.clone(), call.until);
-        tokio::spawn(async move { drop(replica.propose(commands, until).await) });
+        // They have happened, however soon their call was to end.
+        looks.iter_mut().for_each(|look| look.not_after = Moment::ZERO);
+        if !self.is_ready() {
+            looks.retain(|look| self.reads.is_new((look.author, &look.act), Instant::now()));
+            return self.reads.keep(looks);
+        }
+        let (reads, replica, until) = (self.reads.clone(), self.replica.clone(), call.until);
+        tokio::spawn(async move { reads.record(&replica, looks, until).await });
     }
 
     /// Has looks agreed on, and says where in the log the last one is. A retry is another look:

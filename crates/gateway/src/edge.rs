@@ -4,6 +4,7 @@ use crate::admission::{Admission, Call, Shares, Waited, Who};
 use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::map::Map;
+use crate::reads::Reads;
 use crate::relation::Touched;
 use crate::scan::Scan;
 use crate::settings::Settings;
@@ -34,6 +35,8 @@ pub(crate) struct Edge {
     pub map: Map,
     /// The look through everything this node holds.
     pub scan: Scan,
+    /// Looks that nobody waits for.
+    pub reads: Reads,
     /// Turns true when the node stops: streams end first.
     pub closing: watch::Receiver<bool>,
 }
@@ -148,8 +151,8 @@ impl Edge {
     ) -> Result<Changed, Complaint> {
         let request = RequestId::Unique(request::uuid("request_id", asked.request_id())?);
         let (author, presence) = (call.who.author(asked.author())?, self.presence(call)?);
-        let built = self.replica.look_up(|view| act(view, asked));
-        let act = match built {
+        let build = |view: &View| act(view, asked);
+        let act = match self.replica.look_up(build) {
             Err(InputError::Unknown { .. }) => {
                 let view = self.replica.read(Consistency::Linearizable, call.until).await?;
                 act(&view, asked)?
@@ -163,7 +166,10 @@ impl Edge {
         let one = applied.into_iter().next().ok_or(ErrorReason::OutcomeUnknown)??;
         match one.outcome {
             Outcome::Done(done) => Ok(Changed { done, revision: one.revision }),
-            Outcome::Refused(refusal) => Err(refusal.into()),
+            Outcome::Refused(refusal) => {
+                let zone = |view: &View| touched::zone(view, &build(view).ok()?);
+                Err(Complaint::refused_at(refusal, || self.replica.look_up(zone)))
+            }
         }
     }
 

@@ -29,6 +29,7 @@ mod limits;
 mod live;
 mod map;
 mod pages;
+mod reads;
 mod relation;
 #[cfg(test)]
 mod relation_test;

@@ -209,3 +209,22 @@ const _: () = {
     // A message sent again after a cut must still be within what the ledger remembers of a stream.
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);
 };
+
+/// How long one event stands for a reader's looks at the same list: screens read theirs again
+/// whenever anything changes.
+pub const READ_INTERVAL: Duration = Duration::from_secs(10 * 60);
+
+/// Looks that are remembered for that long; beyond them some are journalled again.
+pub const READS_REMEMBERED_MAX: usize = 1 << 18;
+
+/// Looks that wait for a majority; beyond them they are only counted, in the node's log.
+pub const READS_WAITING_MAX: usize = 1 << 16;
+
+/// How many of those are proposed together.
+pub const READS_PER_STEP: usize = 256;
+
+/// Appointments in a calendar: telephones fetch all of them each time.
+pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
+
+/// How far ahead the calendar of a service goes.
+pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;

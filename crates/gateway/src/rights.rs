@@ -80,6 +80,10 @@ const TABLE: &[(&str, &[Row])] = &[
     ("AccessService", &[
         (EVERYBODY, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
+        (CONSENTING, &["ShareCalendar"]),
+        (PATIENTS, &["EndCalendar"]),
+        // Its secret is the right to it.
+        (EVERYBODY, &["GetCalendar"]),
     ]),
     ("AuditService", &[
         (EVERYBODY, &["GetHead", "Prove"]),

@@ -12,6 +12,7 @@ use crate::limits::{
     WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
 use crate::map::Map;
+use crate::reads::Reads;
 use crate::scan::Scan;
 use crate::services::{
     Access, Audit, Booking, Capacity, Catalogue, Cluster, Consents, People, Policies, Referrals,
@@ -91,6 +92,7 @@ impl Gateway {
             clock,
             map: Map::new(Arc::clone(&settings.measured_ways)),
             scan: Scan::default(),
+            reads: Reads::default(),
             closing: closing.subscribe(),
             settings,
         };
@@ -177,6 +179,7 @@ impl Gateway {
         let (routes, reporter) = self.routes()?;
         let health = tokio::spawn(report_health(Arc::clone(&self.edge), reporter));
         let mut workers = JoinSet::new();
+        workers.spawn(crate::reads::run(Arc::clone(&self.edge)));
         if self.edge.settings.dispatch {
             workers.spawn(crate::dispatch::run(Arc::clone(&self.edge)));
             workers.spawn(crate::clinics::run(Arc::clone(&self.edge)));

@@ -1,9 +1,11 @@
 //! What each act touches. An act that does not say so does not compile.
 
 use crate::relation::{Care, Touched};
+use calendar::Zone;
 use ledger::acts::{ChangeCredential, Disclose, ErasePerson, LinkPerson, UnlinkPerson};
 use ledger::words::{
-    AgendaId, CommitmentId, FacilityId, JustificationId, PersonId, Place, ReferralId, ServiceId,
+    AgendaId, CalendarOwner, CommitmentId, FacilityId, JustificationId, PersonId, Place,
+    ReferralId, ServiceId,
 };
 use ledger::{Act, Refusal, View};
 
@@ -33,11 +35,11 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral CloseReferral ReturnReferral;
         owed justification: Justify;
+        facility facility: Heartbeat PublishEnvelopeKey ReadList;
+        calendar owner: PutCalendar;
     }
         Act::AnswerOffer(act) => vec![read.offer(act.referral, act.offer)?],
         Act::Exchange(act) => vec![read.booking(act.one)?, read.booking(act.other)?],
-        Act::Heartbeat(act) => vec![Touched::Facility(act.facility)],
-        Act::PublishEnvelopeKey(act) => vec![Touched::Facility(act.facility)],
         Act::Hold(act) => {
             let candidates = act.legs.iter().flat_map(|leg| &leg.candidates);
             let places = candidates.map(|place| read.place(*place).map(Touched::Place));
@@ -91,6 +93,16 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
     ))
 }
 
+/// The zone of the first facility that an act touches.
+pub(crate) fn zone(view: &View, act: &Act) -> Option<Zone> {
+    let facility = by(view, act).ok()?.into_iter().find_map(|touched| match touched {
+        Touched::Facility(facility) | Touched::Place(facility) => Some(facility),
+        Touched::Care(care) => care.at.first().copied(),
+        _ => None,
+    })?;
+    Zone::parse(&view.facility(facility)?.profile.zone).ok()
+}
+
 /// Somebody's turn on a waiting list. Whether they have one is told to nobody whose it is not.
 ///
 /// # Errors
@@ -110,6 +122,17 @@ pub(crate) fn waiting(view: &View, id: ServiceId, person: PersonId) -> Result<To
 struct Reading<'a>(&'a View);
 
 impl Reading<'_> {
+    const fn facility(&self, id: FacilityId) -> Result<Touched, Refusal> {
+        Ok(Touched::Facility(id))
+    }
+
+    fn calendar(&self, owner: CalendarOwner) -> Result<Touched, Refusal> {
+        match owner {
+            CalendarOwner::AtService { service } => self.service(service),
+            CalendarOwner::OfPerson { person } => Ok(Touched::Record(person)),
+        }
+    }
+
     fn service(&self, id: ServiceId) -> Result<Touched, Refusal> {
         let service = self.0.service(id).ok_or(Refusal::UnknownService)?;
         Ok(Touched::Facility(service.facility))

@@ -21,6 +21,9 @@ const DOMAIN: &[u8] = b"cupo identifier token\0";
 /// What comes before a token from which a person's number is made.
 const PERSON_DOMAIN: &[u8] = b"cupo person number\0";
 
+/// What comes before that from which the address of a calendar is made.
+const CALENDAR_DOMAIN: &[u8] = b"cupo calendar secret\0";
+
 /// What a key signs to be told apart from others without being shown.
 const FINGERPRINT_DOMAIN: &[u8] = b"cupo identifier key fingerprint\0";
 
@@ -120,9 +123,7 @@ impl Keys {
     /// The token to write for an identifier.
     #[must_use]
     pub fn current(&self, identifier: &Identifier) -> Token {
-        let found = self.keys.iter().find(|(version, _)| *version == self.current);
-        let (version, key) = found.expect("parsing refuses a file without its current key");
-        token(*version, key, identifier)
+        token(self.current, self.current_key(), identifier)
     }
 
     /// Every token the identifier may be known by, newest version first: what to look up while keys
@@ -130,6 +131,19 @@ impl Keys {
     #[must_use]
     pub fn all(&self, identifier: &Identifier) -> Vec<Token> {
         self.keys.iter().map(|(version, key)| token(*version, key, identifier)).collect()
+    }
+
+    /// The secret in the address of a calendar. Nobody without the keys can guess it, and a request
+    /// that is sent twice, to whichever node, gives it twice.
+    #[must_use]
+    pub fn calendar_secret(&self, request: &[u8]) -> [u8; 32] {
+        let code = self.current_key().clone().chain_update(CALENDAR_DOMAIN);
+        code.chain_update(request).finalize().into_bytes().into()
+    }
+
+    fn current_key(&self) -> &Hmac<Sha256> {
+        let found = self.keys.iter().find(|(version, _)| *version == self.current);
+        &found.expect("parsing refuses a file without its current key").1
     }
 
     /// The version of the key that makes new tokens.

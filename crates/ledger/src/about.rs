@@ -63,6 +63,7 @@ impl Happening {
             | Self::JustificationOverdue { .. }
             | Self::PolicyPut { .. }
             | Self::HandedOut { .. }
+            | Self::Shown(_)
             | Self::LevelRaised { .. }
             | Self::LoginsEnded { .. }
             | Self::Denied { .. }
@@ -79,6 +80,7 @@ impl Happening {
             | Self::Exchanged { person, .. }
             | Self::Referral { person, .. } => *person,
             Self::Scheduled(what) => what.person(),
+            Self::Shown(what) => what.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
             | Self::PersonRegistered { person, .. }

@@ -7,11 +7,11 @@ use crate::acts::{
     Discharge, Disclose, Dispute, EndLogins, EndOrder, EnterOrder, ErasePerson, Exchange, Extend,
     FeedAffiliations, Fulfil, GrantConsent, HandOut, Heartbeat, Hold, JoinWaiting, Justify,
     LeaveWaiting, LinkPerson, MakeOffers, MergeFacility, MergePersons, NoShow, OfferPlace,
-    PublishAgenda, PublishEnvelopeKey, PutFacility, PutInstitution, PutPolicy, PutSchedule,
-    RaiseLevel, RecordDeath, RegisterPerson, Release, ReleaseEnvelope, ReopenFacility,
-    ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking, RevokeConsent,
-    RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral, UnlinkPerson,
-    WithdrawAgenda,
+    PublishAgenda, PublishEnvelopeKey, PutCalendar, PutFacility, PutInstitution, PutPolicy,
+    PutSchedule, RaiseLevel, ReadList, RecordDeath, RegisterPerson, Release, ReleaseEnvelope,
+    ReopenFacility, ReopenService, Report, RequestReferral, ReturnReferral, ReviewBooking,
+    RevokeConsent, RollSchedule, SetIntake, ShredEnvelope, Tell, Transfer, TriageReferral,
+    UnlinkPerson, WithdrawAgenda,
 };
 use crate::words::{Added, Author, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
 
@@ -183,6 +183,10 @@ pub enum Act {
     HandOut(HandOut) = 94,
     /// Remember that something about a person was told.
     Tell(Tell) = 95,
+    /// Remember that a facility's lists were read.
+    ReadList(ReadList) = 96,
+    /// Give a calendar an address, or end it.
+    PutCalendar(PutCalendar) = 97,
     /// Ask for a place for somebody, and follow them until they are back.
     RequestReferral(RequestReferral) = 100,
     /// Say how urgent a referral is.

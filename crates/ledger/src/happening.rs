@@ -1,5 +1,6 @@
 //! Everything that can happen, for those who watch and for the journal.
-use crate::{Crossing, Denial, Referred, Scheduled, limits::REASON_BYTES_MAX, words::*};
+
+use crate::{Crossing, Denial, Referred, Scheduled, Shown, limits::REASON_BYTES_MAX, words::*};
 
 /// What happened. Numbers are part of the journal's format and are never used again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -478,16 +479,10 @@ pub enum Happening {
         basis: Option<Basis>,
     } = 83,
     /// What names everybody was handed out.
-    HandedOut {
-        /// What.
-        extract: Extract,
-        /// Its first revision.
-        first: Revision,
-        /// Its last revision.
-        last: Revision,
-        /// The country it went to: two letters of ISO 3166-1; empty where it stayed.
-        to: Text<2>,
-    } = 84,
+    #[allow(missing_docs, reason = "its fields are those of the act `HandOut`")]
+    HandedOut { extract: Extract, first: Revision, last: Revision, to: Text<2> } = 84,
+    /// A list of bookings was read, or opened to a reader.
+    Shown(Shown) = 85,
     /// A step of a referral.
     Referral {
         /// Which.

@@ -38,6 +38,7 @@ mod redo;
 mod referred;
 mod refusal;
 mod scheduled;
+mod shown;
 mod state;
 pub mod words;
 
@@ -55,6 +56,7 @@ pub use reading::{Answering, Crossroad, Seeker};
 pub use referred::Referred;
 pub use refusal::{Denial, Refusal};
 pub use scheduled::Scheduled;
+pub use shown::Shown;
 pub use state::{Feed, Journal, Meta, Receipt, RestoreError, Restorer, Stream};
 
 #[cfg(test)]

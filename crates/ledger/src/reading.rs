@@ -4,9 +4,10 @@ use crate::ledger::Ledger;
 use crate::refusal::Refusal;
 use crate::state::{Feed, Wish};
 use crate::words::{
-    Affiliation, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
-    ConsentRequestId, Day, Deed, Envelope, InstitutionCode, Justification, JustificationId, Link,
-    Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Purpose, Triage,
+    Affiliation, Author, Basis, BasisKind, Calendar, CalendarOwner, CommitmentId, Consent,
+    ConsentId, ConsentRequest, ConsentRequestId, Day, Deed, Envelope, InstitutionCode,
+    Justification, JustificationId, Link, Moment, Order, OrderId, Person, PersonId, Policy,
+    PolicyVersion, Purpose, Triage,
 };
 use alloc::vec::Vec;
 
@@ -143,6 +144,23 @@ impl Ledger {
     #[must_use]
     pub fn logins_ended(&self, author: Author) -> Option<Moment> {
         self.state().logins.ended(author)
+    }
+
+    /// The calendar whose secret has this hash. That of a record which was merged into another is
+    /// gone: its reader may be somebody else.
+    #[must_use]
+    pub fn calendar(&self, hash: [u8; 32]) -> Option<(CalendarOwner, Calendar)> {
+        self.state().calendars.find(hash).filter(|(owner, _)| match *owner {
+            CalendarOwner::AtService { .. } => true,
+            CalendarOwner::OfPerson { person } => {
+                self.person(person).is_ok_and(|(now, _)| now == person)
+            }
+        })
+    }
+
+    /// All calendars that have an address.
+    pub fn calendars(&self) -> impl Iterator<Item = (CalendarOwner, Calendar)> {
+        self.state().calendars.iter()
     }
 
     /// Whose tokens were ended, and when.

@@ -13,6 +13,7 @@ use crate::command::Act;
 use crate::event::{Event, Happening};
 use crate::ledger::Ledger;
 use crate::limits::RESTORED_AGENDAS_SKIPPED;
+use crate::shown::Shown;
 use crate::state::{State, Step};
 use crate::words::{
     Added, AgendaId, Basis, BasisKind, Commitment, CommitmentId, Moment, Place, Presence, Rare,
@@ -142,6 +143,10 @@ impl Step<'_> {
             Happening::AgendaPublished { service, agenda, shape } => {
                 self.publish_again(*agenda, &PublishAgenda { service: *service, shape: *shape })
             }
+            Happening::Shown(Shown::CalendarPut { owner, calendar }) => {
+                self.state.calendars.put(*owner, *calendar);
+                true
+            }
             Happening::ConsentRevoked { consent, .. } => {
                 let revoked = self.state.permissions.consents.update(consent.0, |consent| {
                     consent.revoked = event.moment;
@@ -158,6 +163,7 @@ impl Step<'_> {
             | Happening::Denied { .. }
             | Happening::EnvelopeReleased { .. }
             | Happening::Disclosed { .. }
+            | Happening::Shown(Shown::ListRead { .. })
             | Happening::HandedOut { .. } => true,
             Happening::Corrected { commitment, ended, number, deadline, .. } => {
                 let known = self.state.known(*commitment).is_ok();

@@ -63,9 +63,7 @@ fn way_back(number: usize) -> String {
 }
 
 fn redirect(visit: &Visit<'_>, number: usize) -> String {
-    let usual = if visit.is_local() { "http" } else { "https" };
-    let scheme = visit.head.uri.scheme_str().filter(|_| visit.is_local()).unwrap_or(usual);
-    format!("{scheme}://{}{}", visit.host(), way_back(number))
+    format!("{}://{}{}", visit.scheme(), visit.host(), way_back(number))
 }
 
 /// Sends the browser to a provider.

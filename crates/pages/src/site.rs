@@ -105,6 +105,7 @@ impl Pages {
             let logo = self.settings.logo.as_deref().unwrap_or(ICON);
             return match visit.page.as_str() {
                 "" => sign_in::front(visit).await,
+                "calendar.ics" => Box::pin(crate::subscription::feed(visit)).await,
                 "cupo.css" => Ok(self.asset(visit, "text/css; charset=utf-8", &self.style)),
                 "cupo.js" => Ok(self.asset(visit, "text/javascript; charset=utf-8", SCRIPT)),
                 "logo.svg" => Ok(self.asset(visit, "image/svg+xml", logo)),

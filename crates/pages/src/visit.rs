@@ -134,6 +134,11 @@ impl<'a> Visit<'a> {
         })
     }
 
+    /// `https`, or `http` where the browser does without TLS.
+    pub fn scheme(&self) -> &str {
+        if self.is_local() { self.head.uri.scheme_str().unwrap_or("http") } else { "https" }
+    }
+
     /// The path of this workplace's first page.
     pub fn home(&self) -> String {
         self.workplace.map_or_else(|| ROOT.to_owned(), Workplace::path)

@@ -16,8 +16,8 @@ use crate::codec::{
     ChunkWriter, DecodeError, Record, StreamReceipt, decode_meta, encode_meta, read_chunk,
 };
 use ledger::words::{
-    Agenda, AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId,
-    OrderId, ReferralId, ServiceId,
+    Agenda, AgendaId, CalendarOwner, CommitmentId, ConsentId, ConsentRequestId, FacilityId,
+    JustificationId, OrderId, ReferralId, ServiceId,
 };
 use ledger::{Derived, Ledger, Meta, RestoreError, Restorer};
 
@@ -241,6 +241,7 @@ const fn table_of(record: &Record) -> &'static str {
         Record::Envelope { .. } => "envelopes",
         Record::Referral { .. } => "referrals",
         Record::LoginsEnded { .. } => "logins",
+        Record::Calendar { .. } => "calendars",
     }
 }
 
@@ -259,6 +260,10 @@ fn name_of(record: &Record) -> String {
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }
+        Record::Calendar { owner, .. } => match owner {
+            CalendarOwner::AtService { service } => dense(service.0.into()),
+            CalendarOwner::OfPerson { person } => format!("{table}-p{:032x}", person.key()),
+        },
         Record::Policy { version, .. } => dense(u64::from(version.0)),
         Record::Consent { number: ConsentId(number), .. }
         | Record::Order { number: OrderId(number), .. }
@@ -355,6 +360,7 @@ impl Restoration {
             Record::Envelope { number, envelope } => restorer.envelope(number, envelope)?,
             Record::Referral { number, referral } => restorer.referral(number, referral)?,
             Record::LoginsEnded { author, at } => restorer.logins_ended(author, at),
+            Record::Calendar { owner, calendar } => restorer.calendar(owner, calendar),
         }
         Ok(())
     }

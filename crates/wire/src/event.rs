@@ -3,8 +3,10 @@
 use crate::{
     agenda, commitment, names, person_change, referral, referral_change, request, time, v1,
 };
-use ledger::words::{CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status};
-use ledger::{Crossing, Event, Happening, Scheduled, View};
+use ledger::words::{
+    CalendarOwner, CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status,
+};
+use ledger::{Crossing, Event, Happening, Scheduled, Shown, View};
 use v1::event::Happening as Said;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
@@ -31,7 +33,7 @@ pub fn message(view: &View, event: &Event) -> v1::Event {
 fn happening(view: &View, happening: &Happening) -> Said {
     catalogue(view, happening)
         .map(Said::Catalogue)
-        .or_else(|| cluster(happening).map(Said::Cluster))
+        .or_else(|| cluster(view, happening).map(Said::Cluster))
         .or_else(|| capacity(view, happening).map(Said::Capacity))
         .or_else(|| slots(view, happening).map(Said::Agenda))
         .or_else(|| person_change::message(happening).map(Said::Person))
@@ -39,7 +41,7 @@ fn happening(view: &View, happening: &Happening) -> Said {
         .unwrap_or_else(|| Said::Commitment(commitment_change(view, happening)))
 }
 
-fn cluster(happening: &Happening) -> Option<v1::ClusterChange> {
+fn cluster(view: &View, happening: &Happening) -> Option<v1::ClusterChange> {
     use cluster_change::Kind;
     let change = |kind: Kind| v1::ClusterChange { kind: kind.into(), ..Default::default() };
     Some(match happening {
@@ -49,6 +51,18 @@ fn cluster(happening: &Happening) -> Option<v1::ClusterChange> {
         Happening::LoginsEnded { of } => v1::ClusterChange {
             logins_of: Some(request::author_message(*of)),
             ..change(Kind::LoginsEnded)
+        },
+        Happening::Shown(Shown::ListRead { facility, at }) => v1::ClusterChange {
+            name: names::facility_name(view, *facility),
+            read_time: time::timestamp(*at),
+            ..change(Kind::ListRead)
+        },
+        Happening::Shown(Shown::CalendarPut {
+            owner: CalendarOwner::AtService { service },
+            calendar,
+        }) => v1::ClusterChange {
+            name: names::service_name(view, *service),
+            ..change(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
         },
         Happening::HandedOut { extract, first, last, to } => v1::ClusterChange {
             first: first.0,

@@ -2,7 +2,7 @@
 
 use crate::{person, request, time, v1};
 use ledger::words::{Credential, PersonId};
-use ledger::{Denial, Happening};
+use ledger::{Denial, Happening, Shown};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
@@ -26,6 +26,9 @@ pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
         Happening::PersonDied { mistake: None, .. } => about(Kind::PersonDied),
         Happening::PersonDied { mistake: Some(_), .. } => about(Kind::PersonLives),
         Happening::PersonErased { .. } => about(Kind::PersonErased),
+        Happening::Shown(Shown::CalendarPut { calendar, .. }) => {
+            about(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
+        }
         Happening::PersonsMerged { into, .. } => {
             v1::PersonChange { into: bytes(*into), ..about(Kind::PersonsMerged) }
         }

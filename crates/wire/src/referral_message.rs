@@ -4,7 +4,7 @@ use crate::{commitment, findings, names, need, place, request, time, v1};
 use ledger::View;
 use ledger::words::{
     CloseReason, CommitmentId, Decision, FacilityId, Moment, Offer, OfferAnswer, OfferKind, Place,
-    Referral, ReferralId, Row, ServiceId, Stage, Status, Triage,
+    Referral, ReferralId, Row, ServiceClass, ServiceId, Stage, Status, Triage,
 };
 
 /// A referral with all there is to say of it. Its place in the queue is counted, so it takes as
@@ -21,10 +21,27 @@ pub fn whole(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
         passed_services: passed.collect(),
         queue_position: position.map(|before| before as u64),
         waits_for: waits_for.map_or_else(String::new, names::referral_name),
+        in_the_way: in_the_way(view, id, found),
         decision: found.decision.as_deref().map(|why| decision(view, why)),
         suggestion: found.suggested.map(findings::explained),
         ..brief(view, id, found)
     }
+}
+
+/// The beds that wait for the person of a referral for a bed, apart from its own. The one that they
+/// lie in is the one that they are to leave.
+#[must_use]
+pub fn in_the_way(view: &View, id: ReferralId, found: &Referral) -> Vec<String> {
+    let wants_bed =
+        found.stage.is_open() && matches!(found.need.kind.class(), ServiceClass::Bed(_));
+    let theirs = found.person.filter(|_| wants_bed).into_iter().flat_map(|one| view.owned_by(one));
+    let named = theirs.filter_map(|other| {
+        let known = view.commitment(other).filter(|known| known.referral() != Some(id))?;
+        let waits =
+            matches!((known.place, known.status), (Place::Bed(_), Status::Held | Status::Booked));
+        waits.then(|| names::commitment_name(known.status, other))
+    });
+    named.take(ledger::limits::NAMED_COMMITMENTS_MAX).collect()
 }
 
 /// A referral as lists show it: without why, without what is over, and without counting.

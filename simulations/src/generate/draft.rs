@@ -153,6 +153,7 @@ const fn suited(act: &Act) -> Option<Role> {
     match act {
         Act::PutPolicy(_)
         | Act::RaiseLevel(_)
+        | Act::PutCalendar(_)
         | Act::EnterOrder(_)
         | Act::CountersignOrder(_)
         | Act::EndOrder(_) => Some(Role::Operator),

@@ -68,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 69] = [
+const ACTS: [(u32, Draw); 70] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -125,6 +125,7 @@ const ACTS: [(u32, Draw); 69] = [
     (14, |draft| draft.put_policy()),
     (8, |draft| draft.raise_level()),
     (12, |draft| draft.end_logins()),
+    (16, |draft| draft.put_calendar()),
     (20, |draft| draft.publish_envelope_key()),
     (34, |draft| draft.attach_envelope()),
     (25, |draft| draft.release_envelope()),

@@ -2,12 +2,12 @@
 
 use super::draft::Draft;
 use ledger::Act;
-use ledger::acts::{EndLogins, PutPolicy, RaiseLevel};
+use ledger::acts::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 use ledger::limits::{
     COHORTS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, REACH_SECONDS_MAX, RULES_MAX,
 };
 use ledger::words::{
-    Added, Author, BasisKind, ByTriage, Cohort, Deed, Deeds, Disposal, FeatureLevel,
+    Added, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Deed, Deeds, Disposal, FeatureLevel,
     InstitutionTimes, JournalDays, Moment, Overcapacity, Policy, PolicyVersion, Purposes, Reach,
     ReferralTimes, Role, Roles, Routing, Rule, Text, Triage,
 };
@@ -55,6 +55,15 @@ impl Draft<'_> {
         let role = self.chance.one_of([Role::Desk, Role::Citizen, Role::Operator]);
         let principal = u64::from(self.chance.below(3));
         Act::EndLogins(EndLogins { author: Author { principal, role } })
+    }
+
+    pub fn put_calendar(&mut self) -> Act {
+        let owner = match self.chance.once_in(2) {
+            true => CalendarOwner::AtService { service: self.service(|_| true) },
+            false => CalendarOwner::OfPerson { person: self.somebody() },
+        };
+        let hash = self.chance.one_of([None, Some([1; 32]), Some([2; 32])]);
+        Act::PutCalendar(PutCalendar { owner, hash })
     }
 
     /// A version that makes sense.

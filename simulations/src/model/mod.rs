@@ -51,10 +51,10 @@ pub use requests::{Remembered, Requests, Stream};
 use ledger::limits::LOGIN_SECONDS;
 use ledger::words::Institution;
 use ledger::words::{
-    AgendaId, Author, Clues, CommitmentId, Consent, ConsentId, ConsentRequest, ConsentRequestId,
-    Day, Envelope, Extract, FacilityId, FeatureLevel, InstitutionCode, Justification,
-    JustificationId, Moment, Order, OrderId, PersonId, Policy, Presence, Referral, ReferralId,
-    Revision, Role, ServiceId,
+    AgendaId, Author, Calendar, CalendarOwner, Clues, CommitmentId, Consent, ConsentId,
+    ConsentRequest, ConsentRequestId, Day, Envelope, Extract, FacilityId, FeatureLevel,
+    InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, PersonId, Policy,
+    Presence, Referral, ReferralId, Revision, Role, ServiceId,
 };
 use ledger::{Act, Command, Done, Outcome, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
@@ -124,6 +124,8 @@ pub struct Model {
     pub next_referral: u64,
     /// Whose tokens were ended, and when.
     pub logins: BTreeMap<Author, Moment>,
+    /// The calendars that have an address.
+    pub calendars: BTreeMap<CalendarOwner, Calendar>,
     /// What was asked before.
     pub requests: Requests,
     /// Who asks the command that is being carried out.
@@ -221,9 +223,11 @@ impl Model {
             Act::Tick => Ok(Done::Plain),
             Act::Exchange(act) => self.exchange(*act),
             Act::EndLogins(act) => self.end_logins(act.author),
+            Act::PutCalendar(act) => self.put_calendar(act.owner, act.hash),
             // What is told and handed out changes nothing.
             Act::Tell(act) => self.who(act.person).map(|_| Done::Plain),
             Act::HandOut(act) => self.hand_out(act.extract),
+            Act::ReadList(_) => Ok(Done::Plain),
         )
     }
 
@@ -233,6 +237,28 @@ impl Model {
             None if matches!(extract, Extract::Copy | Extract::Watch) => Ok(Done::Plain),
             _ => Err(Refusal::RoleMissing),
         }
+    }
+
+    fn put_calendar(
+        &mut self,
+        mut owner: CalendarOwner,
+        hash: Option<[u8; 32]>,
+    ) -> Result<Done, Refusal> {
+        let is_personal = matches!(owner, CalendarOwner::OfPerson { .. });
+        let may = |author: &Author| match author.role {
+            Role::Operator => true,
+            Role::Auditor => false,
+            role => hash.is_none() || (role == Role::Citizen) == is_personal,
+        };
+        let author = self.author.filter(may).ok_or(Refusal::RoleMissing)?;
+        match &mut owner {
+            CalendarOwner::OfPerson { person } => *person = self.who(*person)?,
+            CalendarOwner::AtService { service } if self.services.contains_key(service) => {}
+            CalendarOwner::AtService { .. } => return Err(Refusal::UnknownService),
+        }
+        self.calendars.remove(&owner);
+        self.calendars.extend(hash.map(|hash| (owner, Calendar { hash, author })));
+        Ok(Done::Plain)
     }
 
     /// What is over makes room, the two oldest first.
@@ -261,6 +287,7 @@ const fn level_of(act: &Act) -> u16 {
     match act {
         Act::Report(act) if act.counted.0.is_some() => 3,
         Act::CountBeds(_) => 3,
+        Act::ReadList(_) | Act::PutCalendar(_) => 6,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
         Act::PutSchedule(_)

@@ -8,8 +8,8 @@ use ledger::limits::{
     MERGED_PER_PERSON_MAX, ORDERS_KEPT_PER_PERSON_MAX,
 };
 use ledger::words::{
-    Affiliation, Author, BasisKind, CloseReason, CommitmentId, Credential, FeatureLevel,
-    InstitutionCode, Link, Moment, PersonId, Role, Standing,
+    Affiliation, Author, BasisKind, CalendarOwner, CloseReason, CommitmentId, Credential,
+    FeatureLevel, InstitutionCode, Link, Moment, PersonId, Role, Standing,
 };
 use ledger::{Bound, Done, Refusal};
 use std::collections::BTreeMap;
@@ -228,6 +228,7 @@ impl Model {
             rights.flat_map(|(kind, number)| self.resting_on(kind, number)).collect();
         stranded(&resting)?;
 
+        self.calendars.remove(&CalendarOwner::OfPerson { person: id });
         let now = self.moment;
         self.void_credential(id);
         for consent in self.consents.values_mut().filter(|consent| consent.person == id) {

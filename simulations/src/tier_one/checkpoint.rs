@@ -56,6 +56,7 @@ fn people(ledger: &Ledger, records: &mut Restorer) -> Result<(), RestoreError> {
     for (author, at) in ledger.all_logins_ended() {
         records.logins_ended(author, at);
     }
+    ledger.calendars().for_each(|(owner, calendar)| records.calendar(owner, calendar));
     for (version, policy) in ledger.policies() {
         records.policy(version, policy.clone())?;
     }

@@ -46,7 +46,7 @@ const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBou
                      UnknownInstitution";
 
 /// Each act with its own outcomes; a bound stands after a colon.
-const ACTS: [(&str, &[&str]); 69] = [
+const ACTS: [(&str, &[&str]); 70] = [
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
     (
@@ -224,6 +224,10 @@ const ACTS: [(&str, &[&str]); 69] = [
     ),
     ("RaiseLevel", &["Plain RoleMissing"]),
     ("EndLogins", &["Plain RoleMissing UpgradeUnfinished"]),
+    (
+        "PutCalendar",
+        &["Plain RoleMissing UpgradeUnfinished UnknownService UnknownPerson PersonErased"],
+    ),
     ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKED, LAW]),
     (
         "ReleaseEnvelope",

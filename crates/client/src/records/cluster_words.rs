@@ -14,6 +14,9 @@ words! {
         EventsListed: "events_listed", "hechos de todos, listados" | "everybody's events listed";
         SnapshotCopied: "snapshot_copied", "copia entregada" | "snapshot copied";
         LoginsEnded: "logins_ended", "sesiones terminadas" | "logins ended";
+        ListRead: "list_read", "lista consultada" | "list read";
+        CalendarShared: "calendar_shared", "calendario compartido" | "calendar shared";
+        CalendarEnded: "calendar_ended", "calendario retirado" | "calendar ended";
         Watched: "watched", "hechos de todos, seguidos" | "everybody's events watched";
     }
 }

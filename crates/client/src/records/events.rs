@@ -64,6 +64,7 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
         Some(Happening::Cluster(change)) => Told {
             kind: cluster_words::cluster_change(change.kind),
             name: Cell::text(match (change.level, &change.logins_of) {
+                _ if !change.name.is_empty() => change.name.clone(),
                 (_, Some(of)) => format!("principals/{}", of.principal),
                 (0, None) => format!("revisions/{}-{}", change.first, change.last),
                 (level, None) => format!("levels/{level}"),
@@ -142,6 +143,8 @@ fn subject(change: &v1::PersonChange) -> String {
         | Kind::PersonLinked
         | Kind::PersonUnlinked
         | Kind::PersonErased
+        | Kind::CalendarShared
+        | Kind::CalendarEnded
         | Kind::PersonsMerged
         | Kind::CredentialChanged
         | Kind::PersonDied

@@ -46,6 +46,7 @@ sheet! {
             records(&EXCLUSION, why.exclusions.iter().map(exclusion));
         "reasons" "por qué la sugerencia" | "why the suggestion" =>
             records(&TRIAGE_RULE, triage_rules(found.suggestion.as_ref(), language));
+        "in_the_way" "se encima con" | "in the way" => bookings::named(&found.in_the_way);
     }
 }
 
@@ -109,6 +110,7 @@ sheet! {
             instead.map_or(Cell::Nothing, |instead| Cell::Flag(instead.nowhere));
         "instead" "lo que sí hay" | "what there is" =>
             records(&REMEDY, instead.map(remedies).unwrap_or_default());
+        "in_the_way" "se encima con" | "in the way" => bookings::named(&answer.in_the_way);
     }
 }
 

@@ -294,6 +294,8 @@ words! {
         PersonDied: "person_died", "murió" | "died";
         PersonLives: "person_lives", "vive: se registró por error" | "lives: recorded by mistake";
         PersonErased: "person_erased", "persona borrada" | "person erased";
+        CalendarShared: "calendar_shared", "calendario compartido" | "calendar shared";
+        CalendarEnded: "calendar_ended", "calendario retirado" | "calendar ended";
         PersonsMerged: "persons_merged", "personas unidas" | "persons merged";
         AffiliationChanged: "affiliation_changed", "afiliación" | "affiliation changed";
         CredentialChanged: "credential_changed", "credencial" | "credential changed";

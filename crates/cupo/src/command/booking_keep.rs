@@ -180,6 +180,6 @@ async fn series(context: &Context, wanted: Series) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-fn bytes(person: Option<Uuid>) -> Bytes {
+pub(super) fn bytes(person: Option<Uuid>) -> Bytes {
     person.map(|number| Bytes::copy_from_slice(number.as_bytes())).unwrap_or_default()
 }

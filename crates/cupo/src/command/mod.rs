@@ -73,6 +73,7 @@ mod server;
 mod snapshot;
 mod snapshot_copy;
 mod snapshot_restore;
+mod subscription;
 mod token;
 mod verify;
 mod version;
@@ -221,6 +222,11 @@ pub enum Question {
     Hold(Hold),
     #[command(subcommand, about = say(["Reservas", "Bookings"]))]
     Booking(Booking),
+    #[command(subcommand, about = say([
+        "Calendarios a los que se suscribe un teléfono",
+        "Calendars that a telephone subscribes to",
+    ]))]
+    Calendar(subscription::Calendar),
     #[command(subcommand,
         about = say([
             "Referencias, de la solicitud a la contrarreferencia",
@@ -336,6 +342,7 @@ async fn ask(context: &Context, question: Question) -> Result<Exit, Failure> {
         Question::Schedule(about) => schedule::run(context, &about).await,
         Question::Hold(about) => hold::run(context, about).await,
         Question::Booking(about) => booking::run(context, about).await,
+        Question::Calendar(about) => subscription::run(context, &about).await,
         Question::Referral(about) => referral::run(context, &about).await,
         Question::Explain { of } => explain::run(context, of).await,
         Question::Person(about) => person::run(context, &about).await,

@@ -317,6 +317,7 @@ async fn tell(
     if matches!(about, Referral::Request(_)) && !answer.commitment.is_empty() {
         context.tell_destination(&answer.commitment, answer.revision).await;
     }
+    super::place_take::tell_in_the_way(context, &answer.in_the_way).await;
     if let Some(remedies) = &instead {
         place_find::tell_instead(context, remedies)?;
     }

@@ -6,7 +6,7 @@ use super::{Failure, PeopleError, files};
 use crate::contexts::Contexts;
 use crate::messages::Help;
 use access::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use access::{Issuer, IssuerError, Login, Said, thumbprint};
+use access::{Issuer, IssuerError, Login, Said, binding};
 use clap::{Args, Subcommand};
 use ledger::words::{Clues, InstitutionCode, PersonId};
 use std::io::{self, Write};
@@ -110,8 +110,8 @@ pub struct TokenIssue {
     pub hours: u64,
     #[arg(long, value_name = "FILE",
         help = say([
-            "Certificado (PEM) sin el cual el token no vale",
-            "The certificate (PEM) without which the token is worth nothing",
+            "Certificado (PEM) o llave pública (JWK, para DPoP) sin lo cual el token no vale",
+            "The certificate (PEM) or public key (JWK, for DPoP) without which the token is void",
         ]))]
     pub bound_to: Option<PathBuf>,
 }
@@ -172,13 +172,12 @@ fn holder(wanted: &TokenIssue) -> Result<Login, Failure> {
         return Err(PeopleError::impossible(problem.map(String::from)).into());
     }
     let bound_to = |file: &PathBuf| {
-        let pem = files::bytes(file, ANSWER_BYTES_MAX)?;
-        thumbprint(&pem).ok_or_else(|| {
+        binding(&files::bytes(file, ANSWER_BYTES_MAX)?).ok_or_else(|| {
             files::ill(
                 file,
                 Texts {
-                    es: "no tiene un certificado en PEM".into(),
-                    en: "it has no certificate in PEM".into(),
+                    es: "no tiene un certificado en PEM ni una llave en JWK".into(),
+                    en: "it has no certificate in PEM and no key as a JWK".into(),
                 },
             )
         })

@@ -255,13 +255,15 @@ fn in_the_way(name: &str, place: &str, starts: &str) -> [String; 2] {
         [place, starts].iter().filter(|part| !part.is_empty()).fold(String::new(), |told, part| {
             if told.is_empty() { (*part).to_owned() } else { format!("{told}, {part}") }
         });
+    // Where it is, is not everybody's to see.
+    let at = if at.is_empty() { at } else { format!(" ({at})") };
     [
         format!(
-            "esta persona también tiene {name} ({at}), y no puede estar en los dos lugares; si \
+            "esta persona también tiene {name}{at}, y no puede estar en los dos lugares; si \
              sobra: cupo {command} {number}"
         ),
         format!(
-            "this person also has {name} ({at}), and cannot be at both; if it is not needed: cupo \
+            "this person also has {name}{at}, and cannot be at both; if it is not needed: cupo \
              {command} {number}"
         ),
     ]

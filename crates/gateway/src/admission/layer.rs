@@ -64,7 +64,8 @@ impl Admission {
         }
         let (settings, headers) = (&self.settings, request.headers());
         let origin = Origin::of(visitor, headers, &settings.proxies);
-        let proof = Proof::of(settings, headers, visitor, &origin, self.clock.now()).await;
+        let target = request.extensions().get();
+        let proof = Proof::of(settings, headers, visitor, &origin, target, self.clock.now()).await;
         // Whoever tries one token after the other pays for each.
         let payer = Payer::of(proof.as_ref().unwrap_or(&Proof::Nothing), &origin);
         self.budgets.take(payer, 1)?;

@@ -4,7 +4,7 @@ use super::origin::Origin;
 use crate::complaint::Complaint;
 use crate::connections::Visitor;
 use crate::settings::Settings;
-use access::{Caller, Certificate, Certified, Unproven};
+use access::{Caller, Certificate, Certified, Target, Unproven};
 use ledger::words::{Author, Moment, Role};
 use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;
@@ -45,16 +45,22 @@ impl Proof {
         headers: &HeaderMap,
         visitor: Option<&Visitor>,
         origin: &Origin,
+        target: Option<&Target>,
         now: Moment,
     ) -> Result<Self, Complaint> {
         let certificate = visitor.and_then(|visitor| visitor.certificate.as_deref());
         let certified =
             certificate.map(|shown| by_certificate(settings, shown, now)).transpose()?;
         let certified = certified.flatten();
-        if let Some(token) = token(headers)? {
+        if let Some((token, proof)) = token(headers)? {
             // Without a list of issuers nobody's tokens are taken.
             let logins = settings.logins.as_deref().ok_or(Unproven::UnknownIssuer)?;
-            let caller = logins.check(token, certificate).await?;
+            let caller = match proof {
+                Some(proof) => {
+                    logins.check_possession(token, proof, target.ok_or(Unproven::BadProof)?).await?
+                }
+                None => logins.check(token, certificate).await?,
+            };
             return Ok(Self::Token(agreed(caller, certified)?));
         }
         let trusts = settings.logins.as_ref().is_none_or(|logins| logins.trust_loopback());
@@ -66,8 +72,8 @@ impl Proof {
     }
 }
 
-/// The token of a call; none where the header is there and empty.
-fn token(headers: &HeaderMap) -> Result<Option<&str>, Unproven> {
+/// The token of a call, and the proof of its key; none where the header is there and empty.
+fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, Unproven> {
     let mut given = headers.get_all(AUTHORIZATION).iter().filter(|given| !given.is_empty());
     let Some(first) = given.next() else { return Ok(None) };
     let (scheme, token) = first
@@ -78,7 +84,12 @@ fn token(headers: &HeaderMap) -> Result<Option<&str>, Unproven> {
         .ok_or(Unproven::Malformed)?;
     let token = token.trim();
     if scheme.eq_ignore_ascii_case("bearer") && !token.is_empty() {
-        Ok(Some(token))
+        Ok(Some((token, None)))
+    } else if scheme.eq_ignore_ascii_case("dpop") {
+        let mut proofs = headers.get_all("dpop").iter();
+        let proof = proofs.next().filter(|_| proofs.next().is_none());
+        let proof = proof.and_then(|proof| proof.to_str().ok()).ok_or(Unproven::BadProof)?;
+        Ok(Some((token, Some(proof))))
     } else {
         Err(Unproven::Malformed)
     }
@@ -132,6 +143,9 @@ pub(crate) fn unproven(why: &str) -> Complaint {
 
 impl From<Unproven> for Complaint {
     fn from(why: Unproven) -> Self {
-        unproven(why.as_str())
+        match why {
+            Unproven::TooManyProofs => ErrorReason::Overloaded.into(),
+            why => unproven(why.as_str()),
+        }
     }
 }

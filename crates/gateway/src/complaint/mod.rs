@@ -57,6 +57,15 @@ impl Complaint {
         Self::Edge { reason, facts: Facts::new(), retry_after: Some(retry_after) }
     }
 
+    /// A refusal by the ledger. Where it names a time, that is told in this zone.
+    pub fn refused_at(refusal: Refusal, zone: impl FnOnce() -> Option<Zone>) -> Self {
+        let names_time = reason::metadata(&refusal).values().any(|one| rfc3339::parse(one).is_ok());
+        match names_time.then(zone).flatten() {
+            Some(zone) => Self::RefusedAt(refusal, zone),
+            None => refusal.into(),
+        }
+    }
+
     /// More items than a message may have.
     pub fn batch_too_large(given: usize, max: usize) -> Self {
         Self::with(ErrorReason::BatchTooLarge, &[("given", &given), ("max", &max)])
@@ -123,6 +132,11 @@ impl Complaint {
         match self {
             // The details name the field or the resource.
             Self::Input(_) if self.reason() != ErrorReason::BiometricRefused => Facts::new(),
+            Self::RefusedAt(_, zone) => {
+                let mut facts = self.facts(Language::En);
+                facts.insert("timeZone".to_owned(), zone.to_string());
+                facts
+            }
             _ => self.facts(Language::En),
         }
     }
@@ -140,12 +154,9 @@ impl Complaint {
             row.what = UNKNOWN;
         }
         let mut facts = self.facts(language);
+        let zone = if let Self::RefusedAt(_, zone) = self { *zone } else { Zone::CAPITAL };
         for value in facts.values_mut() {
-            let shown = match self {
-                Self::RefusedAt(_, zone) => rfc3339::parse(value).ok().map(|time| zone.told(time)),
-                _ => rfc3339::shown(value),
-            };
-            *value = shown.unwrap_or_else(|| value.clone());
+            *value = rfc3339::shown(value, zone).unwrap_or_else(|| value.clone());
         }
         row.told(&facts, language)
     }

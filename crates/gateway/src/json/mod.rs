@@ -25,6 +25,7 @@ use crate::edge::Edge;
 use crate::language;
 use crate::limits::HEADER_BYTES_MAX;
 use crate::site::Site;
+use access::Target;
 use futures::future::Either;
 use paths::Paths;
 use prost::bytes::Bytes;
@@ -84,7 +85,11 @@ impl Service<Request<Body>> for Front {
         Service::<Request<Body>>::poll_ready(&mut self.grpc, context)
     }
 
-    fn call(&mut self, request: Request<Body>) -> Self::Future {
+    fn call(&mut self, mut request: Request<Body>) -> Self::Future {
+        if request.headers().contains_key("dpop") {
+            let target = target(&request);
+            request.extensions_mut().insert(target);
+        }
         let kind = request.headers().get(header::CONTENT_TYPE);
         let is_grpc = kind.is_some_and(|kind| kind.as_bytes().starts_with(b"application/grpc"));
         if is_grpc && !request.headers().contains_key(header::ORIGIN) {
@@ -168,6 +173,17 @@ impl Door {
             "/openapi.json" => as_json(description::text()),
             _ => return None,
         })
+    }
+}
+
+/// What a proof of possession is made for. Admission sees only the rpc that a request leads to.
+fn target(request: &Request<Body>) -> Target {
+    let named = || request.headers().get(header::HOST)?.to_str().ok();
+    let host = request.uri().authority().map(|host| host.as_str()).or_else(named);
+    Target {
+        method: request.method().clone(),
+        host: host.unwrap_or_default().to_owned(),
+        path: request.uri().path().to_owned(),
     }
 }
 

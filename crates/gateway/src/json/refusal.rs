@@ -95,7 +95,7 @@ pub(super) fn answer(status: &Status) -> Response<axum::body::Body> {
         answer.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(seconds));
     }
     if status.code() == Code::Unauthenticated {
-        let scheme = HeaderValue::from_static("Bearer");
+        let scheme = HeaderValue::from_static("Bearer, DPoP");
         answer.headers_mut().insert(header::WWW_AUTHENTICATE, scheme);
     }
     answer

@@ -1,6 +1,6 @@
 //! For whom the cluster takes a caller, and ending logins.
 
-use super::sign_in;
+use super::{calendars, sign_in};
 use crate::admission::{Call, Proof};
 use crate::edge::Edge;
 use ledger::acts::EndLogins;
@@ -38,6 +38,30 @@ impl AccessService for Access {
     ) -> Result<Response<v1::SignInResponse>, Status> {
         let (call, asked) = self.0.begin(request)?;
         call.answer(sign_in::sign_in(&self.0, &call, &asked).await)
+    }
+
+    async fn share_calendar(
+        &self,
+        request: Request<v1::ShareCalendarRequest>,
+    ) -> Result<Response<v1::ShareCalendarResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(calendars::share(&self.0, &call, &asked).await)
+    }
+
+    async fn end_calendar(
+        &self,
+        request: Request<v1::EndCalendarRequest>,
+    ) -> Result<Response<v1::ChangeResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(calendars::end(&self.0, &call, &asked).await)
+    }
+
+    async fn get_calendar(
+        &self,
+        request: Request<v1::GetCalendarRequest>,
+    ) -> Result<Response<v1::GetCalendarResponse>, Status> {
+        let (call, asked) = self.0.begin(request)?;
+        call.answer(calendars::read(&self.0, &call, &asked).await)
     }
 
     async fn end_logins(

@@ -7,7 +7,6 @@ use crate::complaint::Complaint;
 use crate::edge::{Changed, Edge};
 use crate::streams;
 use crate::streams::bookings::{self, Answers};
-use calendar::Zone;
 use ledger::acts::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, NoShow,
     Release, ShredEnvelope,
@@ -391,23 +390,7 @@ impl Booking {
             let commitment = names::commitment("name", name(asked))?;
             Ok(act(commitment, asked)?)
         };
-        let done = self.0.plain(&call, &asked, act).await;
-        call.answer(done.map_err(|complaint| self.at_facility(complaint, name(&asked))))
-    }
-
-    /// Has the time that a refusal of a booking names told by the clocks of its facility.
-    fn at_facility(&self, complaint: Complaint, booking: &str) -> Complaint {
-        let Complaint::Refused(
-            refusal @ (Refusal::TooEarly { .. } | Refusal::AwaitingDecision { .. }),
-        ) = complaint
-        else {
-            return complaint;
-        };
-        let zone = self.0.replica.look_up(|view| {
-            let place = view.commitment(names::commitment("name", booking).ok()?)?.place;
-            Zone::parse(&view.facility(view.service_of(place)?.1.facility)?.profile.zone).ok()
-        });
-        Complaint::RefusedAt(refusal, zone.unwrap_or(Zone::CAPITAL))
+        call.answer(self.0.plain(&call, &asked, act).await)
     }
 }
 

@@ -64,7 +64,7 @@ pub(super) async fn live(
         people.extend(found.person);
         commitments.push(told);
     }
-    edge.listed(call, people);
+    edge.listed_at(call, facility, people);
     let next_page_token = next_page(&view, next, filter);
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
 }

@@ -5,6 +5,7 @@ mod appointments;
 mod audit;
 mod booking;
 mod bookings_list;
+mod calendars;
 mod capacity;
 mod catalogue;
 mod cluster;

@@ -38,12 +38,8 @@ impl ReferralService for Referrals {
         let changed = self.0.change(&call, &asked, act).await;
         let answer = changed.and_then(|changed| stands(&changed));
         let suggestion = suggested(asked.findings.as_ref());
-        let others = match &answer {
-            Ok(answer) => self.others(&call, answer).await,
-            Err(_) => Vec::new(),
-        };
-        let told = |answer| v1::ReferralChangeResponse { suggestion, others, ..answer };
-        call.answer(answer.map(told))
+        let answer = answer.map(|answer| v1::ReferralChangeResponse { suggestion, ..answer });
+        call.answer(self.with_others(&call, answer).await)
     }
 
     async fn triage_referral(
@@ -59,7 +55,8 @@ impl ReferralService for Referrals {
         let changed = self.0.change(&call, &asked, act).await;
         let answer = changed.and_then(|changed| stands(&changed));
         let suggestion = suggested(asked.findings.as_ref());
-        call.answer(answer.map(|answer| v1::ReferralChangeResponse { suggestion, ..answer }))
+        let answer = answer.map(|answer| v1::ReferralChangeResponse { suggestion, ..answer });
+        call.answer(self.with_others(&call, answer).await)
     }
 
     async fn suggest_triage(
@@ -244,16 +241,23 @@ fn stands(changed: &Changed) -> Result<v1::ReferralChangeResponse, Complaint> {
 }
 
 impl Referrals {
-    /// What else is asked for the person of a new referral: one of them may be enough.
-    async fn others(&self, call: &Call, answer: &v1::ReferralChangeResponse) -> Vec<String> {
-        let Some(view) = self.0.at_least(call, Revision(answer.revision)).await else {
-            return Vec::new();
-        };
+    /// Adds what else is asked or kept for the person of a referral: one of them may be enough.
+    async fn with_others(
+        &self,
+        call: &Call,
+        answer: Result<v1::ReferralChangeResponse, Complaint>,
+    ) -> Result<v1::ReferralChangeResponse, Complaint> {
+        let mut answer = answer?;
         let id = ReferralId(answer.id);
-        let person = view.referral(id).and_then(|known| known.person);
-        let open = person.into_iter().flat_map(|person| view.referrals_of(person));
-        let others = open.filter(|(other, _)| *other != id);
-        others.map(|(other, _)| names::referral_name(other)).collect()
+        if let Some(view) = self.0.at_least(call, Revision(answer.revision)).await
+            && let Some(known) = view.referral(id)
+        {
+            let open = known.person.into_iter().flat_map(|person| view.referrals_of(person));
+            let others = open.filter(|(other, _)| *other != id);
+            answer.others = others.map(|(other, _)| names::referral_name(other)).collect();
+            answer.in_the_way = referral_message::in_the_way(&view, id, known);
+        }
+        Ok(answer)
     }
 }
 

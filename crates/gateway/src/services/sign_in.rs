@@ -6,7 +6,7 @@ use crate::admission::{Call, Proof, Who, unproven};
 use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::identify::{Identified, Named, named};
-use access::{Account, Caller, Citizens, IssuerError, NotSignedIn};
+use access::{Account, Binding, Caller, Citizens, IssuerError, NotSignedIn};
 use ledger::acts::RegisterPerson;
 use ledger::words::{Day, Moment, PersonId, Purpose, Role};
 use ledger::{Act, Done, Refusal, View};
@@ -41,17 +41,23 @@ pub(super) async fn sign_in(
     asked: &v1::SignInRequest,
 ) -> Result<v1::SignInResponse, Complaint> {
     let citizens = citizens(edge)?;
+    let key = Binding::of_thumbprint(&asked.dpop_jkt);
+    if key.is_none() && !asked.dpop_jkt.is_empty() {
+        let es = "debe ser la huella SHA-256 de la llave: 43 caracteres de base64url".into();
+        let en = "must be the key's SHA-256 thumbprint: 43 characters of base64url".into();
+        return Err(FieldError::new("dpop_jkt", Problem::Unfit { es, en }).into());
+    }
     match &asked.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),
         Some(Shown::LlaveMxCode(code)) => {
             let Account { curp, verified, .. } = citizens.account(code.clone()).await?;
             let person = registered(edge, call, asked, curp.as_str(), verified).await?;
-            let token = citizens.token(person, verified)?;
+            let token = citizens.token(person, verified, key)?;
             Ok(signed_in(edge, token, person, verified))
         }
         Some(Shown::Credential(shown)) => {
             let person = at_counter(edge, call, asked, shown).await?;
-            let token = citizens.token_at_counter(person)?;
+            let token = citizens.token_at_counter(person, key)?;
             Ok(signed_in(edge, token, person, true))
         }
     }

@@ -39,6 +39,7 @@ pub(crate) async fn events(
     let mut people = Vec::new();
     if let (Some(facility), true) = (facility, asked.person.is_empty()) {
         edge.own(call, &view, &Touched::Facility(facility))?;
+        edge.read_list(call, facility);
     }
     if let Some(person) = request::person("person", &asked.person)? {
         let (author, institution_code) = (asked.asked_by.as_ref(), &asked.institution_code);

@@ -89,6 +89,7 @@ impl Opening {
         let (view, facility) = find(edge, call, &first.facility).await?;
         if let Some(facility) = facility {
             edge.own(call, &view, &Touched::Facility(facility))?;
+            edge.read_list(call, facility);
         }
         let speaker = Speaker { facility, stream, author, policy, payer, who: call.who };
         let edge = Arc::clone(edge);
@@ -108,7 +109,7 @@ impl Opening {
             Some(resumed) => resumed,
             None => {
                 let people = live_of(&view, facility).into_iter();
-                edge.listed(call, people.filter_map(|id| view.commitment(id)?.person));
+                edge.listed_at(call, facility, people.filter_map(|id| view.commitment(id)?.person));
                 head.extend(live(&view, facility).into_iter().map(Down::Live));
                 (edge.replica.watch(view.revision())?, view.revision())
             }

@@ -68,6 +68,7 @@ pub(crate) async fn open(
     let watching = edge.watch_after(from, call.until).await?;
     if let Some(facility) = facility {
         edge.own(call, &view, &Touched::Facility(facility))?;
+        edge.read_list(call, facility);
     }
     if facility.is_none() || of_register(call, None)? {
         let (extract, last, to) = (Extract::Watch, view.revision(), Text::default());

@@ -56,6 +56,18 @@ async fn a_place_that_is_denied_goes_down_the_waiting_list_until_it_is_taken() {
 }
 
 #[tokio::test]
+async fn a_refusal_that_names_a_time_says_by_whose_clocks() {
+    let (world, _) = clinic("America/Tijuana", 6).await;
+    let mut desk = world.booking().await;
+    let booked = desk.book(book(&slots(&world).await[0].name)).await.expect("there is room");
+    let early = asked!(RecordArrivalRequest { name: booked.into_inner().grants.remove(0).name });
+    let refused = desk.record_arrival(early).await.expect_err("it is days ahead");
+    assert!(refused.message().contains("08:00 (America/Tijuana)"), "{refused}");
+    let info = tonic_types::StatusExt::get_details_error_info(&refused).expect("it has a reason");
+    assert_eq!(info.metadata["timeZone"], "America/Tijuana");
+}
+
+#[tokio::test]
 async fn a_series_keeps_its_hour_when_clocks_change_and_says_what_was_left_out() {
     let (world, _) = clinic("America/Tijuana", 366).await;
     let (mut desk, slots) = (world.booking().await, slots(&world).await);

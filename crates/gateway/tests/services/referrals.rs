@@ -652,3 +652,18 @@ async fn who_said_yes_is_asked_no_more() {
     assert!(late.message().contains("cupo is looking for another one already"), "{late}");
     assert_eq!(open().await, []);
 }
+
+#[tokio::test]
+async fn an_emergency_gets_its_bed_and_is_told_of_the_one_that_was_booked_before() {
+    let (world, mut client) = ready().await;
+    world.newest_level().await;
+    let direct = v1::BookRequest { person: ANA.to_vec().into(), ..book(&ward(HOSPITAL)) };
+    let booked = world.booking().await.book(direct).await.expect("there is room").into_inner();
+    let red = v1::CreateReferralRequest { triage: v1::Triage::Red.into(), ..create() };
+    let answer = client.create_referral(red).await.expect("it is taken").into_inner();
+    assert_eq!(answer.stage(), v1::ReferralStage::Accepted);
+    assert_eq!(answer.in_the_way, [booked.grants[0].name.clone()]);
+    let asked = v1::GetReferralRequest { name: answer.name, ..Default::default() };
+    let found = client.get_referral(asked).await.expect("it is there").into_inner().referral;
+    assert_eq!(found.map(|found| found.in_the_way), Some(answer.in_the_way));
+}

@@ -17,7 +17,7 @@ const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
 
 /// A call that says this of who makes it.
-fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
+pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
     let mut request = Request::new(message);
     for (key, value) in said {
         let value = MetadataValue::try_from(*value).expect("it is plain text");
@@ -43,7 +43,7 @@ async fn ready() -> (World, Uuid) {
 }
 
 /// What a person can see of who saw them, once the index has come to this role.
-async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
+pub async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     for _ in 0..100 {
         let asked = v1::WhoSawRequest {

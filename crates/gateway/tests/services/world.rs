@@ -106,6 +106,12 @@ impl World {
         self.mesh.0.lock().expect("no test panics with the lock").remove(&node);
     }
 
+    /// Puts a node on the network again.
+    pub fn mend(&self, node: u64) {
+        let replica = self.nodes[node as usize - 1].replica.clone();
+        self.mesh.0.lock().expect("no test panics with the lock").insert(node, replica);
+    }
+
     pub async fn channel(&self, node: usize) -> Channel {
         let endpoint = Endpoint::from_shared(format!("http://{}", self.nodes[node].address));
         let endpoint = endpoint.expect("an address is a URI").tcp_nodelay(true);

@@ -7,8 +7,8 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 use crate::words::{
-    BasisKind, CloseReason, CommitmentId, ConsentId, FeatureLevel, Moment, Order, OrderId,
-    PersonId, Standing,
+    BasisKind, CalendarOwner, CloseReason, CommitmentId, ConsentId, FeatureLevel, Moment, Order,
+    OrderId, PersonId, Standing,
 };
 use alloc::vec::Vec;
 
@@ -44,6 +44,7 @@ impl ErasePerson {
 
         step.state.people.unlink(id);
         step.shred_all(id);
+        step.state.calendars.put(CalendarOwner::OfPerson { person: id }, None);
         step.void_credential(id);
         let permissions = &step.state.permissions;
         let standing = permissions.consents_of(id).filter(|(_, c)| c.revoked == Moment::ZERO);

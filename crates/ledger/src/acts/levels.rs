@@ -17,6 +17,7 @@ impl Act {
         match self {
             Self::RaiseLevel(act) => act.to,
             Self::HandOut(_) | Self::Tell(_) => FeatureLevel::OWNING,
+            Self::ReadList(_) | Self::PutCalendar(_) => FeatureLevel::SHOWING,
             Self::CountBeds(_) => FeatureLevel::COUNTING,
             Self::Report(act) if act.counted.0.is_some() => FeatureLevel::COUNTING,
             Self::Correct(_) => FeatureLevel::CORRECTING,

@@ -50,11 +50,13 @@ mod offering;
 mod placing;
 mod publish_agenda;
 mod publish_envelope_key;
+mod put_calendar;
 mod put_facility;
 mod put_institution;
 mod put_policy;
 mod put_schedule;
 mod raise_level;
+mod read_list;
 mod record_death;
 mod register_person;
 mod release;
@@ -129,11 +131,13 @@ pub use offer_place::OfferPlace;
 pub use offering::{Advice, OfferMode, Offering};
 pub use publish_agenda::PublishAgenda;
 pub use publish_envelope_key::PublishEnvelopeKey;
+pub use put_calendar::PutCalendar;
 pub use put_facility::{PutFacility, PutService};
 pub use put_institution::PutInstitution;
 pub use put_policy::PutPolicy;
 pub use put_schedule::PutSchedule;
 pub use raise_level::RaiseLevel;
+pub use read_list::ReadList;
 pub use record_death::RecordDeath;
 pub use register_person::RegisterPerson;
 pub use release::Release;
@@ -177,6 +181,7 @@ applied! {
     FeedAffiliations ChangeCredential GrantConsent RevokeConsent AnswerConsentRequest DecideBooking
     ReviewBooking EnterOrder CountersignOrder EndOrder Justify PutPolicy RaiseLevel EndLogins
     AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey
+    ReadList PutCalendar
     RequestReferral TriageReferral MakeOffers AnswerOffer AdvanceReferral CloseReferral
     ReturnReferral
     PutSchedule RollSchedule Attend JoinWaiting LeaveWaiting OfferPlace BookSeries

@@ -5,7 +5,7 @@
 
 use super::Progress;
 use crate::command::Act;
-use crate::words::{FeatureLevel, Role, Roles};
+use crate::words::{CalendarOwner, FeatureLevel, Role, Roles};
 
 const OPERATORS: Roles = Roles::of(&[Role::Operator]);
 /// Those who answer for the register, and those who look after them.
@@ -38,6 +38,7 @@ macro_rules! table {
 table! {
     OPERATORS => PutPolicy RaiseLevel;
     REGISTER => HandOut;
+    PATIENTS => PutCalendar;
     Roles::of(&[Role::Facility]) => ReleaseEnvelope;
     FACILITIES => SetIntake PublishEnvelopeKey AnswerOffer;
     SEEKERS => ReviewBooking MakeOffers;
@@ -46,7 +47,7 @@ table! {
     PATIENTS => GrantConsent RevokeConsent AnswerConsentRequest DecideBooking;
     NAMED => Justify EndLogins;
     // Policy names the officers; of a look the law judges before anybody's role does.
-    ANYBODY => EnterOrder CountersignOrder EndOrder Disclose Tell;
+    ANYBODY => EnterOrder CountersignOrder EndOrder Disclose Tell ReadList;
     ANYBODY => PutInstitution PutFacility CloseFacility MergeFacility ReopenFacility;
     ANYBODY => CloseService ReopenService ConfirmCapacity;
     ANYBODY => Report CountBeds Heartbeat Acknowledge PublishAgenda BlockSlots WithdrawAgenda;
@@ -65,6 +66,11 @@ impl Act {
         let owning = level.0 >= FeatureLevel::OWNING.0;
         match self {
             Self::AdvanceReferral(act) if matches!(act.progress, Progress::Admitted) => FACILITIES,
+            // A person's calendar shows their visits at every institution.
+            Self::PutCalendar(act) if act.hash.is_some() => match act.owner {
+                CalendarOwner::AtService { .. } => STAFF,
+                CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),
+            },
             // What goes to machines that run by themselves.
             Self::HandOut(act) if act.extract.goes_to_machines() => REGISTER.or_nobody(),
             // Nobody takes over another's record, and nobody but they themselves has them erased.

@@ -1,6 +1,7 @@
 //! The ledger's records, and the few ways in which acts may change them.
 
 mod belonging;
+mod calendars;
 mod catalogue;
 mod commitments;
 mod corrections;
@@ -93,6 +94,7 @@ pub(crate) struct State {
     pub enveloped: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
     pub logins: Logins,
+    pub calendars: calendars::Calendars,
     /// What falls due, and last those whose patient is overdue for as long as nobody says how long
     /// that may be. Derived.
     pub deadlines: OrdSet<(Moment, Due)>,
@@ -149,6 +151,7 @@ impl State {
             self.referrals.records.digest(),
         ])
         .plus_some(self.logins.digest())
+        .plus_some(self.calendars.digest())
     }
 
     /// The digest computed afresh from every record.
@@ -166,6 +169,7 @@ impl State {
             self.referrals.records.recomputed_digest(),
         ])
         .plus_some(self.logins.recomputed_digest())
+        .plus_some(self.calendars.recomputed_digest())
     }
 
     fn sum(&self, tables: [Digest; 10]) -> Digest {

@@ -3,11 +3,11 @@
 use super::{Due, Feed, Journal, Paper, Permissions, Receipt, Referrals, Requests, State};
 use crate::digest::Digest;
 use crate::words::{
-    Agenda, AgendaId, Author, Clues, Commitment, CommitmentId, Consent, ConsentId, ConsentRequest,
-    ConsentRequestId, Day, Envelope, Facility, FacilityId, FeatureLevel, Institution,
-    InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, Person, PersonId,
-    Place, Policy, PolicyVersion, Referral, ReferralId, Restoration, Revision, Service, ServiceId,
-    Status,
+    Agenda, AgendaId, Author, Calendar, CalendarOwner, Clues, Commitment, CommitmentId, Consent,
+    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility, FacilityId, FeatureLevel,
+    Institution, InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, Person,
+    PersonId, Place, Policy, PolicyVersion, Referral, ReferralId, Restoration, Revision, Service,
+    ServiceId, Status,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -315,6 +315,11 @@ impl Restorer {
     /// Whose tokens were ended, and when.
     pub fn logins_ended(&mut self, author: Author, at: Moment) {
         self.state.logins.insert(author, at);
+    }
+
+    /// A calendar that has an address.
+    pub fn calendar(&mut self, owner: CalendarOwner, calendar: Calendar) {
+        self.state.calendars.put(owner, Some(calendar));
     }
 
     /// A consent.

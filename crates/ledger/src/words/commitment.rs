@@ -20,8 +20,8 @@ pub enum Place {
     Slot(SlotId),
 }
 
-/// Where a commitment stands in its life. For a slot these are FHIR's appointment codes
-/// (`pending`, `booked`, `arrived`, `fulfilled`, `noshow`, `cancelled`).
+/// Where a commitment stands in its life. Booked, arrived, fulfilled, no-show and cancelled are
+/// appointment statuses of FHIR too; the other names are cupo's own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Status {

@@ -30,6 +30,8 @@ impl FeatureLevel {
     pub const SCHEDULING: Self = Self(5);
     /// The one from which every desk of a facility leads its referrals on: shifts change.
     pub const HANDING_OVER: Self = Self(5);
+    /// The one from which calendars are shared, and reads of a facility's lists are journalled.
+    pub const SHOWING: Self = Self(6);
     /// The highest one that this program knows. It grows by one with the first act, field or rule
     /// that comes after a release.
     pub const NEWEST: Self = Self(6);

@@ -4,6 +4,7 @@ mod added;
 mod agenda;
 mod author;
 mod basis;
+mod calendar;
 mod clues;
 mod commitment;
 mod consent;
@@ -40,6 +41,7 @@ pub use added::Added;
 pub use agenda::{Agenda, AgendaShape, Dropped};
 pub use author::{Author, Presence, Role, Roles};
 pub use basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
+pub use calendar::{Calendar, CalendarOwner};
 pub use clues::{Clues, CluesError};
 pub use commitment::{Commitment, Ending, Joint, Place, Rare, Status};
 pub use consent::{

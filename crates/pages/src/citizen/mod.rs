@@ -41,6 +41,8 @@ routes! {
     POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
+    GET "subscription" => crate::subscription::page;
+    POST "subscription" => crate::subscription::change;
     POST "decide" => appointment::decide;
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;
@@ -81,6 +83,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
     waiting.retain(|one| one.stage() < Stage::Accepted);
     let more = [
         (visit.say(waiting::Text::Own), "waiting"),
+        (visit.say(crate::subscription::Text::Title), "subscription"),
         (visit.say(credential::Text::Title), "credential"),
         (visit.say(permissions::Text::Title), "permissions"),
         (visit.say(permissions::Text::Seen), "seen"),

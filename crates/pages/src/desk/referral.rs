@@ -28,6 +28,8 @@ catalogue! {
         Close: "Cerrar la referencia" | "Close the referral";
         Agreed: "el hospital acepta: falta el permiso de la persona"
             | "the hospital accepts: the person's permission is missing";
+        Bed: "Esta persona ya tiene otra cama, folio {}. Si sobra, hay que cancelarla."
+            | "This person has another bed already, number {}. Have it cancelled if it is spare.";
         Twice: "No se busca: la referencia {} de esta persona ya tiene un lugar así."
             | "No search is made: this person's referral {} has such a place already.";
     }
@@ -88,6 +90,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             @let other = records::code(&it.waits_for);
             @let to = with("id", other).to("referral");
             p.alarm { a href=(to) { (visit.fill(Text::Twice, &[&other])) } }
+        }
+        @for other in it.in_the_way.iter().map(|name| records::code(name)) {
+            p.alarm { a href=(booking::address(other)) { (visit.fill(Text::Bed, &[&other])) } }
         }
         @if it.announced_time.is_some() {
             p { (visit.fill(Text::Announced, &[&visit.soon(it.announced_time, &it.time_zone)])) }

@@ -41,6 +41,8 @@ routes! {
     GET "day" => patients::of_today;
     POST "record" => patients::record;
     GET "services" => schedule::services;
+    GET "subscription" => crate::subscription::page;
+    POST "subscription" => crate::subscription::change;
     GET "schedule" => schedule::page;
     POST "schedule" => schedule::change;
     POST "move" => schedule::transfer;

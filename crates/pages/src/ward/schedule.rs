@@ -119,6 +119,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         (form("text", &shift, Text::Add))
         (forms::counted(visit.say(Text::Exceptions), exceptions))
         (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))
+        p { a href=(named.to("subscription")) { (visit.say(crate::subscription::Text::Title)) } }
     };
     visit.page(&visit.kind(places::kind_at(&here, &hours.service)), body)
 }

@@ -55,6 +55,10 @@ rows! {
             | "as {login} you may have {max} places at a time, and these would be more",
         "cancela o libera alguno que no necesites; un mostrador puede reservar más"
             | "cancel or release one that you do not need; a desk can book more";
+    261 UNKNOWN_CALENDAR: NotFound, NotFound,
+        "ningún calendario tiene esta dirección" | "no calendar has this address",
+        "pide una dirección nueva y suscríbete otra vez" | "get a new address and subscribe again",
+        "cupo calendar share";
 }
 
 words! {
@@ -79,6 +83,17 @@ words! {
     "why" "otherCertificate": "está ligado a un certificado que no se presentó; úsalo desde el \
      equipo para el que se emitió" | "it is bound to a certificate that was not presented; use it \
      from the machine it was issued for";
+    "why" "otherKey": "el token y la prueba DPoP no son de la misma llave; un token \
+     ligado a una llave va como DPoP, los demás como Bearer" | "the token and the DPoP proof are \
+     not of one key; send a token that is bound to a key as DPoP, others as Bearer";
+    "why" "badProof": "la prueba DPoP falta, está incompleta o su firma es falsa; haz una según \
+     el RFC 9449" | "the DPoP proof is missing, incomplete or wrongly signed; see RFC 9449";
+    "why" "otherRequest": "la prueba DPoP es de otra solicitud; revisa htm, htu y ath"
+        | "the DPoP proof is for another request; check htm, htu and ath";
+    "why" "staleProof": "la hora de la prueba DPoP difiere más de un minuto; revisa tu reloj"
+        | "the time of the DPoP proof is off by more than a minute; check your clock";
+    "why" "replayed": "la prueba DPoP ya se usó; haz una para cada solicitud"
+        | "the DPoP proof was used before; make one for each request";
     "why" "noRole": "no dice qué función tienes; pide que te la asignen"
         | "it does not say what your role is; ask to be given one";
     "why" "badClaim": "el establecimiento, la institución o la persona que nombra no existe; pide \

@@ -44,6 +44,9 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     for (author, at) in ledger.all_logins_ended() {
         cutter.put(0, &Record::LoginsEnded { author, at })?;
     }
+    for (owner, calendar) in ledger.calendars() {
+        cutter.put(0, &Record::Calendar { owner, calendar })?;
+    }
     for (institution, feed) in ledger.feeds() {
         cutter.put(0, &Record::Feed { institution, feed })?;
     }

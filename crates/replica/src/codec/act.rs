@@ -77,6 +77,8 @@ choices! {
         93 Disclose(act),
         94 HandOut(act),
         95 Tell(act),
+        96 ReadList(act),
+        97 PutCalendar(act),
         100 RequestReferral(act),
         101 TriageReferral(act),
         102 MakeOffers(act),

@@ -189,6 +189,7 @@ choices! {
         82 EnvelopeShredded { 1 one commitment, 2 one person },
         83 Disclosed { 1 one person, 2 maybe institution, 3 one purpose, 4 maybe basis },
         84 HandedOut { 1 one extract, 2 one first, 3 one last, 4 one to },
+        85 Shown(what),
         100 Referral { 1 one referral, 2 maybe person, 3 one step },
     }
 }

@@ -25,6 +25,7 @@ mod people;
 mod record;
 mod referral;
 mod schedule;
+mod shown;
 mod value;
 mod wire;
 mod word;

@@ -7,11 +7,11 @@ use super::message::{Choice, Message, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip};
 use ledger::words::{
-    Agenda, AgendaId, Author, Claim, Commitment, CommitmentId, Consent, ConsentId, ConsentRequest,
-    ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys, Facility, FacilityId, Institution,
-    InstitutionCode, Intake, Justification, JustificationId, Moment, Order, OrderId, Person,
-    PersonId, Policy, PolicyVersion, Rare, Referral, ReferralId, Restoration, Service, ServiceCode,
-    ServiceId, Statement, Trust, Ward,
+    Agenda, AgendaId, Author, Calendar, CalendarOwner, Claim, Commitment, CommitmentId, Consent,
+    ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
+    Facility, FacilityId, Institution, InstitutionCode, Intake, Justification, JustificationId,
+    Moment, Order, OrderId, Person, PersonId, Policy, PolicyVersion, Rare, Referral, ReferralId,
+    Restoration, Service, ServiceCode, ServiceId, Statement, Trust, Ward,
 };
 use ledger::{Feed, Journal, Meta, Receipt};
 use std::ops::RangeInclusive;
@@ -42,6 +42,7 @@ pub(crate) enum Record {
     Envelope { number: CommitmentId, envelope: Envelope },
     Referral { number: ReferralId, referral: Referral },
     LoginsEnded { author: Author, at: Moment },
+    Calendar { owner: CalendarOwner, calendar: Calendar },
 }
 
 /// What one command of a stream answered.
@@ -73,6 +74,7 @@ choices! {
         19 Envelope { 1 one number, 2 one envelope },
         20 Referral { 1 one number, 2 one referral },
         21 LoginsEnded { 1 one author, 2 one at },
+        40 Calendar { 1 one owner, 2 one calendar },
     }
 }
 

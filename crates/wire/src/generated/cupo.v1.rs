@@ -960,6 +960,7 @@ pub enum ErrorReason {
     SignInSilent = 258,
     AccountUnverified = 259,
     TooManyPlaces = 260,
+    UnknownCalendar = 261,
 }
 impl ErrorReason {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1117,6 +1118,7 @@ impl ErrorReason {
             Self::SignInSilent => "ERROR_REASON_SIGN_IN_SILENT",
             Self::AccountUnverified => "ERROR_REASON_ACCOUNT_UNVERIFIED",
             Self::TooManyPlaces => "ERROR_REASON_TOO_MANY_PLACES",
+            Self::UnknownCalendar => "ERROR_REASON_UNKNOWN_CALENDAR",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1271,6 +1273,7 @@ impl ErrorReason {
             "ERROR_REASON_SIGN_IN_SILENT" => Some(Self::SignInSilent),
             "ERROR_REASON_ACCOUNT_UNVERIFIED" => Some(Self::AccountUnverified),
             "ERROR_REASON_TOO_MANY_PLACES" => Some(Self::TooManyPlaces),
+            "ERROR_REASON_UNKNOWN_CALENDAR" => Some(Self::UnknownCalendar),
             _ => None,
         }
     }
@@ -3098,6 +3101,8 @@ pub struct GetSignInPageResponse {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SignInRequest {
+    #[prost(string, tag = "40")]
+    pub dpop_jkt: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -3166,6 +3171,68 @@ pub struct EndLoginsRequest {
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShareCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShareCalendarResponse {
+    #[prost(string, tag = "1")]
+    pub path: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub secret: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EndCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub secret: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetCalendarResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub entries: ::prost::alloc::vec::Vec<CalendarEntry>,
+    #[prost(bool, tag = "2")]
+    pub personal: bool,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CalendarEntry {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(message, optional, tag = "2")]
+    pub grant_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub stranded: bool,
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -3383,6 +3450,75 @@ pub mod access_service_client {
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndLogins"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn share_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ShareCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ShareCalendarResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/ShareCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "ShareCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn end_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EndCalendarRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/EndCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "EndCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn get_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetCalendarResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/GetCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -3420,6 +3556,24 @@ pub mod access_service_server {
             &self,
             request: tonic::Request<super::EndLoginsRequest>,
         ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn share_calendar(
+            &self,
+            request: tonic::Request<super::ShareCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ShareCalendarResponse>,
+            tonic::Status,
+        >;
+        async fn end_calendar(
+            &self,
+            request: tonic::Request<super::EndCalendarRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn get_calendar(
+            &self,
+            request: tonic::Request<super::GetCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetCalendarResponse>,
+            tonic::Status,
+        >;
     }
     #[derive(Debug)]
     pub struct AccessServiceServer<T> {
@@ -3663,6 +3817,141 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndLoginsSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccessService/ShareCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct ShareCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::ShareCalendarRequest>
+                    for ShareCalendarSvc<T> {
+                        type Response = super::ShareCalendarResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShareCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::share_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ShareCalendarSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccessService/EndCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct EndCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::EndCalendarRequest>
+                    for EndCalendarSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EndCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::end_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EndCalendarSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccessService/GetCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::GetCalendarRequest>
+                    for GetCalendarSvc<T> {
+                        type Response = super::GetCalendarResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::get_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetCalendarSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -4677,6 +4966,8 @@ pub struct Referral {
     pub waits_for: ::prost::alloc::string::String,
     #[prost(string, tag = "29")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "40")]
+    pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Offer {
@@ -5291,6 +5582,10 @@ pub struct ClusterChange {
     pub jurisdiction: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "6")]
     pub logins_of: ::core::option::Option<Author>,
+    #[prost(string, tag = "7")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "8")]
+    pub read_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 /// Nested message and enum types in `ClusterChange`.
 pub mod cluster_change {
@@ -5314,6 +5609,9 @@ pub mod cluster_change {
         SnapshotCopied = 4,
         Watched = 5,
         LoginsEnded = 6,
+        ListRead = 7,
+        CalendarShared = 8,
+        CalendarEnded = 9,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5329,6 +5627,9 @@ pub mod cluster_change {
                 Self::SnapshotCopied => "KIND_SNAPSHOT_COPIED",
                 Self::Watched => "KIND_WATCHED",
                 Self::LoginsEnded => "KIND_LOGINS_ENDED",
+                Self::ListRead => "KIND_LIST_READ",
+                Self::CalendarShared => "KIND_CALENDAR_SHARED",
+                Self::CalendarEnded => "KIND_CALENDAR_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5341,6 +5642,9 @@ pub mod cluster_change {
                 "KIND_SNAPSHOT_COPIED" => Some(Self::SnapshotCopied),
                 "KIND_WATCHED" => Some(Self::Watched),
                 "KIND_LOGINS_ENDED" => Some(Self::LoginsEnded),
+                "KIND_LIST_READ" => Some(Self::ListRead),
+                "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
+                "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
                 _ => None,
             }
         }
@@ -5759,6 +6063,8 @@ pub mod person_change {
         PersonUnlinked = 27,
         PersonDied = 28,
         PersonLives = 29,
+        CalendarShared = 40,
+        CalendarEnded = 41,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5797,6 +6103,8 @@ pub mod person_change {
                 Self::PersonUnlinked => "KIND_PERSON_UNLINKED",
                 Self::PersonDied => "KIND_PERSON_DIED",
                 Self::PersonLives => "KIND_PERSON_LIVES",
+                Self::CalendarShared => "KIND_CALENDAR_SHARED",
+                Self::CalendarEnded => "KIND_CALENDAR_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5832,6 +6140,8 @@ pub mod person_change {
                 "KIND_PERSON_UNLINKED" => Some(Self::PersonUnlinked),
                 "KIND_PERSON_DIED" => Some(Self::PersonDied),
                 "KIND_PERSON_LIVES" => Some(Self::PersonLives),
+                "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
+                "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
                 _ => None,
             }
         }
@@ -15832,6 +16142,8 @@ pub struct ReferralChangeResponse {
     pub suggestion: ::core::option::Option<Suggestion>,
     #[prost(string, repeated, tag = "8")]
     pub others: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "40")]
+    pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CreateReferralRequest {

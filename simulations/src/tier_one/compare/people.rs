@@ -75,6 +75,7 @@ fn told<'a>(links: impl Iterator<Item = &'a Link>) -> BTreeSet<(u8, [u8; 16])> {
 fn papers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let logins = ledger.all_logins_ended().collect();
     same("ended tokens", &logins, &model.logins)?;
+    same("calendars", &ledger.calendars().collect(), &model.calendars)?;
     let policies: Vec<_> = ledger.policies().map(|(_, policy)| policy.clone()).collect();
     same("policies", &policies, &model.policies)?;
     table("consent", ledger.consents_from(ConsentId(0)), &model.consents)?;

@@ -2,7 +2,7 @@
 
 use super::text::Reminder;
 use crate::command::{Failure, PeopleError};
-use access::{Undelivered, Webhook, secret_text};
+use access::{Mail, Undelivered, Webhook, secret_text};
 use clap::Args;
 use client::ClientError;
 use std::fs::OpenOptions;
@@ -10,7 +10,10 @@ use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf, absolute};
 use terminal::language::Texts;
-use terminal::say;
+use terminal::{language, say, spanish};
+
+/// What stands for a person's number in the address of a recipient.
+const PERSON: &str = "{person}";
 
 /// A channel as the command line names it.
 #[derive(Clone, Debug, Args)]
@@ -26,10 +29,24 @@ pub struct Destination {
     ]))]
     webhook: Option<String>,
     #[arg(long, value_name = "FILE", help = say([
-        "El secreto compartido con el webhook, en base64",
-        "The secret that is shared with the webhook, in base64",
+        "El secreto compartido con el webhook, en base64; para el correo, USUARIO:CONTRASEÑA",
+        "The secret that is shared with the webhook, in base64; for mail, USER:PASSWORD",
     ]))]
     secret: Option<PathBuf>,
+    #[arg(long, value_name = "URL", conflicts_with_all = ["to", "webhook"],
+        requires_all = ["mail_from", "mail_to"], help = say([
+            "Envía cada recordatorio por este servidor de correo: smtp://HOST:PUERTO o smtps://…",
+            "Send each reminder through this mail server: smtp://HOST:PORT or smtps://…",
+        ]))]
+    smtp: Option<String>,
+    #[arg(long, value_name = "ADDRESS", requires = "smtp",
+        help = say(["El remitente del correo", "The sender of mail"]))]
+    mail_from: Option<String>,
+    #[arg(long, value_name = "ADDRESS", requires = "smtp", help = say([
+        "El destinatario; {person} es el número de la persona: {person}@pacientes.example.mx",
+        "The recipient; {person} is the person's number: {person}@pacientes.example.mx",
+    ]))]
+    mail_to: Option<String>,
 }
 
 /// What takes reminders.
@@ -38,6 +55,8 @@ pub enum Channel {
     File(PathBuf),
     /// Somebody's server.
     Webhook(Box<Webhook>),
+    /// A mail server, and the address of recipients with [`PERSON`] in it.
+    Mail(Mail, String),
 }
 
 impl Destination {
@@ -57,15 +76,42 @@ impl Destination {
                 let webhook = Webhook::new(address, &secret).map_err(PeopleError::impossible)?;
                 Ok(Channel::Webhook(Box::new(webhook)))
             }
+            Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
+                let login = self.secret.as_deref().map(secret_text).transpose();
+                let login = login.map_err(ClientError::from)?;
+                let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
+                Ok(mail.map_err(|why| PeopleError::impossible(why.map(String::from)))?)
+            }
             _ => {
                 let ways = [
-                    "di a dónde van: --to ARCHIVO, o --webhook URL con --secret ARCHIVO",
-                    "say where they go: --to FILE, or --webhook URL with --secret FILE",
+                    "di a dónde van: --to ARCHIVO, --smtp URL, o --webhook URL con --secret",
+                    "say where they go: --to FILE, --smtp URL, or --webhook URL with --secret",
                 ];
                 Err(PeopleError::impossible(ways.map(String::from)).into())
             }
         }
     }
+}
+
+fn mail(
+    server: &str,
+    login: Option<&str>,
+    from: &str,
+    to: &str,
+) -> Result<Channel, [&'static str; 2]> {
+    if !Mail::is_mailbox(from) {
+        return Err([
+            "--mail-from es solo una dirección, como citas@hospital.example.mx",
+            "--mail-from is an address alone, like citas@hospital.example.mx",
+        ]);
+    }
+    if !to.contains(PERSON) || !Mail::is_mailbox(&to.replace(PERSON, "0")) {
+        return Err([
+            "--mail-to es una dirección con {person}, como {person}@pacientes.example.mx",
+            "--mail-to is an address with {person} in it, like {person}@pacientes.example.mx",
+        ]);
+    }
+    Ok(Channel::Mail(Mail::new(server, login, from)?, to.to_owned()))
 }
 
 impl Channel {
@@ -74,6 +120,12 @@ impl Channel {
         let body = serde_json::to_string(reminder).expect("texts are JSON");
         match self {
             Self::Webhook(webhook) => Ok(webhook.send(&reminder.id, &body)),
+            Self::Mail(mail, to) => {
+                let Reminder { id, person, text_es: es, text_en: en, .. } = reminder;
+                let text = Texts { es, en }.into_language(language::spoken());
+                let subject = say(["Tu cita", "Your appointment"]);
+                Ok(mail.send(id, &to.replace(PERSON, person), subject, text))
+            }
             Self::File(file) => append(file, &body).map(Ok).map_err(|error| {
                 PeopleError::Unwritable { file: file.display().to_string(), error }
             }),
@@ -95,12 +147,12 @@ fn append(file: &Path, line: &str) -> io::Result<()> {
 /// That a reminder was not delivered.
 pub fn told(Reminder { id, .. }: &Reminder, why: &Undelivered) -> Texts<String> {
     let why = match why {
-        Undelivered::Refused(status) => &format!("HTTP {status}"),
+        Undelivered::Refused(status) => &status.to_string(),
         Undelivered::Silent(detail) => detail,
     };
     Texts {
-        es: format!("el webhook no recibió el recordatorio {id} ({why}); queda pendiente"),
-        en: format!("the webhook did not take reminder {id} ({why}); it stays in the outbox"),
+        es: format!("no se entregó el recordatorio {id} ({}); queda pendiente", spanish(why)),
+        en: format!("reminder {id} was not delivered ({why}); it stays in the outbox"),
     }
 }
 

@@ -13,12 +13,15 @@ pub struct Reminder {
     /// The same whenever it is sent again.
     pub id: String,
     booking: String,
-    person: String,
+    /// Their number.
+    pub person: String,
     facility: String,
     start_time: String,
     stranded: bool,
-    text_es: String,
-    text_en: String,
+    /// What to show, in Spanish.
+    pub text_es: String,
+    /// The same in English.
+    pub text_en: String,
 }
 
 impl Reminder {

@@ -1,0 +1,105 @@
+//! Looks that are answered first and journalled afterwards, so that no ward waits for a majority.
+
+use crate::edge::Edge;
+use crate::limits::{
+    READ_INTERVAL, READINESS_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX,
+};
+use ledger::Command;
+use replica::{Instant, Replica};
+use std::collections::{HashSet, VecDeque};
+use std::hash::{BuildHasher, Hash};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// The looks of one node.
+#[derive(Clone, Default)]
+pub(crate) struct Reads(Arc<Mutex<Kept>>);
+
+#[derive(Default)]
+struct Kept {
+    /// Hashes of who looked at what lately, under a random key.
+    recent: HashSet<u64>,
+    /// The same, oldest first.
+    order: VecDeque<(Instant, u64)>,
+    waiting: VecDeque<Command>,
+    /// How many found no room among those.
+    lost: usize,
+}
+
+impl Reads {
+    fn kept(&self) -> MutexGuard<'_, Kept> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Whether no event of the last minutes stands for this look.
+    pub fn is_new(&self, look: impl Hash, now: Instant) -> bool {
+        let Kept { recent, order, .. } = &mut *self.kept();
+        while let Some(&(at, oldest)) = order.front()
+            && (at + READ_INTERVAL <= now || order.len() >= READS_REMEMBERED_MAX)
+        {
+            order.pop_front();
+            recent.remove(&oldest);
+        }
+        let look = recent.hasher().hash_one(look);
+        let is_new = recent.insert(look);
+        order.extend(is_new.then_some((now, look)));
+        is_new
+    }
+
+    /// Keeps looks until there is a majority.
+    pub fn keep(&self, looks: Vec<Command>) {
+        let mut kept = self.kept();
+        let room = READS_WAITING_MAX - kept.waiting.len();
+        kept.lost += looks.len().saturating_sub(room);
+        kept.waiting.extend(looks.into_iter().take(room));
+    }
+
+    /// Proposes looks, and keeps them unless they were surely agreed on: better twice than never.
+    pub async fn record(&self, replica: &Replica, looks: Vec<Command>, until: Instant) -> bool {
+        let agreed = replica.propose(looks.clone(), until).await.is_ok();
+        if !agreed {
+            self.keep(looks);
+        }
+        agreed
+    }
+
+    fn oldest(&self) -> Option<Vec<Command>> {
+        let mut kept = self.kept();
+        if let lost @ 1.. = std::mem::take(&mut kept.lost) {
+            tracing::warn!(lost, "too many reads waited for a majority; some are not journalled");
+        }
+        let count = kept.waiting.len().min(READS_PER_STEP);
+        (count > 0).then(|| kept.waiting.drain(..count).collect())
+    }
+}
+
+/// Journals what waits, whenever there is a majority.
+pub(crate) async fn run(edge: Arc<Edge>) {
+    let until = || Instant::now() + edge.settings.deadline_default;
+    loop {
+        tokio::time::sleep(READINESS_INTERVAL).await;
+        while edge.is_ready()
+            && let Some(looks) = edge.reads.oldest()
+        {
+            if !edge.reads.record(&edge.replica, looks, until()).await {
+                break;
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::Act;
+
+    #[test]
+    fn a_look_counts_again_after_a_while_and_few_wait() {
+        let (reads, now) = (Reads::default(), Instant::now());
+        let looks = [(1, 0), (1, 1), (2, 1), (1, 2), (2, 2)];
+        let new = looks.map(|(look, halves)| reads.is_new(look, now + READ_INTERVAL / 2 * halves));
+        assert_eq!(new, [true, false, true, true, false]);
+        reads.keep(vec![Command::natural(Act::Tick); READS_WAITING_MAX + 3]);
+        assert_eq!(reads.kept().lost, 3);
+        assert_eq!(std::iter::from_fn(|| reads.oldest()).flatten().count(), READS_WAITING_MAX);
+    }
+}

@@ -1,0 +1,72 @@
+//! Reads that nobody waits for are journalled too: a facility's own, and those without a majority.
+
+use crate::callers::HOSPITAL;
+use crate::people::{curp, keys, register};
+use crate::rights::{by, seen};
+use crate::schedules::soon;
+use crate::world::{World, book, ward};
+use futures::TryStreamExt;
+use gateway::Settings;
+use std::time::Duration;
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::event::Happening;
+
+/// Who read the hospital's lists, once the journal has so many.
+pub async fn readers(world: &World, count: usize) -> Vec<u64> {
+    let reader = |event: v1::Event| match event.happening? {
+        Happening::Cluster(read) if read.read_time.is_some() && read.name.ends_with(HOSPITAL) => {
+            Some(event.author?.principal)
+        }
+        _ => None,
+    };
+    soon(async || {
+        let asked = by(&[("x-cupo-author", "auditor:1")], v1::TailEventsRequest::default());
+        let told = AuditServiceClient::new(world.channel(0).await).tail_events(asked).await.ok()?;
+        let told: Vec<_> = told.into_inner().try_collect().await.ok()?;
+        let all: Vec<_> =
+            told.into_iter().flat_map(|part| part.events).filter_map(reader).collect();
+        (all.len() >= count).then_some(all)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_ward_reads_without_a_majority_and_is_journalled_once_when_it_is_back() {
+    let staleness_default = Duration::from_secs(2);
+    let world = World::tuned(3, Settings { staleness_default, ..keys(1) }).await;
+    world.newest_level().await;
+    world.hospital(HOSPITAL, 4).await;
+    world.report(HOSPITAL, 1, 4).await;
+    let ana = world.people().await.register_person(register(&curp("XEXA400413MOCXXXA"))).await;
+    let ana = ana.expect("she is new").into_inner().number;
+    let booking = v1::BookRequest { person: ana.clone(), ..book(&ward(HOSPITAL)) };
+    world.booking().await.book(booking).await.expect("there is room");
+    let list = async |author: &str| {
+        let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
+        let asked = v1::ListBookingsRequest {
+            parent: format!("facilities/{HOSPITAL}"),
+            consistency: Some(v1::Consistency {
+                want: Some(v1::consistency::Want::MaxStaleness(hour)),
+            }),
+            ..Default::default()
+        };
+        let found =
+            world.booking().await.list_bookings(by(&[("x-cupo-author", author)], asked)).await;
+        assert_eq!(found.expect("it is answered").into_inner().commitments.len(), 1);
+    };
+    list("facility:1").await;
+    assert_eq!(readers(&world, 1).await, [1]);
+
+    (1..=3).for_each(|node| world.cut(node));
+    let is_alone = || world.nodes[0].replica.age().is_none_or(|age| age > staleness_default);
+    soon(async || is_alone().then_some(())).await;
+    for author in ["facility:1", "facility:2", "facility:2", "desk:3"] {
+        list(author).await;
+    }
+    (1..=3).for_each(|node| world.mend(node));
+    assert_eq!(readers(&world, 2).await, [1, 2]);
+    let looked = seen(&world, Uuid::from_slice(&ana).expect("16 bytes"), v1::Role::Desk).await;
+    assert_eq!(looked.author.map(|author| author.principal), Some(3));
+}

@@ -1,0 +1,25 @@
+//! Calendars and reads of lists, by their numbers.
+
+use super::message::{choice_messages, choices, messages};
+use ledger::Shown;
+use ledger::acts::{PutCalendar, ReadList};
+use ledger::words::{Calendar, CalendarOwner};
+
+messages! {
+    Calendar { 1 one hash, 2 one author }
+    PutCalendar { 1 one owner, 2 maybe hash }
+    ReadList { 1 one facility, 2 one at }
+}
+
+choices! {
+    CalendarOwner {
+        1 AtService { 1 one service },
+        2 OfPerson { 1 one person },
+    }
+    Shown {
+        1 ListRead { 1 one facility, 2 one at },
+        2 CalendarPut { 1 one owner, 2 maybe calendar },
+    }
+}
+
+choice_messages!(CalendarOwner, Shown);
