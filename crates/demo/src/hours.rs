@@ -96,7 +96,7 @@ pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishS
             request_id: uuid::Uuid::now_v7().to_string(),
             ..Default::default()
         }
-};
+    };
     services.into_iter().map(request).collect()
 }
 

@@ -96,4 +96,6 @@ changing! {
     ReturnReferralRequest,
     SetIntakeRequest,
     EndLoginsRequest,
+    ShareCalendarRequest,
+    EndCalendarRequest,
 }

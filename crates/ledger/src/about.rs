@@ -65,6 +65,7 @@ impl Happening {
             | Self::JustificationOverdue { .. }
             | Self::PolicyPut { .. }
             | Self::HandedOut { .. }
+            | Self::Shown(_)
             | Self::LevelRaised { .. }
             | Self::LoginsEnded { .. }
             | Self::Denied { .. }
@@ -82,6 +83,7 @@ impl Happening {
             | Self::Referral { person, .. } => *person,
             Self::Scheduled(what) => what.person(),
             Self::Represented(one) | Self::RepresentationEnded(one) => Some(one.person),
+            Self::Shown(what) => what.person(),
             Self::Booked { crossing: Some(Crossing { person, .. }), .. }
             | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
             | Self::PersonRegistered { person, .. }

@@ -1,8 +1,8 @@
 //! A search: what is needed, and for whom.
 
 use ledger::words::{
-Booker,    FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId, ServiceKind,
-    Turn,
+    Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId,
+    ServiceKind, Turn,
 };
 use ledger::{Seeker, View};
 use std::fmt::Debug;

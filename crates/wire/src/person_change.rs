@@ -2,7 +2,7 @@
 
 use crate::{person, request, time, v1};
 use ledger::words::{Credential, PersonId};
-use ledger::{Denial, Happening};
+use ledger::{Denial, Happening, Shown};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
@@ -32,6 +32,9 @@ pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
         Happening::Represented(one) => acting(Kind::RepresentativeAdded, one),
         Happening::RepresentationEnded(one) => acting(Kind::RepresentativeRemoved, one),
         Happening::PersonErased { .. } => about(Kind::PersonErased),
+        Happening::Shown(Shown::CalendarPut { calendar, .. }) => {
+            about(calendar.map_or(Kind::CalendarEnded, |_| Kind::CalendarShared))
+        }
         Happening::PersonsMerged { into, .. } => {
             v1::PersonChange { into: bytes(*into), ..about(Kind::PersonsMerged) }
         }

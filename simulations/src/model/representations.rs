@@ -84,7 +84,7 @@ impl Model {
         let known = theirs.first().ok_or(Refusal::NotRepresented)?;
         let (is_legal, ends) = (known.kind != RepresentationKind::Helper, known.until.begins());
         let may = match act {
-            Act::ErasePerson(_) | Act::EndRepresentation(_) => false,
+            Act::ErasePerson(_) | Act::EndRepresentation(_) | Act::PutCalendar(_) => false,
             Act::GrantConsent(act) => is_legal && act.scope.until <= ends,
             Act::AnswerConsentRequest(act) => {
                 is_legal && !matches!(act.answer, Answer::Yes { until } if until > ends)

@@ -230,6 +230,10 @@ const ACTS: &[(&str, &[&str])] = &[
     ),
     ("RaiseLevel", &["Plain RoleMissing"]),
     ("EndLogins", &["Plain RoleMissing UpgradeUnfinished"]),
+    (
+        "PutCalendar",
+        &["Plain RoleMissing UpgradeUnfinished UnknownService UnknownPerson PersonErased"],
+    ),
     ("AttachEnvelope", &["Plain PersonMissing WrongEnvelopeKey", BOOKED, LAW]),
     (
         "ReleaseEnvelope",

@@ -298,6 +298,8 @@ words! {
         RepresentativeRemoved:
             "representative_removed", "representante retirado" | "representative removed";
         PersonErased: "person_erased", "persona borrada" | "person erased";
+        CalendarShared: "calendar_shared", "calendario compartido" | "calendar shared";
+        CalendarEnded: "calendar_ended", "calendario retirado" | "calendar ended";
         PersonsMerged: "persons_merged", "personas unidas" | "persons merged";
         AffiliationChanged: "affiliation_changed", "afiliación" | "affiliation changed";
         CredentialChanged: "credential_changed", "credencial" | "credential changed";

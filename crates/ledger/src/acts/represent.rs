@@ -77,7 +77,8 @@ impl Step<'_> {
         let known = |person| people.representation(person, representative, today);
         let known = self.presence.person.0.and_then(known).ok_or(Refusal::NotRepresented)?;
         let binds_until = match act {
-            Act::ErasePerson(_) | Act::EndRepresentation(_) => Moment::MAX,
+            // The address of a calendar would outlast the representation.
+            Act::ErasePerson(_) | Act::EndRepresentation(_) | Act::PutCalendar(_) => Moment::MAX,
             Act::GrantConsent(act) => act.scope.until,
             Act::AnswerConsentRequest(AnswerConsentRequest {
                 answer: Answer::Yes { until },

@@ -36,6 +36,8 @@ impl FeatureLevel {
     /// The one from which clinics keep quotas, overbook, book at the counter until a session ends,
     /// exchange appointments, and say how a teleconsultation is held.
     pub const QUOTAS: Self = Self(6);
+    /// The one from which calendars are shared, and reads of a facility's lists are journalled.
+    pub const SHOWING: Self = Self(6);
     /// The highest one that this program knows. It grows by one with the first act, field or rule
     /// that comes after a release.
     pub const NEWEST: Self = Self(6);

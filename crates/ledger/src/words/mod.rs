@@ -5,6 +5,7 @@ mod agenda;
 mod attendance;
 mod author;
 mod basis;
+mod calendar;
 mod clues;
 mod commitment;
 mod consent;
@@ -45,6 +46,7 @@ pub use agenda::{Agenda, AgendaShape, Dropped, SlotList};
 pub use attendance::Attendance;
 pub use author::{Author, Presence, Role, Roles};
 pub use basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
+pub use calendar::{Calendar, CalendarOwner};
 pub use clues::{Clues, CluesError};
 pub use commitment::{Commitment, Ending, Joint, Place, Rare, Status};
 pub use consent::{

@@ -34,7 +34,7 @@ catalogue! {
 }
 
 /// Pages about the visitor's own login. Another's credential would let them sign in as the other.
-const OWN: [&str; 5] = ["credential", "code.png", "family", "dismiss", "whom"];
+const OWN: [&str; 6] = ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
 /// Makes a visit one for whom its path names; says whether its page can be for another.
 pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {

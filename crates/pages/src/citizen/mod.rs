@@ -46,6 +46,8 @@ routes! {
     POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
+    GET "subscription" => crate::subscription::page;
+    POST "subscription" => crate::subscription::change;
     POST "decide" => appointment::decide;
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;
@@ -87,6 +89,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
     let (is_own, others) = (visit.acting.is_none(), family::links(visit, ""));
     let mut more = vec![
         (visit.say(waiting::Text::Own), "waiting"),
+        (visit.say(crate::subscription::Text::Title), "subscription"),
         (visit.say(credential::Text::Title), "credential"),
         (visit.say(family::Text::Title), "family"),
         (visit.say(permissions::Text::Title), "permissions"),

@@ -4,8 +4,8 @@
 mod case;
 mod kept;
 pub mod referral;
-mod several;
 mod representatives;
+mod several;
 
 use crate::booking::{self, Booking};
 use crate::cases::Case;

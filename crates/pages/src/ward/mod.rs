@@ -46,6 +46,8 @@ routes! {
     GET "exchange" => appointments::ask_to_exchange;
     POST "exchange" => appointments::exchange;
     GET "services" => schedule::services;
+    GET "subscription" => crate::subscription::page;
+    POST "subscription" => crate::subscription::change;
     GET "schedule" => schedule::page;
     POST "schedule" => schedule::change;
     POST "move" => schedule::transfer;

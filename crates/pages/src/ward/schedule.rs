@@ -154,6 +154,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         (forms::counted(visit.say(Text::Exceptions), exceptions))
         (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))
         @if !hours.shifts.is_empty() { (settings(visit, &hours, &here)) }
+        p { a href=(named.to("subscription")) { (visit.say(crate::subscription::Text::Title)) } }
     };
     visit.page(&visit.kind(places::kind_at(&here, &hours.service)), body)
 }

@@ -200,6 +200,8 @@ pub struct Commitment {
     pub attending_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "30")]
     pub referral: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "26")]
+    pub modality: i32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Grant {
@@ -213,6 +215,38 @@ pub struct Grant {
     pub place: ::prost::alloc::string::String,
     #[prost(uint64, tag = "5")]
     pub place_number: u64,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Modality {
+    Unspecified = 0,
+    Video = 1,
+    Telephone = 2,
+    InPerson = 3,
+}
+impl Modality {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "MODALITY_UNSPECIFIED",
+            Self::Video => "MODALITY_VIDEO",
+            Self::Telephone => "MODALITY_TELEPHONE",
+            Self::InPerson => "MODALITY_IN_PERSON",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "MODALITY_UNSPECIFIED" => Some(Self::Unspecified),
+            "MODALITY_VIDEO" => Some(Self::Video),
+            "MODALITY_TELEPHONE" => Some(Self::Telephone),
+            "MODALITY_IN_PERSON" => Some(Self::InPerson),
+            _ => None,
+        }
+    }
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -852,6 +886,9 @@ pub enum ErrorReason {
     NoSchedule = 69,
     NotWaiting = 70,
     SeriesBroken = 71,
+    OtherQuota = 72,
+    NotExchangeable = 73,
+    NotRemote = 74,
     UnknownCommitment = 80,
     Forgotten = 81,
     NotYours = 82,
@@ -962,6 +999,7 @@ pub enum ErrorReason {
     SignInSilent = 258,
     AccountUnverified = 259,
     TooManyPlaces = 260,
+    UnknownCalendar = 261,
 }
 impl ErrorReason {
     /// String value of the enum field names used in the ProtoBuf definition.
@@ -1011,6 +1049,9 @@ impl ErrorReason {
             Self::NoSchedule => "ERROR_REASON_NO_SCHEDULE",
             Self::NotWaiting => "ERROR_REASON_NOT_WAITING",
             Self::SeriesBroken => "ERROR_REASON_SERIES_BROKEN",
+            Self::OtherQuota => "ERROR_REASON_OTHER_QUOTA",
+            Self::NotExchangeable => "ERROR_REASON_NOT_EXCHANGEABLE",
+            Self::NotRemote => "ERROR_REASON_NOT_REMOTE",
             Self::UnknownCommitment => "ERROR_REASON_UNKNOWN_COMMITMENT",
             Self::Forgotten => "ERROR_REASON_FORGOTTEN",
             Self::NotYours => "ERROR_REASON_NOT_YOURS",
@@ -1121,6 +1162,7 @@ impl ErrorReason {
             Self::SignInSilent => "ERROR_REASON_SIGN_IN_SILENT",
             Self::AccountUnverified => "ERROR_REASON_ACCOUNT_UNVERIFIED",
             Self::TooManyPlaces => "ERROR_REASON_TOO_MANY_PLACES",
+            Self::UnknownCalendar => "ERROR_REASON_UNKNOWN_CALENDAR",
         }
     }
     /// Creates an enum from field names used in the ProtoBuf definition.
@@ -1167,6 +1209,9 @@ impl ErrorReason {
             "ERROR_REASON_NO_SCHEDULE" => Some(Self::NoSchedule),
             "ERROR_REASON_NOT_WAITING" => Some(Self::NotWaiting),
             "ERROR_REASON_SERIES_BROKEN" => Some(Self::SeriesBroken),
+            "ERROR_REASON_OTHER_QUOTA" => Some(Self::OtherQuota),
+            "ERROR_REASON_NOT_EXCHANGEABLE" => Some(Self::NotExchangeable),
+            "ERROR_REASON_NOT_REMOTE" => Some(Self::NotRemote),
             "ERROR_REASON_UNKNOWN_COMMITMENT" => Some(Self::UnknownCommitment),
             "ERROR_REASON_FORGOTTEN" => Some(Self::Forgotten),
             "ERROR_REASON_NOT_YOURS" => Some(Self::NotYours),
@@ -1277,6 +1322,7 @@ impl ErrorReason {
             "ERROR_REASON_SIGN_IN_SILENT" => Some(Self::SignInSilent),
             "ERROR_REASON_ACCOUNT_UNVERIFIED" => Some(Self::AccountUnverified),
             "ERROR_REASON_TOO_MANY_PLACES" => Some(Self::TooManyPlaces),
+            "ERROR_REASON_UNKNOWN_CALENDAR" => Some(Self::UnknownCalendar),
             _ => None,
         }
     }
@@ -1335,6 +1381,8 @@ pub struct ChangeResponse {
     pub stranded: ::prost::alloc::vec::Vec<Commitment>,
     #[prost(string, repeated, tag = "3")]
     pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "4")]
+    pub exchanged: ::prost::alloc::vec::Vec<Commitment>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct ImportFacilitiesRequest {
@@ -3151,6 +3199,8 @@ pub struct GetSignInPageResponse {
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SignInRequest {
+    #[prost(string, tag = "40")]
+    pub dpop_jkt: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -3221,6 +3271,68 @@ pub struct EndLoginsRequest {
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShareCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShareCalendarResponse {
+    #[prost(string, tag = "1")]
+    pub path: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub secret: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct EndCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bytes = "bytes", tag = "2")]
+    pub person: ::prost::bytes::Bytes,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetCalendarRequest {
+    #[prost(string, tag = "1")]
+    pub secret: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetCalendarResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub entries: ::prost::alloc::vec::Vec<CalendarEntry>,
+    #[prost(bool, tag = "2")]
+    pub personal: bool,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CalendarEntry {
+    #[prost(uint64, tag = "1")]
+    pub id: u64,
+    #[prost(message, optional, tag = "2")]
+    pub grant_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(bool, tag = "5")]
+    pub stranded: bool,
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -3438,6 +3550,75 @@ pub mod access_service_client {
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndLogins"));
             self.inner.unary(req, path, codec).await
         }
+        pub async fn share_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ShareCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ShareCalendarResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/ShareCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "ShareCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn end_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::EndCalendarRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/EndCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "EndCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn get_calendar(
+            &mut self,
+            request: impl tonic::IntoRequest<super::GetCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetCalendarResponse>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.AccessService/GetCalendar",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCalendar"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -3475,6 +3656,24 @@ pub mod access_service_server {
             &self,
             request: tonic::Request<super::EndLoginsRequest>,
         ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn share_calendar(
+            &self,
+            request: tonic::Request<super::ShareCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::ShareCalendarResponse>,
+            tonic::Status,
+        >;
+        async fn end_calendar(
+            &self,
+            request: tonic::Request<super::EndCalendarRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn get_calendar(
+            &self,
+            request: tonic::Request<super::GetCalendarRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::GetCalendarResponse>,
+            tonic::Status,
+        >;
     }
     #[derive(Debug)]
     pub struct AccessServiceServer<T> {
@@ -3733,6 +3932,141 @@ pub mod access_service_server {
                     };
                     Box::pin(fut)
                 }
+                "/cupo.v1.AccessService/ShareCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct ShareCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::ShareCalendarRequest>
+                    for ShareCalendarSvc<T> {
+                        type Response = super::ShareCalendarResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ShareCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::share_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ShareCalendarSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccessService/EndCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct EndCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::EndCalendarRequest>
+                    for EndCalendarSvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::EndCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::end_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = EndCalendarSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.AccessService/GetCalendar" => {
+                    #[allow(non_camel_case_types)]
+                    struct GetCalendarSvc<T: AccessService>(pub Arc<T>);
+                    impl<
+                        T: AccessService,
+                    > tonic::server::UnaryService<super::GetCalendarRequest>
+                    for GetCalendarSvc<T> {
+                        type Response = super::GetCalendarResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::GetCalendarRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as AccessService>::get_calendar(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = GetCalendarSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
                 _ => {
                     Box::pin(async move {
                         let mut response = http::Response::new(
@@ -3812,6 +4146,8 @@ pub struct Slot {
     pub blocked: bool,
     #[prost(string, tag = "10")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(enumeration = "Quota", tag = "11")]
+    pub quota: i32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Hours {
@@ -3834,6 +4170,44 @@ pub struct FreeDay {
     pub start_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "5")]
     pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Quota {
+    Unspecified = 0,
+    WalkIn = 1,
+    Desk = 2,
+    App = 3,
+    FirstVisit = 4,
+    FollowUp = 5,
+}
+impl Quota {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "QUOTA_UNSPECIFIED",
+            Self::WalkIn => "QUOTA_WALK_IN",
+            Self::Desk => "QUOTA_DESK",
+            Self::App => "QUOTA_APP",
+            Self::FirstVisit => "QUOTA_FIRST_VISIT",
+            Self::FollowUp => "QUOTA_FOLLOW_UP",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "QUOTA_UNSPECIFIED" => Some(Self::Unspecified),
+            "QUOTA_WALK_IN" => Some(Self::WalkIn),
+            "QUOTA_DESK" => Some(Self::Desk),
+            "QUOTA_APP" => Some(Self::App),
+            "QUOTA_FIRST_VISIT" => Some(Self::FirstVisit),
+            "QUOTA_FOLLOW_UP" => Some(Self::FollowUp),
+            _ => None,
+        }
+    }
 }
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
@@ -3993,6 +4367,34 @@ pub struct Visit {
     pub start_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "2")]
     pub booking: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Teleconsultation {
+    #[prost(message, repeated, tag = "1")]
+    pub sides: ::prost::alloc::vec::Vec<Slot>,
+    #[prost(message, optional, tag = "2")]
+    pub open_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub close_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "4")]
+    pub video_link: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub telephone: ::prost::alloc::string::String,
+    #[prost(bool, tag = "6")]
+    pub has_contact: bool,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct SetModalityRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "2")]
+    pub modality: i32,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Findings {
@@ -4529,6 +4931,8 @@ pub struct Candidate {
     pub basis: i32,
     #[prost(message, repeated, tag = "18")]
     pub days: ::prost::alloc::vec::Vec<FreeDay>,
+    #[prost(enumeration = "Quota", tag = "19")]
+    pub quota: i32,
     #[prost(message, repeated, tag = "30")]
     pub same_day: ::prost::alloc::vec::Vec<Candidate>,
 }
@@ -4734,6 +5138,8 @@ pub struct Referral {
     pub waits_for: ::prost::alloc::string::String,
     #[prost(string, tag = "29")]
     pub time_zone: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "40")]
+    pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Offer {
@@ -5348,6 +5754,10 @@ pub struct ClusterChange {
     pub jurisdiction: ::prost::alloc::string::String,
     #[prost(message, optional, tag = "6")]
     pub logins_of: ::core::option::Option<Author>,
+    #[prost(string, tag = "7")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "8")]
+    pub read_time: ::core::option::Option<::prost_types::Timestamp>,
 }
 /// Nested message and enum types in `ClusterChange`.
 pub mod cluster_change {
@@ -5371,6 +5781,9 @@ pub mod cluster_change {
         SnapshotCopied = 4,
         Watched = 5,
         LoginsEnded = 6,
+        ListRead = 7,
+        CalendarShared = 8,
+        CalendarEnded = 9,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5386,6 +5799,9 @@ pub mod cluster_change {
                 Self::SnapshotCopied => "KIND_SNAPSHOT_COPIED",
                 Self::Watched => "KIND_WATCHED",
                 Self::LoginsEnded => "KIND_LOGINS_ENDED",
+                Self::ListRead => "KIND_LIST_READ",
+                Self::CalendarShared => "KIND_CALENDAR_SHARED",
+                Self::CalendarEnded => "KIND_CALENDAR_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5398,6 +5814,9 @@ pub mod cluster_change {
                 "KIND_SNAPSHOT_COPIED" => Some(Self::SnapshotCopied),
                 "KIND_WATCHED" => Some(Self::Watched),
                 "KIND_LOGINS_ENDED" => Some(Self::LoginsEnded),
+                "KIND_LIST_READ" => Some(Self::ListRead),
+                "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
+                "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
                 _ => None,
             }
         }
@@ -5592,6 +6011,8 @@ pub mod agenda_change {
         ScheduleRolled = 6,
         WaitingJoined = 7,
         WaitingLeft = 8,
+        QuotasSet = 9,
+        KeptClosed = 10,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5609,6 +6030,8 @@ pub mod agenda_change {
                 Self::ScheduleRolled => "KIND_SCHEDULE_ROLLED",
                 Self::WaitingJoined => "KIND_WAITING_JOINED",
                 Self::WaitingLeft => "KIND_WAITING_LEFT",
+                Self::QuotasSet => "KIND_QUOTAS_SET",
+                Self::KeptClosed => "KIND_KEPT_CLOSED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5623,6 +6046,8 @@ pub mod agenda_change {
                 "KIND_SCHEDULE_ROLLED" => Some(Self::ScheduleRolled),
                 "KIND_WAITING_JOINED" => Some(Self::WaitingJoined),
                 "KIND_WAITING_LEFT" => Some(Self::WaitingLeft),
+                "KIND_QUOTAS_SET" => Some(Self::QuotasSet),
+                "KIND_KEPT_CLOSED" => Some(Self::KeptClosed),
                 _ => None,
             }
         }
@@ -5662,6 +6087,8 @@ pub struct CommitmentChange {
     pub joint_count: u32,
     #[prost(string, tag = "16")]
     pub reason: ::prost::alloc::string::String,
+    #[prost(enumeration = "Modality", tag = "17")]
+    pub modality: i32,
 }
 /// Nested message and enum types in `CommitmentChange`.
 pub mod commitment_change {
@@ -5690,6 +6117,7 @@ pub mod commitment_change {
         Exchanged = 9,
         Attending = 10,
         Offered = 11,
+        ModalitySet = 12,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5710,6 +6138,7 @@ pub mod commitment_change {
                 Self::Exchanged => "KIND_EXCHANGED",
                 Self::Attending => "KIND_ATTENDING",
                 Self::Offered => "KIND_OFFERED",
+                Self::ModalitySet => "KIND_MODALITY_SET",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5727,6 +6156,7 @@ pub mod commitment_change {
                 "KIND_EXCHANGED" => Some(Self::Exchanged),
                 "KIND_ATTENDING" => Some(Self::Attending),
                 "KIND_OFFERED" => Some(Self::Offered),
+                "KIND_MODALITY_SET" => Some(Self::ModalitySet),
                 _ => None,
             }
         }
@@ -5820,6 +6250,8 @@ pub mod person_change {
         PersonLives = 29,
         RepresentativeAdded = 30,
         RepresentativeRemoved = 31,
+        CalendarShared = 40,
+        CalendarEnded = 41,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -5860,6 +6292,8 @@ pub mod person_change {
                 Self::PersonLives => "KIND_PERSON_LIVES",
                 Self::RepresentativeAdded => "KIND_REPRESENTATIVE_ADDED",
                 Self::RepresentativeRemoved => "KIND_REPRESENTATIVE_REMOVED",
+                Self::CalendarShared => "KIND_CALENDAR_SHARED",
+                Self::CalendarEnded => "KIND_CALENDAR_ENDED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -5897,6 +6331,8 @@ pub mod person_change {
                 "KIND_PERSON_LIVES" => Some(Self::PersonLives),
                 "KIND_REPRESENTATIVE_ADDED" => Some(Self::RepresentativeAdded),
                 "KIND_REPRESENTATIVE_REMOVED" => Some(Self::RepresentativeRemoved),
+                "KIND_CALENDAR_SHARED" => Some(Self::CalendarShared),
+                "KIND_CALENDAR_ENDED" => Some(Self::CalendarEnded),
                 _ => None,
             }
         }
@@ -7007,12 +7443,14 @@ pub struct GetBookingRequest {
     #[prost(message, optional, tag = "2")]
     pub consistency: ::core::option::Option<Consistency>,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct GetBookingResponse {
     #[prost(message, optional, tag = "1")]
     pub commitment: ::core::option::Option<Commitment>,
     #[prost(uint64, tag = "2")]
     pub revision: u64,
+    #[prost(message, optional, tag = "3")]
+    pub teleconsultation: ::core::option::Option<Teleconsultation>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct GetStrandedBookingsRequest {
@@ -7534,6 +7972,27 @@ pub mod booking_service_client {
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmAttendance"));
+            self.inner.unary(req, path, codec).await
+        }
+        pub async fn set_modality(
+            &mut self,
+            request: impl tonic::IntoRequest<super::SetModalityRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/cupo.v1.BookingService/SetModality",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("cupo.v1.BookingService", "SetModality"));
             self.inner.unary(req, path, codec).await
         }
         pub async fn join_waiting_list(
@@ -8060,6 +8519,10 @@ pub mod booking_service_server {
         async fn confirm_attendance(
             &self,
             request: tonic::Request<super::ConfirmAttendanceRequest>,
+        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        async fn set_modality(
+            &self,
+            request: tonic::Request<super::SetModalityRequest>,
         ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
         async fn join_waiting_list(
             &self,
@@ -8597,6 +9060,51 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmAttendanceSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/cupo.v1.BookingService/SetModality" => {
+                    #[allow(non_camel_case_types)]
+                    struct SetModalitySvc<T: BookingService>(pub Arc<T>);
+                    impl<
+                        T: BookingService,
+                    > tonic::server::UnaryService<super::SetModalityRequest>
+                    for SetModalitySvc<T> {
+                        type Response = super::ChangeResponse;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::SetModalityRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as BookingService>::set_modality(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SetModalitySvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -9642,6 +10150,21 @@ pub struct Shift {
     pub last_date: ::prost::alloc::string::String,
     #[prost(bool, tag = "11")]
     pub on_holidays: bool,
+    #[prost(message, optional, tag = "12")]
+    pub quotas: ::core::option::Option<Quotas>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Quotas {
+    #[prost(uint32, tag = "1")]
+    pub walk_in: u32,
+    #[prost(uint32, tag = "2")]
+    pub desk: u32,
+    #[prost(uint32, tag = "3")]
+    pub app: u32,
+    #[prost(uint32, tag = "4")]
+    pub first_visit: u32,
+    #[prost(uint32, tag = "5")]
+    pub follow_up: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ScheduleException {
@@ -9691,6 +10214,18 @@ pub struct Schedule {
     pub outdated: bool,
     #[prost(message, repeated, tag = "11")]
     pub holidays: ::prost::alloc::vec::Vec<Holiday>,
+    #[prost(uint32, tag = "12")]
+    pub overbooking_max_percent: u32,
+    #[prost(uint32, tag = "13")]
+    pub overbooking_percent: u32,
+    #[prost(uint32, tag = "14")]
+    pub fulfilled: u32,
+    #[prost(uint32, tag = "15")]
+    pub no_shows: u32,
+    #[prost(bool, tag = "16")]
+    pub has_video_link: bool,
+    #[prost(bool, tag = "17")]
+    pub has_telephone: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PublishScheduleRequest {
@@ -9702,6 +10237,12 @@ pub struct PublishScheduleRequest {
     pub horizon_days: ::core::option::Option<u32>,
     #[prost(uint32, optional, tag = "4")]
     pub release_minute: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "5")]
+    pub overbooking_max_percent: ::core::option::Option<u32>,
+    #[prost(string, optional, tag = "6")]
+    pub video_link: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "7")]
+    pub telephone: ::core::option::Option<::prost::alloc::string::String>,
     #[prost(bool, tag = "11")]
     pub preview: bool,
     #[prost(bool, tag = "12")]
@@ -16187,6 +16728,8 @@ pub struct ReferralChangeResponse {
     pub suggestion: ::core::option::Option<Suggestion>,
     #[prost(string, repeated, tag = "8")]
     pub others: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(string, repeated, tag = "40")]
+    pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CreateReferralRequest {
