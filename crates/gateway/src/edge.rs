@@ -1,7 +1,6 @@
 //! What all services share: the way of one request down to agreement and back.
 
 use crate::admission::{Admission, Call, Shares, Waited, Who};
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::map::Map;
 use crate::reads::Reads;
@@ -18,6 +17,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::sync::watch;
 use tonic::{Request, Status};
+use wire::Changing;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, request, time, v1};
 

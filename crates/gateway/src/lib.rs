@@ -14,7 +14,6 @@
 
 mod admission;
 mod changes;
-mod changing;
 mod clinics;
 mod complaint;
 mod connections;

@@ -24,6 +24,7 @@ fn generate(into: &Path) {
     };
     let public = commented(&compile(&public));
     std::fs::write(into.join("cupo.v1.bin"), &public).expect("the folder can be written");
+    std::fs::write(into.join("changing.rs"), changing(&public)).expect("the folder can be written");
     // The peers' messages are no part of what reflection shows.
     let peers = compile(&[root.join("cupo/internal/v1/peer.proto")]);
     for bytes in [public, peers] {
@@ -36,6 +37,35 @@ fn generate(into: &Path) {
         let messages = messages.emit_rerun_if_changed(false).out_dir(into);
         messages.compile_fds(set).expect("descriptors make code");
     }
+    let code = std::fs::read_to_string(into.join("cupo.v1.rs")).expect("it was just written");
+    std::fs::write(into.join("cupo.v1.rs"), as_bytes(&code)).expect("the folder can be written");
+}
+
+/// The same code, whose unary calls go through `unary.rs`.
+fn as_bytes(code: &str) -> String {
+    const CODEC: &str = "tonic_prost::ProstCodec::default()";
+    const CLIENT: &str = "crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), \
+                          path, codec).await?)";
+    let mut parts = code.split(CODEC);
+    let mut made = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let raw = part
+            .replace("grpc.unary(method,", "grpc.unary(crate::unary::method(method),")
+            .replace("self.inner.unary(req, path, codec).await", CLIENT);
+        made += if raw == part { CODEC } else { "crate::unary::Raw" };
+        made += &raw;
+    }
+    made
+}
+
+/// The list of requests that change something.
+fn changing(set: &[u8]) -> String {
+    let pool = DescriptorPool::decode(set).expect("it was just compiled");
+    let fields = ["request_id", "author", "policy_version"];
+    let all = pool.all_messages();
+    let all = all.filter(|one| fields.iter().all(|name| one.get_field_by_name(name).is_some()));
+    let names: String = all.map(|one| format!("    {},\n", one.name())).collect();
+    format!("// This file is @generated from proto/.\nchanging! {{\n{names}}}\n")
 }
 
 /// The same descriptors with comments alone: reflection shows them; where each name stands nobody
@@ -65,7 +95,7 @@ fn generated_code_is_what_the_messages_say() {
     }
     let made = tempfile::tempdir().expect("there is room for a folder");
     generate(made.path());
-    for name in ["cupo.v1.rs", "cupo.internal.v1.rs", "cupo.v1.bin"] {
+    for name in ["cupo.v1.rs", "cupo.internal.v1.rs", "cupo.v1.bin", "changing.rs"] {
         let read = |folder: &Path| std::fs::read(folder.join(name)).unwrap_or_default();
         assert!(
             read(made.path()) == read(&kept),

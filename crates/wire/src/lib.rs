@@ -14,6 +14,7 @@ pub mod booking;
 pub mod bulk;
 pub mod capacity;
 pub mod catalogue;
+mod changing;
 pub mod commitment;
 #[cfg(test)]
 mod conversion_test;
@@ -48,7 +49,9 @@ pub mod request;
 pub mod schedule;
 pub mod service;
 pub mod time;
+mod unary;
 
+pub use changing::Changing;
 pub use input::{FieldError, InputError, Problem};
 pub use limits::DEADLINE_MAX;
 

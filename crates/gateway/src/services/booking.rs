@@ -2,7 +2,6 @@
 
 use super::{appointments, bookings_list, envelopes, history, stranded, teleconsultations};
 use crate::admission::Call;
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::edge::{Changed, Edge};
 use crate::streams;
@@ -16,6 +15,7 @@ use ledger::{Act, Done, Granted, Refusal, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
+use wire::Changing;
 use wire::v1::ErrorReason;
 use wire::{FieldError, booking, commitment, names, outcome, place, request, time, v1};
 

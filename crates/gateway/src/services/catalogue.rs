@@ -2,7 +2,6 @@
 
 use super::envelopes;
 use crate::admission::Call;
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::limits::{IMPORT_ROWS_MAX, PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
@@ -20,6 +19,7 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
+use wire::Changing;
 use wire::{FieldError, Problem, catalogue, names, outcome, request, v1};
 
 /// The catalogue's service.

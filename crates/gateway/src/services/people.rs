@@ -3,7 +3,6 @@
 use super::catalogue::next_page;
 use super::{representatives, verify};
 use crate::admission::Call;
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::disclosure::Looker;
 use crate::edge::{Changed, Edge};
@@ -21,6 +20,7 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::change_credential_request::Change;
 use v1::people_service_server::PeopleService;
+use wire::Changing;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, person, request, time, v1};
 

@@ -2,7 +2,6 @@
 
 use super::{referral_history, referrals_list};
 use crate::admission::Call;
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::edge::{Changed, Edge};
 use crate::explain;
@@ -14,6 +13,7 @@ use replica::Consistency;
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::referral_service_server::ReferralService;
+use wire::Changing;
 use wire::v1::ErrorReason;
 use wire::{
     FieldError, InputError, Problem, findings, names, referral, referral_message, request, v1,

@@ -1,7 +1,6 @@
 //! A clinic's hours: local times become moments here, and a change is tried before it is proposed.
 
 use crate::admission::Call;
-use crate::changing::Changing;
 use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::limits::AFFECTED_MAX;
@@ -18,6 +17,7 @@ use ledger::{Act, Refusal, View};
 use replica::Consistency;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use wire::Changing;
 use wire::{FieldError, Problem, commitment, names, request, schedule, time, v1};
 
 /// What every change of hours says.

@@ -74,17 +74,14 @@ mod roll_schedule;
 mod set_intake;
 mod set_modality;
 mod shred_envelope;
+pub(crate) mod table;
 mod tell;
 mod transfer;
 mod triage_referral;
 mod unlink_person;
 mod withdraw_agenda;
 
-use crate::command::Act;
-use crate::outcome::Done;
-use crate::refusal::Refusal;
-use crate::state::Step;
-
+pub use crate::words::Representation as Represent;
 pub use acknowledge::Acknowledge;
 pub use advance_referral::{AdvanceReferral, Progress};
 pub use answer_consent_request::{Answer, AnswerConsentRequest};
@@ -161,33 +158,3 @@ pub use transfer::Transfer;
 pub use triage_referral::TriageReferral;
 pub use unlink_person::UnlinkPerson;
 pub use withdraw_agenda::WithdrawAgenda;
-
-/// Makes the match over all acts. One that is left out does not compile.
-macro_rules! applied {
-    ($($act:ident)*) => {
-        impl Act {
-            /// Asks the act: its checks, then its writes.
-            pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-                match self {
-                    Self::Tick => Ok(Done::Plain),
-                    $(Self::$act(act) => act.apply(step),)*
-                }
-            }
-        }
-    };
-}
-
-applied! {
-    PutInstitution PutFacility CloseFacility MergeFacility CloseService ReopenFacility ReopenService
-    ConfirmCapacity Report Heartbeat Acknowledge CountBeds PublishAgenda BlockSlots WithdrawAgenda
-    Hold Confirm Release Extend Cancel Arrive Discharge Fulfil NoShow Transfer Dispute Correct
-    Exchange RegisterPerson LinkPerson UnlinkPerson RecordDeath MergePersons ErasePerson
-    Represent EndRepresentation
-    FeedAffiliations ChangeCredential GrantConsent RevokeConsent AnswerConsentRequest DecideBooking
-    ReviewBooking EnterOrder CountersignOrder EndOrder Justify PutPolicy RaiseLevel EndLogins
-    AttachEnvelope ReleaseEnvelope ShredEnvelope Disclose HandOut Tell SetIntake PublishEnvelopeKey
-    ReadList PutCalendar
-    RequestReferral TriageReferral MakeOffers AnswerOffer AdvanceReferral CloseReferral
-    ReturnReferral
-    PutSchedule RollSchedule Attend JoinWaiting LeaveWaiting OfferPlace BookSeries SetModality
-}

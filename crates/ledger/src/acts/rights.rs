@@ -1,4 +1,4 @@
-//! Who may ask for what: every act with its roles. An act without a row does not compile.
+//! Who may ask for what: the roles that the table of acts names, and the exceptions.
 //!
 //! What somebody must be to whom or what they touch is asked where that is looked up, in
 //! `state/commitments.rs` and `state/belonging.rs`: whose a booking is, whose word counts.
@@ -7,58 +7,24 @@ use super::Progress;
 use crate::command::Act;
 use crate::words::{CalendarOwner, FeatureLevel, Role, Roles};
 
-const OPERATORS: Roles = Roles::of(&[Role::Operator]);
+pub(super) const OPERATORS: Roles = Roles::of(&[Role::Operator]);
 /// Those who answer for the register, and those who look after them.
-const REGISTER: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
+pub(super) const REGISTER: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
+pub(super) const FACILITY: Roles = Roles::of(&[Role::Facility]);
 /// Those who answer for a facility's own.
-const FACILITIES: Roles = Roles::of(&[Role::Facility, Role::Operator]);
+pub(super) const FACILITIES: Roles = Roles::of(&[Role::Facility, Role::Operator]);
 /// Those who seek places for others, and the cluster itself.
-const SEEKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_nobody();
+pub(super) const SEEKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_nobody();
 /// Those who serve patients, and those who answer for the register.
-const STAFF: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Operator]);
+pub(super) const STAFF: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Operator]);
 /// The same, and patients themselves.
-const PATIENTS: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
+pub(super) const PATIENTS: Roles =
+    Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
 /// Whoever says who they are.
-const NAMED: Roles =
+pub(super) const NAMED: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
-const ANYBODY: Roles = Roles::ANYBODY;
-
-/// Makes the table: each act once.
-macro_rules! table {
-    ($($roles:expr => $($act:ident)+;)*) => {
-        const fn usual(act: &Act) -> Roles {
-            match act {
-                Act::Tick => ANYBODY,
-                $($(Act::$act(_))|+ => $roles,)*
-            }
-        }
-    };
-}
-
-table! {
-    OPERATORS => PutPolicy RaiseLevel;
-    REGISTER => HandOut;
-    PATIENTS => PutCalendar;
-    Roles::of(&[Role::Facility]) => ReleaseEnvelope;
-    FACILITIES => SetIntake PublishEnvelopeKey AnswerOffer;
-    SEEKERS => ReviewBooking MakeOffers;
-    STAFF => TriageReferral ReturnReferral Correct RecordDeath Represent;
-    PATIENTS => RequestReferral AdvanceReferral CloseReferral EndRepresentation;
-    PATIENTS => GrantConsent RevokeConsent AnswerConsentRequest DecideBooking;
-    NAMED => Justify EndLogins;
-    // Policy names the officers; of a look the law judges before anybody's role does.
-    ANYBODY => EnterOrder CountersignOrder EndOrder Disclose Tell ReadList;
-    ANYBODY => PutInstitution PutFacility CloseFacility MergeFacility ReopenFacility;
-    ANYBODY => CloseService ReopenService ConfirmCapacity;
-    ANYBODY => Report CountBeds Heartbeat Acknowledge PublishAgenda BlockSlots WithdrawAgenda;
-    ANYBODY => PutSchedule RollSchedule Attend LeaveWaiting OfferPlace BookSeries;
-    PATIENTS => JoinWaiting;
-    STAFF => SetModality;
-    ANYBODY => Hold Confirm Release Extend Cancel Transfer Exchange;
-    ANYBODY => Arrive Discharge Fulfil NoShow Dispute AttachEnvelope ShredEnvelope;
-    ANYBODY => RegisterPerson LinkPerson UnlinkPerson MergePersons ErasePerson;
-    ANYBODY => FeedAffiliations ChangeCredential;
-}
+/// Also where the policy names the officers, or the law judges before anybody's role does.
+pub(super) const ANYBODY: Roles = Roles::ANYBODY;
 
 impl Act {
     /// The roles in which this may be asked for while a feature level is in force.
@@ -77,7 +43,7 @@ impl Act {
             // Nobody takes over another's record, and nobody but they themselves has them erased.
             Self::MergePersons(_) if owning => STAFF.or_nobody(),
             Self::ErasePerson(_) if owning => Roles::of(&[Role::Citizen, Role::Operator]),
-            _ => usual(self),
+            _ => self.listed().0,
         }
     }
 }

@@ -1694,14 +1694,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ImportFacilities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ImportFacilities"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_facilities(
             &mut self,
@@ -1718,14 +1718,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ListFacilities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ListFacilities"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_facility(
             &mut self,
@@ -1742,14 +1742,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/GetFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "GetFacility"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn close_facility(
             &mut self,
@@ -1763,14 +1763,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/CloseFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "CloseFacility"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn merge_facility(
             &mut self,
@@ -1784,14 +1784,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/MergeFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "MergeFacility"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn close_facility_service(
             &mut self,
@@ -1805,7 +1805,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/CloseFacilityService",
             );
@@ -1814,7 +1814,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "CloseFacilityService"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn reopen_facility(
             &mut self,
@@ -1828,14 +1828,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ReopenFacility",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ReopenFacility"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn reopen_facility_service(
             &mut self,
@@ -1849,7 +1849,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ReopenFacilityService",
             );
@@ -1858,7 +1858,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "ReopenFacilityService"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn confirm_capacity(
             &mut self,
@@ -1872,14 +1872,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ConfirmCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ConfirmCapacity"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn publish_envelope_key(
             &mut self,
@@ -1893,7 +1893,7 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/PublishEnvelopeKey",
             );
@@ -1902,7 +1902,7 @@ pub mod catalogue_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.CatalogueService", "PublishEnvelopeKey"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn put_institution(
             &mut self,
@@ -1916,14 +1916,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/PutInstitution",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "PutInstitution"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_institutions(
             &mut self,
@@ -1940,14 +1940,14 @@ pub mod catalogue_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CatalogueService/ListInstitutions",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CatalogueService", "ListInstitutions"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -2132,7 +2132,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ImportFacilitiesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2142,7 +2142,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2178,7 +2178,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListFacilitiesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2188,7 +2188,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2223,7 +2223,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetFacilitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2233,7 +2233,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2269,7 +2269,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseFacilitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2279,7 +2279,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2315,7 +2315,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = MergeFacilitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2325,7 +2325,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2364,7 +2364,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseFacilityServiceSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2374,7 +2374,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2410,7 +2410,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReopenFacilitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2420,7 +2420,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2459,7 +2459,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReopenFacilityServiceSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2469,7 +2469,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2505,7 +2505,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmCapacitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2515,7 +2515,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2554,7 +2554,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishEnvelopeKeySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2564,7 +2564,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2600,7 +2600,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PutInstitutionSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2610,7 +2610,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -2646,7 +2646,7 @@ pub mod catalogue_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListInstitutionsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -2656,7 +2656,7 @@ pub mod catalogue_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -3475,14 +3475,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetCaller",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCaller"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_sign_in_page(
             &mut self,
@@ -3499,14 +3499,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetSignInPage",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetSignInPage"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn sign_in(
             &mut self,
@@ -3520,14 +3520,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/SignIn",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "SignIn"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn end_logins(
             &mut self,
@@ -3541,14 +3541,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/EndLogins",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndLogins"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn share_calendar(
             &mut self,
@@ -3565,14 +3565,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/ShareCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "ShareCalendar"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn end_calendar(
             &mut self,
@@ -3586,14 +3586,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/EndCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "EndCalendar"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_calendar(
             &mut self,
@@ -3610,14 +3610,14 @@ pub mod access_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AccessService/GetCalendar",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AccessService", "GetCalendar"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -3781,7 +3781,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCallerSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3791,7 +3791,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -3827,7 +3827,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetSignInPageSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3837,7 +3837,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -3872,7 +3872,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SignInSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3882,7 +3882,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -3917,7 +3917,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndLoginsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3927,7 +3927,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -3962,7 +3962,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ShareCalendarSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -3972,7 +3972,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -4007,7 +4007,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndCalendarSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4017,7 +4017,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -4052,7 +4052,7 @@ pub mod access_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCalendarSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -4062,7 +4062,7 @@ pub mod access_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -6611,14 +6611,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/GetHead",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "GetHead"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn prove(
             &mut self,
@@ -6632,14 +6632,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/Prove",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "Prove"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn export(
             &mut self,
@@ -6701,14 +6701,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/WhoSaw",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "WhoSaw"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn search_events(
             &mut self,
@@ -6725,14 +6725,14 @@ pub mod audit_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.AuditService/SearchEvents",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.AuditService", "SearchEvents"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -6895,7 +6895,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetHeadSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -6905,7 +6905,7 @@ pub mod audit_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -6939,7 +6939,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ProveSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -6949,7 +6949,7 @@ pub mod audit_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -7076,7 +7076,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = WhoSawSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7086,7 +7086,7 @@ pub mod audit_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -7121,7 +7121,7 @@ pub mod audit_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SearchEventsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -7131,7 +7131,7 @@ pub mod audit_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -7812,14 +7812,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/SearchPlaces",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "SearchPlaces"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn create_hold(
             &mut self,
@@ -7833,14 +7833,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CreateHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CreateHold"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn book(
             &mut self,
@@ -7854,14 +7854,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/Book",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "Book"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn confirm_hold(
             &mut self,
@@ -7875,14 +7875,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ConfirmHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmHold"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn release_hold(
             &mut self,
@@ -7896,14 +7896,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ReleaseHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ReleaseHold"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn extend_hold(
             &mut self,
@@ -7920,14 +7920,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ExtendHold",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ExtendHold"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn book_series(
             &mut self,
@@ -7944,14 +7944,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/BookSeries",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "BookSeries"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn confirm_attendance(
             &mut self,
@@ -7965,14 +7965,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ConfirmAttendance",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ConfirmAttendance"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn set_modality(
             &mut self,
@@ -7986,14 +7986,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/SetModality",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "SetModality"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn join_waiting_list(
             &mut self,
@@ -8007,14 +8007,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/JoinWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "JoinWaitingList"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn leave_waiting_list(
             &mut self,
@@ -8028,14 +8028,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/LeaveWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "LeaveWaitingList"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_waiting_list(
             &mut self,
@@ -8052,14 +8052,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetWaitingList",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "GetWaitingList"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn cancel_booking(
             &mut self,
@@ -8073,14 +8073,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CancelBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CancelBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn transfer_booking(
             &mut self,
@@ -8094,14 +8094,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/TransferBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "TransferBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn exchange_bookings(
             &mut self,
@@ -8115,14 +8115,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ExchangeBookings",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ExchangeBookings"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn record_arrival(
             &mut self,
@@ -8136,14 +8136,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordArrival",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordArrival"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn record_discharge(
             &mut self,
@@ -8157,14 +8157,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordDischarge",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordDischarge"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn record_fulfilment(
             &mut self,
@@ -8178,14 +8178,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordFulfilment",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordFulfilment"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn record_no_show(
             &mut self,
@@ -8199,14 +8199,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/RecordNoShow",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "RecordNoShow"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn correct_booking(
             &mut self,
@@ -8220,14 +8220,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/CorrectBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "CorrectBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn dispute_booking(
             &mut self,
@@ -8241,14 +8241,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/DisputeBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "DisputeBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_booking(
             &mut self,
@@ -8265,14 +8265,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "GetBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_stranded_bookings(
             &mut self,
@@ -8289,7 +8289,7 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/GetStrandedBookings",
             );
@@ -8298,7 +8298,7 @@ pub mod booking_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.BookingService", "GetStrandedBookings"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_bookings(
             &mut self,
@@ -8315,14 +8315,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ListBookings",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ListBookings"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_booking_history(
             &mut self,
@@ -8339,14 +8339,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ListBookingHistory",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ListBookingHistory"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn attach_envelope(
             &mut self,
@@ -8360,14 +8360,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/AttachEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "AttachEnvelope"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn release_envelope(
             &mut self,
@@ -8384,14 +8384,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ReleaseEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ReleaseEnvelope"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn shred_envelope(
             &mut self,
@@ -8405,14 +8405,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/ShredEnvelope",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "ShredEnvelope"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn look_up_request(
             &mut self,
@@ -8429,14 +8429,14 @@ pub mod booking_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.BookingService/LookUpRequest",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.BookingService", "LookUpRequest"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn stream_bookings(
             &mut self,
@@ -8745,7 +8745,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SearchPlacesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8755,7 +8755,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -8790,7 +8790,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CreateHoldSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8800,7 +8800,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -8834,7 +8834,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BookSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8844,7 +8844,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -8879,7 +8879,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmHoldSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8889,7 +8889,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -8924,7 +8924,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReleaseHoldSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8934,7 +8934,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -8969,7 +8969,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExtendHoldSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -8979,7 +8979,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9014,7 +9014,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BookSeriesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9024,7 +9024,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9060,7 +9060,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ConfirmAttendanceSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9070,7 +9070,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9105,7 +9105,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SetModalitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9115,7 +9115,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9151,7 +9151,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JoinWaitingListSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9161,7 +9161,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9197,7 +9197,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LeaveWaitingListSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9207,7 +9207,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9243,7 +9243,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetWaitingListSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9253,7 +9253,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9288,7 +9288,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CancelBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9298,7 +9298,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9334,7 +9334,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TransferBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9344,7 +9344,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9380,7 +9380,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExchangeBookingsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9390,7 +9390,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9425,7 +9425,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordArrivalSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9435,7 +9435,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9471,7 +9471,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordDischargeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9481,7 +9481,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9517,7 +9517,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordFulfilmentSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9527,7 +9527,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9562,7 +9562,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordNoShowSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9572,7 +9572,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9608,7 +9608,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CorrectBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9618,7 +9618,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9654,7 +9654,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = DisputeBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9664,7 +9664,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9699,7 +9699,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9709,7 +9709,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9748,7 +9748,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetStrandedBookingsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9758,7 +9758,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9793,7 +9793,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListBookingsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9803,7 +9803,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9839,7 +9839,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListBookingHistorySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9849,7 +9849,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9885,7 +9885,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AttachEnvelopeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9895,7 +9895,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9931,7 +9931,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReleaseEnvelopeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9941,7 +9941,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -9976,7 +9976,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ShredEnvelopeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -9986,7 +9986,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -10022,7 +10022,7 @@ pub mod booking_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LookUpRequestSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -10032,7 +10032,7 @@ pub mod booking_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -10776,14 +10776,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ReportCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ReportCapacity"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_capacity(
             &mut self,
@@ -10800,14 +10800,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/GetCapacity",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "GetCapacity"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_capacities(
             &mut self,
@@ -10824,14 +10824,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ListCapacities",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ListCapacities"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn publish_schedule(
             &mut self,
@@ -10848,14 +10848,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/PublishSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "PublishSchedule"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn except_schedule(
             &mut self,
@@ -10872,14 +10872,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ExceptSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ExceptSchedule"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn recompute_schedule(
             &mut self,
@@ -10896,14 +10896,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/RecomputeSchedule",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "RecomputeSchedule"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_schedules(
             &mut self,
@@ -10920,14 +10920,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/GetSchedules",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "GetSchedules"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn publish_agenda(
             &mut self,
@@ -10944,14 +10944,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/PublishAgenda",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "PublishAgenda"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn block_slots(
             &mut self,
@@ -10965,14 +10965,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/BlockSlots",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "BlockSlots"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn withdraw_agenda(
             &mut self,
@@ -10986,14 +10986,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/WithdrawAgenda",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "WithdrawAgenda"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_slots(
             &mut self,
@@ -11010,14 +11010,14 @@ pub mod capacity_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.CapacityService/ListSlots",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.CapacityService", "ListSlots"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn watch_capacity(
             &mut self,
@@ -11312,7 +11312,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReportCapacitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11322,7 +11322,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11357,7 +11357,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCapacitySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11367,7 +11367,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11403,7 +11403,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListCapacitiesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11413,7 +11413,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11449,7 +11449,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishScheduleSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11459,7 +11459,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11495,7 +11495,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ExceptScheduleSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11505,7 +11505,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11541,7 +11541,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecomputeScheduleSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11551,7 +11551,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11586,7 +11586,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetSchedulesSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11596,7 +11596,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11632,7 +11632,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PublishAgendaSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11642,7 +11642,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11677,7 +11677,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = BlockSlotsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11687,7 +11687,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11723,7 +11723,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = WithdrawAgendaSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11733,7 +11733,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -11768,7 +11768,7 @@ pub mod capacity_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListSlotsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -11778,7 +11778,7 @@ pub mod capacity_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12223,14 +12223,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/GetStatus",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "GetStatus"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_members(
             &mut self,
@@ -12247,14 +12247,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/ListMembers",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "ListMembers"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn initialize(
             &mut self,
@@ -12271,14 +12271,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Initialize",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Initialize"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn join(
             &mut self,
@@ -12295,14 +12295,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Join",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Join"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn replace(
             &mut self,
@@ -12319,14 +12319,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Replace",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Replace"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn remove(
             &mut self,
@@ -12343,14 +12343,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Remove",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Remove"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn upgrade(
             &mut self,
@@ -12367,14 +12367,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/Upgrade",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "Upgrade"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn save_snapshot(
             &mut self,
@@ -12391,14 +12391,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/SaveSnapshot",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "SaveSnapshot"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn copy_snapshot(
             &mut self,
@@ -12439,14 +12439,14 @@ pub mod cluster_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ClusterService/VerifySnapshot",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ClusterService", "VerifySnapshot"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn watch(
             &mut self,
@@ -12677,7 +12677,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetStatusSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12687,7 +12687,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12722,7 +12722,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListMembersSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12732,7 +12732,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12767,7 +12767,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = InitializeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12777,7 +12777,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12811,7 +12811,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JoinSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12821,7 +12821,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12856,7 +12856,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReplaceSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12866,7 +12866,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12901,7 +12901,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RemoveSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12911,7 +12911,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12946,7 +12946,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = UpgradeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -12956,7 +12956,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -12991,7 +12991,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SaveSnapshotSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13001,7 +13001,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13083,7 +13083,7 @@ pub mod cluster_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifySnapshotSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13093,7 +13093,7 @@ pub mod cluster_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13407,14 +13407,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/GrantConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "GrantConsent"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn revoke_consent(
             &mut self,
@@ -13431,14 +13431,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/RevokeConsent",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "RevokeConsent"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_permissions(
             &mut self,
@@ -13455,14 +13455,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/GetPermissions",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "GetPermissions"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn answer_consent_request(
             &mut self,
@@ -13479,7 +13479,7 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/AnswerConsentRequest",
             );
@@ -13488,7 +13488,7 @@ pub mod consent_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ConsentService", "AnswerConsentRequest"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn decide_booking(
             &mut self,
@@ -13505,14 +13505,14 @@ pub mod consent_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ConsentService/DecideBooking",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ConsentService", "DecideBooking"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -13671,7 +13671,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GrantConsentSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13681,7 +13681,7 @@ pub mod consent_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13716,7 +13716,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RevokeConsentSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13726,7 +13726,7 @@ pub mod consent_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13762,7 +13762,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPermissionsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13772,7 +13772,7 @@ pub mod consent_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13811,7 +13811,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AnswerConsentRequestSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13821,7 +13821,7 @@ pub mod consent_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -13856,7 +13856,7 @@ pub mod consent_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = DecideBookingSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -13866,7 +13866,7 @@ pub mod consent_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -14370,14 +14370,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RegisterPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "RegisterPerson"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn link_person(
             &mut self,
@@ -14391,14 +14391,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/LinkPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "LinkPerson"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn unlink_person(
             &mut self,
@@ -14412,14 +14412,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/UnlinkPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "UnlinkPerson"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn merge_persons(
             &mut self,
@@ -14433,14 +14433,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/MergePersons",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "MergePersons"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn erase_person(
             &mut self,
@@ -14457,14 +14457,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ErasePerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ErasePerson"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn record_death(
             &mut self,
@@ -14478,14 +14478,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RecordDeath",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "RecordDeath"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn add_representative(
             &mut self,
@@ -14499,14 +14499,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/AddRepresentative",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "AddRepresentative"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn remove_representative(
             &mut self,
@@ -14520,7 +14520,7 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/RemoveRepresentative",
             );
@@ -14529,7 +14529,7 @@ pub mod people_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.PeopleService", "RemoveRepresentative"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_person(
             &mut self,
@@ -14546,14 +14546,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/GetPerson",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetPerson"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn feed_affiliations(
             &mut self,
@@ -14570,14 +14570,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/FeedAffiliations",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "FeedAffiliations"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_feeds(
             &mut self,
@@ -14594,14 +14594,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/GetFeeds",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "GetFeeds"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn change_credential(
             &mut self,
@@ -14618,14 +14618,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ChangeCredential",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ChangeCredential"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_void_credentials(
             &mut self,
@@ -14642,14 +14642,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/ListVoidCredentials",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "ListVoidCredentials"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn verify(
             &mut self,
@@ -14663,14 +14663,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/Verify",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "Verify"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn verify_many(
             &mut self,
@@ -14687,14 +14687,14 @@ pub mod people_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PeopleService/VerifyMany",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PeopleService", "VerifyMany"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -14899,7 +14899,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RegisterPersonSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14909,7 +14909,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -14944,7 +14944,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = LinkPersonSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14954,7 +14954,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -14989,7 +14989,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = UnlinkPersonSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -14999,7 +14999,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15034,7 +15034,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = MergePersonsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15044,7 +15044,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15079,7 +15079,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ErasePersonSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15089,7 +15089,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15124,7 +15124,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RecordDeathSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15134,7 +15134,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15170,7 +15170,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AddRepresentativeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15180,7 +15180,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15216,7 +15216,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = RemoveRepresentativeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15226,7 +15226,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15261,7 +15261,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPersonSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15271,7 +15271,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15307,7 +15307,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = FeedAffiliationsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15317,7 +15317,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15352,7 +15352,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetFeedsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15362,7 +15362,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15398,7 +15398,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ChangeCredentialSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15408,7 +15408,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15444,7 +15444,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListVoidCredentialsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15454,7 +15454,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15489,7 +15489,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15499,7 +15499,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15534,7 +15534,7 @@ pub mod people_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = VerifyManySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -15544,7 +15544,7 @@ pub mod people_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -15986,14 +15986,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/PutPolicy",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "PutPolicy"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_policy(
             &mut self,
@@ -16010,14 +16010,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/GetPolicy",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "GetPolicy"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn enter_order(
             &mut self,
@@ -16034,14 +16034,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/EnterOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "EnterOrder"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn countersign_order(
             &mut self,
@@ -16058,14 +16058,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/CountersignOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "CountersignOrder"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn end_order(
             &mut self,
@@ -16082,14 +16082,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/EndOrder",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "EndOrder"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_orders(
             &mut self,
@@ -16106,14 +16106,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/ListOrders",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListOrders"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn justify(
             &mut self,
@@ -16130,14 +16130,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/Justify",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "Justify"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_justifications(
             &mut self,
@@ -16154,14 +16154,14 @@ pub mod policy_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.PolicyService/ListJustifications",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.PolicyService", "ListJustifications"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -16338,7 +16338,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PutPolicySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16348,7 +16348,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16383,7 +16383,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetPolicySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16393,7 +16393,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16428,7 +16428,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EnterOrderSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16438,7 +16438,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16474,7 +16474,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CountersignOrderSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16484,7 +16484,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16519,7 +16519,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = EndOrderSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16529,7 +16529,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16564,7 +16564,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListOrdersSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16574,7 +16574,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16609,7 +16609,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = JustifySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16619,7 +16619,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -16655,7 +16655,7 @@ pub mod policy_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListJustificationsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -16665,7 +16665,7 @@ pub mod policy_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17070,14 +17070,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/CreateReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "CreateReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn triage_referral(
             &mut self,
@@ -17094,14 +17094,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/TriageReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "TriageReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn suggest_triage(
             &mut self,
@@ -17118,14 +17118,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/SuggestTriage",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "SuggestTriage"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn get_referral(
             &mut self,
@@ -17142,14 +17142,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/GetReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "GetReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_referral_history(
             &mut self,
@@ -17166,7 +17166,7 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReferralHistory",
             );
@@ -17175,7 +17175,7 @@ pub mod referral_service_client {
                 .insert(
                     GrpcMethod::new("cupo.v1.ReferralService", "ListReferralHistory"),
                 );
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_referrals(
             &mut self,
@@ -17192,14 +17192,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReferrals",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListReferrals"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn answer_offer(
             &mut self,
@@ -17216,14 +17216,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/AnswerOffer",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "AnswerOffer"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn advance_referral(
             &mut self,
@@ -17240,14 +17240,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/AdvanceReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "AdvanceReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn close_referral(
             &mut self,
@@ -17264,14 +17264,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/CloseReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "CloseReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn return_referral(
             &mut self,
@@ -17288,14 +17288,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ReturnReferral",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ReturnReferral"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_offers(
             &mut self,
@@ -17312,14 +17312,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListOffers",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListOffers"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn list_returns(
             &mut self,
@@ -17336,14 +17336,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/ListReturns",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "ListReturns"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
         pub async fn set_intake(
             &mut self,
@@ -17357,14 +17357,14 @@ pub mod referral_service_client {
                         format!("Service was not ready: {}", e.into()),
                     )
                 })?;
-            let codec = tonic_prost::ProstCodec::default();
+            let codec = crate::unary::Raw;
             let path = http::uri::PathAndQuery::from_static(
                 "/cupo.v1.ReferralService/SetIntake",
             );
             let mut req = request.into_request();
             req.extensions_mut()
                 .insert(GrpcMethod::new("cupo.v1.ReferralService", "SetIntake"));
-            self.inner.unary(req, path, codec).await
+            crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), path, codec).await?)
         }
     }
 }
@@ -17577,7 +17577,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CreateReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17587,7 +17587,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17623,7 +17623,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = TriageReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17633,7 +17633,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17669,7 +17669,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SuggestTriageSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17679,7 +17679,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17714,7 +17714,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17724,7 +17724,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17763,7 +17763,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReferralHistorySvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17773,7 +17773,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17809,7 +17809,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReferralsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17819,7 +17819,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17854,7 +17854,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AnswerOfferSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17864,7 +17864,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17900,7 +17900,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = AdvanceReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17910,7 +17910,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17946,7 +17946,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CloseReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -17956,7 +17956,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -17992,7 +17992,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ReturnReferralSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18002,7 +18002,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -18037,7 +18037,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListOffersSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18047,7 +18047,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -18082,7 +18082,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = ListReturnsSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18092,7 +18092,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)
@@ -18127,7 +18127,7 @@ pub mod referral_service_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = SetIntakeSvc(inner);
-                        let codec = tonic_prost::ProstCodec::default();
+                        let codec = crate::unary::Raw;
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
                                 accept_compression_encodings,
@@ -18137,7 +18137,7 @@ pub mod referral_service_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.unary(method, req).await;
+                        let res = grpc.unary(crate::unary::method(method), req).await;
                         Ok(res)
                     };
                     Box::pin(fut)

@@ -1,0 +1,88 @@
+//! Calls with one request and one answer go through tonic as bytes. It is generic over both
+//! messages, and would else be compiled again for each method, in each crate that calls it.
+
+use prost::Message;
+use prost::bytes::{Buf, BufMut, Bytes};
+use tonic::codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
+use tonic::codegen::BoxFuture;
+use tonic::server::UnaryService;
+use tonic::{Request, Response, Status};
+
+/// Passes the bytes of a message on.
+pub(crate) struct Raw;
+
+impl Codec for Raw {
+    type Encode = Bytes;
+    type Decode = Bytes;
+    type Encoder = Self;
+    type Decoder = Self;
+
+    fn encoder(&mut self) -> Self {
+        Self
+    }
+
+    fn decoder(&mut self) -> Self {
+        Self
+    }
+}
+
+impl Encoder for Raw {
+    type Item = Bytes;
+    type Error = Status;
+
+    fn encode(&mut self, message: Bytes, to: &mut EncodeBuf<'_>) -> Result<(), Status> {
+        to.put_slice(&message);
+        Ok(())
+    }
+}
+
+impl Decoder for Raw {
+    type Item = Bytes;
+    type Error = Status;
+
+    fn decode(&mut self, from: &mut DecodeBuf<'_>) -> Result<Option<Bytes>, Status> {
+        Ok(Some(from.copy_to_bytes(from.remaining())))
+    }
+}
+
+type Answering = BoxFuture<Response<Bytes>, Status>;
+
+/// Any method of a server.
+pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Result<Answering, Status> + Send>);
+
+impl UnaryService<Bytes> for Method {
+    type Response = Bytes;
+    type Future = Answering;
+
+    fn call(&mut self, request: Request<Bytes>) -> Answering {
+        self.0(request).unwrap_or_else(|status| Box::pin(async { Err(status) }))
+    }
+}
+
+/// A server's method, taking and giving bytes.
+pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
+    mut typed: impl UnaryService<Q, Response = A, Future = BoxFuture<Response<A>, Status>>
+    + Send
+    + 'static,
+) -> Method {
+    Method(Box::new(move |request| {
+        let (metadata, extensions, bytes) = request.into_parts();
+        let answer = typed.call(Request::from_parts(metadata, extensions, decoded(bytes)?));
+        Ok(Box::pin(async { Ok(answer.await?.map(encoded)) }))
+    }))
+}
+
+/// The message that a client was answered.
+pub(crate) fn answer<A: Message + Default>(raw: Response<Bytes>) -> Result<Response<A>, Status> {
+    let (metadata, bytes, extensions) = raw.into_parts();
+    Ok(Response::from_parts(metadata, decoded(bytes)?, extensions))
+}
+
+pub(crate) fn encoded(message: impl Message) -> Bytes {
+    message.encode_to_vec().into()
+}
+
+/// gRPC has INTERNAL for a message that cannot be parsed.
+fn decoded<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
+    M::decode(bytes).map_err(|error| Status::internal(error.to_string()))
+}
