@@ -52,7 +52,9 @@ impl Edge {
         let detail = detail(asked.view)?;
         known(view, &query.seeker, now)?;
         let atlas = self.map.of(view).await;
-        let ranking = router::rank(&atlas, view, &query, now);
+        // The full view counts by the day.
+        let counts = detail == CandidateView::Basic;
+        let ranking = router::rank(&atlas, view, &Query { counts, ..query.clone() }, now);
         if detail == CandidateView::Basic {
             return Ok(response(view, &ranking, |found| brief(view, found)));
         }

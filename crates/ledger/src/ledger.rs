@@ -64,6 +64,7 @@ impl Ledger {
         assert!(moment >= self.state.moment, "moments never go back");
         assert!(!commands.is_empty(), "an entry has at least one command");
         assert!(commands.len() <= COMMANDS_PER_ENTRY_MAX, "an entry has a bounded size");
+        self.state.renew_openings(moment);
         self.state.moment = moment;
         self.state.requests.forget(moment, REQUESTS_FORGOTTEN_MIN.max(2 * commands.len()));
         self.state.prefetch(commands);

@@ -76,6 +76,12 @@ impl Ledger {
         self.state().vacancies.opens(id)
     }
 
+    /// The services of a class that may have a free slot, each after the hour of its
+    /// [`Ledger::opens`], in that order.
+    pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
+        self.state().vacancies.soonest(class)
+    }
+
     /// Whether the slot of a hold or booking was taken out of use before it is over: its patient
     /// needs another place.
     #[must_use]

@@ -167,6 +167,9 @@ impl<'a> Judge<'a> {
                 .map(|(index, start, _)| (SlotId { agenda: id, index }, start));
             let free = |(slot, _): &(SlotId, Moment)| !self.is_promised(Place::Slot(*slot));
             first = slots.find(free).or(first);
+            if first.is_some_and(|(_, start)| start == self.view.opens(agenda.service)) {
+                break;
+            }
         }
         first.ok_or(none)
     }

@@ -46,6 +46,8 @@ pub struct Query {
     pub full: bool,
     /// Whether to count the reasons for services that the search skipped.
     pub survey: bool,
+    /// Whether to count each candidate's free slots; else it has 1.
+    pub counts: bool,
     /// How many candidates are wanted; at most [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX)
     /// are given.
     pub limit: usize,
@@ -70,6 +72,7 @@ impl Query {
             declined: Vec::new(),
             full: false,
             survey: true,
+            counts: true,
             limit,
         }
     }

@@ -96,11 +96,12 @@ pub(crate) fn search(
         best: Vec::with_capacity(query.limit.min(CANDIDATES_MAX)),
         limit: query.limit.min(CANDIDATES_MAX),
         excluded: Excluded::default(),
+        soonest: Moment::ZERO,
     };
     search.excluded.add(Exclusion::Closed, atlas.closed(query.need.kind.class()));
     search.run(atlas);
     let mut candidates = search.best;
-    for candidate in &mut candidates {
+    for candidate in candidates.iter_mut().filter(|_| query.counts) {
         candidate.free = free(view, query, candidate, now);
     }
     let with_others = candidates.iter().filter(|_| !query.also.is_empty());
@@ -148,6 +149,8 @@ struct Search<'a> {
     best: Vec<Candidate>,
     limit: usize,
     excluded: Excluded,
+    /// No service that is still ahead and could be among the best has a free slot before this.
+    soonest: Moment,
 }
 
 impl<'a> Search<'a> {
@@ -183,11 +186,25 @@ impl<'a> Search<'a> {
             }
         });
         let (first, ahead) = self.first(ahead);
+        let (mut by_time, from) = (glance.view.soonest(class).peekable(), sphere::point(near));
         for (squared, found) in first.into_iter().chain(ahead) {
             if found.is_none() && !self.may_end() {
                 continue;
             }
             let metres = sphere::metres(squared);
+            // Where all wait for weeks, a place hours away could still be better. So each step
+            // outward is also one through the soonest of the country, past those that cannot be.
+            if let NeedKind::Slot { earliest, .. } = glance.query.need.kind {
+                let is_out = |&(opens, id): &(Moment, ServiceId)| {
+                    atlas.spot(id).map(|spot| spot.metres_from(&from)).is_none_or(|theirs| {
+                        theirs < metres
+                            || self.is_behind(|it| it.least_cost(Some(theirs), 0, opens))
+                    })
+                };
+                by_time.next_if(is_out);
+                let next = by_time.peek().map_or(self.soonest, |(opens, _)| *opens);
+                self.soonest = next.max(earliest);
+            }
             if self.is_beyond(metres) {
                 break;
             }
@@ -285,7 +302,7 @@ impl<'a> Search<'a> {
 
     /// Whether nothing at this distance could be among the best any more.
     fn could_not_be_better(&self, metres: u32) -> bool {
-        self.is_behind(|judge| judge.least_cost(Some(metres), 0, Moment::ZERO))
+        self.is_behind(|judge| judge.least_cost(Some(metres), 0, self.soonest))
     }
 
     fn look_at_roomy(&mut self, atlas: &Atlas) {

@@ -12,6 +12,10 @@ const PER_WORD: u64 = 16;
 /// Words that are one record, so that a quarter of a million services are two steps away.
 const WORDS: u64 = 8;
 
+/// Services whose first free slot has passed that are looked at again, ten times a second: a
+/// nation's 310,000 within the hour.
+const RENEWED_AT_ONCE: usize = 16;
+
 /// What there is to be had, at a glance. Derived.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Vacancies {
@@ -19,6 +23,8 @@ pub(crate) struct Vacancies {
     bits: PersistentArray<[u64; WORDS as usize], 8>,
     /// For services with slots: none that has room begins earlier, but for what has begun.
     opens: PersistentArray<Moment, 64>,
+    /// The same by class and in order, to the hour, so that most bookings leave it as it is.
+    soonest: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
 }
 
 impl Vacancies {
@@ -37,6 +43,23 @@ impl Vacancies {
     /// than it could be said, and is for beds.
     pub fn opens(&self, id: ServiceId) -> Moment {
         self.opens.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
+    }
+
+    /// The services of a class that may have a free slot, by the hour before which they have none.
+    pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
+        self.soonest.get(&class).into_iter().flatten().copied()
+    }
+
+    fn set_opens(&mut self, class: ServiceClass, id: ServiceId, first: Moment) {
+        let before = self.opens.derive(id.0.into(), |opens| core::mem::replace(opens, first));
+        if before.is_none() {
+            self.opens.insert(id.0.into(), first);
+        }
+        if before.map(hour) != Some(hour(first)) {
+            let listed = self.soonest.entry(class).or_default();
+            listed.remove(&(hour(before.unwrap_or(Moment::MAX)), id));
+            listed.extend((first < Moment::MAX).then_some((hour(first), id)));
+        }
     }
 
     /// How many are listed by class, whatever the bits say.
@@ -60,6 +83,11 @@ impl Vacancies {
             self.bits.insert(record, words);
         }
     }
+}
+
+/// When the hour of a moment begins.
+const fn hour(moment: Moment) -> Moment {
+    Moment::from_seconds(moment.seconds() / 3_600 * 3_600)
 }
 
 /// In which record a service is, in which of its words, and where there.
@@ -97,8 +125,19 @@ impl State {
         let first = agendas.fold(Moment::MAX, |first, agenda| {
             agenda.open(next, first).next().map_or(first, |(_, start, _)| start)
         });
-        if self.vacancies.opens.derive(number, |opens| *opens = first).is_none() {
-            self.vacancies.opens.insert(number, first);
+        self.vacancies.set_opens(service.profile.kind.class(), id, first);
+    }
+
+    /// Finds the next free slot of some services whose first one went unused: all evening every
+    /// search would else take them for having room now. To be called before time moves on to `now`.
+    pub fn renew_openings(&mut self, now: Moment) {
+        if now.micros() / 100_000 == self.moment.micros() / 100_000 {
+            return;
+        }
+        let all = self.vacancies.soonest.values();
+        let past = all.flat_map(|class| class.iter().take_while(|(at, _)| *at < hour(now)));
+        for (_, id) in past.take(RENEWED_AT_ONCE).copied().collect::<alloc::vec::Vec<_>>() {
+            self.find_opening(id, now);
         }
     }
 

@@ -72,6 +72,7 @@ fn the_first_slot_with_room_is_known() {
     check_opens("1 f3 block 1 0 2 => ok\n2 f3 unblock 1 1 1 => ok", Some(1));
     // The first has begun without anybody.
     check_opens("1200 d1 book 1-1 => granted 0 at 0", Some(2));
+    check_opens("9000 - register 1 registered => person 1", None);
 }
 
 #[test]

@@ -73,7 +73,8 @@ pub fn serve(visit: &mut Visit<'_>) -> bool {
         return false;
     };
     visit.present = person.into();
-    ["booking", "answer", "confirm", "release", "cancel", "live"].contains(&visit.page.as_str())
+    ["booking", "answer", "confirm", "release", "cancel", "modality", "live"]
+        .contains(&visit.page.as_str())
 }
 
 async fn stream(visit: &Visit<'_>) -> Answer {
