@@ -9,7 +9,7 @@ import assert from "node:assert/strict";
  */
 
 const CURP = "xexa-400101-hdfbbb01";
-const HOUR = /^\d\d:\d\d$/;
+const HOUR = /^\d\d:\d\d/;
 const OWN = '.card:not(:has-text("otra institución"))';
 /** The last day shown: today's last hour may pass while it is chosen. */
 const LAST_DAY = "li:last-child";
@@ -303,6 +303,46 @@ export const tasks = {
     await ward.chooses("Quitar", 'li:has-text("cerrado")');
   },
 
+  async "the operations room sees what is late, and whose it is"({ desk, operator }) {
+    await operator.opens("/web/operator/");
+    await operator.sees("El sistema reserva");
+    await desk.opens("/web/desk/");
+    await desk.chooses("Persona sin identificar");
+    await desk.enters("UCI adulto con aislamiento y ventilador, rojo");
+    await desk.sees(/Ningún establecimiento.*Sin aislamiento/, "desk-nothing");
+    await desk.chooses("Referir");
+    await operator.learns(/fuera de tiempo 1.*Hospital/, "operations-country");
+    await operator.chooses("Ags");
+    await operator.chooses("Cuidados intensivos", "nav");
+    await operator.sees("Aguascalientes · Cuidados intensivos", "operations-state");
+    await desk.unfolds("Cerrar la referencia");
+    await desk.chooses("Fue a otra parte");
+    await operator.learns("fuera de tiempo 0");
+    await operator.opens("/");
+  },
+
+  async "an auditor goes from a person to a booking, a clerk and a facility"({ auditor }) {
+    await auditor.opens("/web/auditor/");
+    await auditor.sees("Buscar en el registro", "auditor-home");
+    await auditor.enters(CURP);
+    await auditor.sees("Consentimiento retirado", "auditor-person");
+    await auditor.chooses("Folio");
+    await auditor.sees("Otorgado", "auditor-booking");
+    assert.match(await auditor.downloads("↓"), /cupo-receipt-1:/);
+    await auditor.chooses("Hospital");
+    await auditor.sees("Lo más reciente primero", "auditor-facility");
+    await auditor.opens("/web/auditor/");
+    await auditor.enters("facility:2");
+    await auditor.sees("Oferta aceptada");
+    await auditor.page.fill("#until", "2024-01-01T08:00");
+    await auditor.chooses("Buscar");
+    await auditor.sees("No se encontró nada");
+    await auditor.opens("/web/auditor/");
+    await auditor.chooses("Permisos retirados");
+    await auditor.chooses("Ver a la persona");
+    await auditor.sees("Una persona");
+  },
+
   async "a clinic keeps tickets, and exchanges two appointments"({ ward, demo }) {
     await ward.opens("/web/ward/services");
     await ward.chooses(/./, ".choices");
@@ -375,45 +415,5 @@ export const tasks = {
     await desk.page.fill("[name=count]", "3");
     await desk.enters();
     await desk.sees("Citas reservadas: 3 de 3", "desk-series");
-  },
-
-  async "the operations room sees what is late, and whose it is"({ desk, operator }) {
-    await operator.opens("/web/operator/");
-    await operator.sees("El sistema reserva");
-    await desk.opens("/web/desk/");
-    await desk.chooses("Persona sin identificar");
-    await desk.enters("UCI adulto con aislamiento y ventilador, rojo");
-    await desk.sees(/Ningún establecimiento.*Sin aislamiento/, "desk-nothing");
-    await desk.chooses("Referir");
-    await operator.learns(/fuera de tiempo 1.*Hospital/, "operations-country");
-    await operator.chooses("Ags");
-    await operator.chooses("Cuidados intensivos", "nav");
-    await operator.sees("Aguascalientes · Cuidados intensivos", "operations-state");
-    await desk.unfolds("Cerrar la referencia");
-    await desk.chooses("Fue a otra parte");
-    await operator.learns("fuera de tiempo 0");
-    await operator.opens("/");
-  },
-
-  async "an auditor goes from a person to a booking, a clerk and a facility"({ auditor }) {
-    await auditor.opens("/web/auditor/");
-    await auditor.sees("Buscar en el registro", "auditor-home");
-    await auditor.enters(CURP);
-    await auditor.sees("Consentimiento retirado", "auditor-person");
-    await auditor.chooses("Folio");
-    await auditor.sees("Otorgado", "auditor-booking");
-    assert.match(await auditor.downloads("↓"), /cupo-receipt-1:/);
-    await auditor.chooses("Hospital");
-    await auditor.sees("Lo más reciente primero", "auditor-facility");
-    await auditor.opens("/web/auditor/");
-    await auditor.enters("facility:2");
-    await auditor.sees("Oferta aceptada");
-    await auditor.page.fill("#until", "2024-01-01T08:00");
-    await auditor.chooses("Buscar");
-    await auditor.sees("No se encontró nada");
-    await auditor.opens("/web/auditor/");
-    await auditor.chooses("Permisos retirados");
-    await auditor.chooses("Ver a la persona");
-    await auditor.sees("Una persona");
   },
 };

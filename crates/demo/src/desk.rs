@@ -194,7 +194,6 @@ impl Desk {
             need: Some(need),
             limit: CANDIDATES,
             view: CandidateView::Basic.into(),
-            author: Some(DESK),
             ..SearchPlacesRequest::default()
         };
         let found = self

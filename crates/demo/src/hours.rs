@@ -18,8 +18,8 @@ use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 /// The pause between two clinics, which leaves a small machine to the desks.
 const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 
-/// One slot of each session for each quota; the shortest has eight.
-const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 1, app: 1, first_visit: 1, follow_up: 1 };
+/// The first three slots of each session. What is found without a login, a desk can book too.
+const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 0, app: 0, first_visit: 1, follow_up: 1 };
 
 /// Publishes the hours of a nation that was founded at this moment, one clinic after another.
 pub async fn publish(

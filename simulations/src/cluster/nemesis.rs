@@ -176,7 +176,7 @@ impl Nemesis {
 
     /// Breaks things until then.
     pub async fn work(&mut self, world: &mut World, until: Instant) {
-        if world.mutant == Some(Mutant::LevelsLie) {
+        if world.raised || world.mutant == Some(Mutant::LevelsLie) {
             // Seldom are all there to be asked once things break.
             self.raise(world).await;
         }

@@ -75,7 +75,8 @@ impl World {
             complaints: Vec::new(),
         };
         (1..=nodes).for_each(|id| world.place(id));
-        // A cluster begins with programs of two releases.
+        // Most clusters begin with programs of two releases. Few of those get to the newest level.
+        world.raised = mutant.is_none() && seed.stream("level").random_ratio(1, 3);
         let mut chance = seed.stream("programs");
         (1..=nodes).for_each(|id| world.install(id, &mut chance));
         world
