@@ -126,7 +126,7 @@ export const tasks = {
   async "a parent books and permits for their child"({ citizen, demo }) {
     await books(citizen, '.card:has-text("otra institución")', "Tu hija o hijo");
     await citizen.chooses("Sí, lo permito");
-    await citizen.sees(/nació en 2020.*Cita confirmada/, "citizen-child");
+    await citizen.sees(/hasta 2038.*Cita confirmada/, "citizen-child");
     const { represents } = await demo.call("citizen", "caller");
     assert.equal((await booking(demo, citizen.id())).person, represents[0].person);
     const theirs = new URL(".", citizen.page.url()).pathname;
@@ -135,7 +135,12 @@ export const tasks = {
     await withdraws(citizen, theirs);
   },
 
-  async "a desk records a helper, and cancels what they booked"({ desk, citizen }) {
+  async "a desk records a helper, and changes what they booked"({ desk, citizen, demo }) {
+    const { institutionCode } = await demo.call("desk", "caller");
+    await demo.call("desk", `institutions/${institutionCode}/affiliations:feed`, {
+      sequence: 1,
+      lines: [{ person: { curp: MOTHER }, coverage: "COVERAGE_ACTIVE", fromDate: "2020-01-01" }],
+    });
     await desk.opens("/web/desk/");
     await desk.enters(MOTHER);
     const her = desk.page.url();
@@ -154,6 +159,11 @@ export const tasks = {
     await desk.opens(her);
     await desk.chooses("Sus reservas");
     await desk.chooses("Cita confirmada");
+    const before = desk.id();
+    await desk.chooses("Cambiar el día");
+    await desk.chooses(/lugar/, LAST_DAY);
+    await desk.chooses(HOUR, ".hours li:last-child");
+    assert.equal((await booking(demo, desk.id())).transferredFrom, `bookings/${before}`);
     await cancels(desk);
     await citizen.opens("/web/citizen/family");
     await citizen.unfolds("Terminar", '.card:has-text("ayudas")');

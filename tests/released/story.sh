@@ -107,6 +107,20 @@ permissions() {
   desk cupo justification give "$(desk value id justification list)" --reason life-in-danger
 }
 
+# A slot within a day, also before a weekend: nobody arrives days ahead. A program that knows no
+# hours gives none.
+tomorrow() {
+  local place=${slot%/slots/*}
+  "$program" schedule publish "$(cut -d/ -f2 <<<"$place")" "${place##*/}" --days mon-sun \
+    --on-holidays --from 3:00 --to 4:00 --minutes 20 --horizon-days 2 --strand >/dev/null 2>&1 || return
+  # The server that is asked next may be a moment behind.
+  for _ in $(seq 50); do
+    desk value place place slots "$place" --hours 3:00-4:00 2>/dev/null | grep . && return
+    sleep 0.2
+  done
+  return 1
+}
+
 bookings() {
   local search=(--kind outpatient --specialty cardiology --near 19.2,-103.7 --institution IMS)
   local slot id
@@ -123,12 +137,10 @@ bookings() {
   visit=$id
   later+=("booking history $id")
   desk cupo hold create "$slot-5" --person "$person" --seconds 5
-  id=$(desk value id booking create "$slot-6" --person "$person")
-  # Before a weekend the next slot is too far ahead for its patient to be there.
-  if (ward cupo booking arrive "$id") 2>/dev/null; then
-    ward cupo booking fulfil "$id"
-  fi
   desk cupo booking cancel "$(desk value id booking create "$slot-7" --person "$person")"
+  id=$(desk value id booking create "$(tomorrow || echo "$slot-6")" --person "$person")
+  ward cupo booking arrive "$id"
+  ward cupo booking fulfil "$id"
   local bed=(booking create $ours/bed-general-adult --person "$person" --triage red)
   desk cupo "${bed[@]}" --arrival-seconds 5
   ward cupo booking no-show "$(desk value id "${bed[@]}")"

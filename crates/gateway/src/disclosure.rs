@@ -174,8 +174,10 @@ impl Edge {
         if looks.is_empty() {
             return;
         }
-        // They have happened, however soon their call was to end.
-        looks.iter_mut().for_each(|look| look.not_after = Moment::ZERO);
+        // They have happened, however soon their call or a representation was to end.
+        for look in &mut looks {
+            (look.not_after, look.presence.representative.0) = (Moment::ZERO, None);
+        }
         if !self.is_ready() {
             looks.retain(|look| self.reads.is_new((look.author, &look.act), Instant::now()));
             return self.reads.keep(looks);

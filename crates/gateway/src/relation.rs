@@ -4,7 +4,7 @@
 //! |---|---|---|---|
 //! | beds, hours, lists of a facility | never | at their own | at their own |
 //! | a place that is taken | any | at their own | any |
-//! | more than there is room for | never | with a reason | with a reason |
+//! | more than there is room for | never | with a reason | the same; a slot at their own |
 //! | for whom | for themself | anybody | anybody |
 //! | what is kept of somebody | of themself | of their institution's people | the same |
 //! | who acts for somebody | as one of the two | of their institution's people alone | the same |
@@ -129,6 +129,21 @@ impl Who {
                 _ => Ok(()),
             },
             Role::Desk | Role::Facility => self.judge_staff(view, author, touched),
+        }
+    }
+
+    /// The same for what is only read. Staff read a booking because its person is with them only if
+    /// their institution covers the person: anybody can say so who knows a CURP.
+    pub fn judge_look(&self, view: &View, touched: &Touched) -> Result<(), Complaint> {
+        let alone = Self { person: None, ..*self };
+        match (touched, self.author.zip(self.person)) {
+            (Touched::Care(_), Some((author, person)))
+                if author.role != Role::Citizen
+                    && alone.judge_record(view, author, person).is_err() =>
+            {
+                alone.judge(view, touched)
+            }
+            _ => self.judge(view, touched),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::relation::{Care, Touched};
 use calendar::Zone;
-use ledger::acts::{ChangeCredential, Disclose, ErasePerson, LinkPerson, UnlinkPerson};
+use ledger::acts::{ChangeCredential, Disclose, ErasePerson, Hold, LinkPerson, UnlinkPerson};
 use ledger::words::{
     AgendaId, CalendarOwner, CommitmentId, FacilityId, JustificationId, PersonId, Place,
     ReferralId, ServiceId,
@@ -40,14 +40,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
     }
         Act::AnswerOffer(act) => vec![read.offer(act.referral, act.offer)?],
         Act::Exchange(act) => vec![read.booking(act.one)?, read.booking(act.other)?],
-        Act::Hold(act) => {
-            let candidates = act.legs.iter().flat_map(|leg| &leg.candidates);
-            let places = candidates.map(|place| read.place(*place).map(Touched::Place));
-            let mut touched = places.collect::<Result<Vec<_>, _>>()?;
-            touched.extend(act.person.map(Touched::Patient));
-            touched.extend(act.overcapacity.as_ref().map(|_| Touched::Overcapacity));
-            touched
-        }
+        Act::Hold(act) => read.hold(act)?,
         Act::BookSeries(act) => read.wanted(act.service, act.person)?,
         // The answer tells whether they wait there already.
         Act::JoinWaiting(act) => {
@@ -152,6 +145,21 @@ impl Reading<'_> {
             Place::Slot(_) => Refusal::UnknownAgenda,
         };
         self.0.service_of(place).map(|(_, service)| service.facility).ok_or(unknown)
+    }
+
+    fn hold(&self, act: &Hold) -> Result<Vec<Touched>, Refusal> {
+        let candidates = act.legs.iter().flat_map(|leg| &leg.candidates);
+        let places = candidates.map(|place| self.place(*place).map(Touched::Place));
+        let mut touched = places.collect::<Result<Vec<_>, _>>()?;
+        touched.extend(act.person.map(Touched::Patient));
+        touched.extend(act.overcapacity.as_ref().map(|_| Touched::Overcapacity));
+        // A full ward must take an emergency; a clinic alone overfills its appointments.
+        for place in act.legs.iter().flat_map(|leg| &leg.candidates) {
+            if act.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
+                touched.push(Touched::Facility(self.place(*place)?));
+            }
+        }
+        Ok(touched)
     }
 
     /// Some place of a service, for somebody.

@@ -304,7 +304,7 @@ pub enum Happening {
     /// Somebody acts for another.
     Represented(Representation) = 59,
     /// They do so no longer.
-    RepresentationEnded(Representation) = 49,
+    RepresentationEnded(Representation) = 77,
     /// Somebody gave a permission.
     ConsentGranted {
         /// Under this number.

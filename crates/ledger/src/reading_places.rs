@@ -70,7 +70,7 @@ impl Ledger {
     }
 
     /// A moment before which a service has no free slot that is still to come, known without a look
-    /// at its agendas. There may be none after it for a while either.
+    /// at its agendas. There may be none after it for a while either. Walk-in tickets do not count.
     #[must_use]
     pub fn opens(&self, id: ServiceId) -> Moment {
         self.state().vacancies.opens(id)

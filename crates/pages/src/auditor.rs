@@ -96,11 +96,12 @@ async fn search(visit: &Visit<'_>) -> Answer {
 }
 
 async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
-    if let Ok(id) = values::commitment(what.trim()) {
+    let short = what.trim().to_lowercase();
+    if let Ok(id) = values::commitment(short.trim_start_matches("folio ")) {
         return Ok(crate::booking::address(id));
     } else if let Ok(clues) = values::clues(what.trim()) {
         return Ok(with("facility", clues).to("journal"));
-    } else if let Ok(author) = values::author(what.trim()) {
+    } else if let Ok(author) = values::author(&short.replace(' ', ":")) {
         return Ok(with("author", author_text(&author)).to("journal"));
     }
     let unknown = |why: Failure| Failure::Wrong(visit.fill(Text::Unknown, &[&why.told(visit)]));

@@ -144,7 +144,7 @@ impl Booking {
                 @if let Some(until) = until.filter(|_| it.deadline_time.is_some()) {
                     dt { (visit.say(until)) }
                     dd {
-                        (visit.soon(it.deadline_time, &it.time_zone)) ", "
+                        (visit.when(it.deadline_time, &it.time_zone)) ", "
                         (visit.clocks(&it.time_zone))
                     }
                 }

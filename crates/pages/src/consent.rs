@@ -48,7 +48,9 @@ pub fn given(visit: &Visit<'_>) -> Option<v1::Utterance> {
 pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     let Some(number) = hold.question() else { return html! {} };
     let ends = when::moment(hold.it.slot_end_time.or(hold.it.grant_time));
-    let until = ends.plus_seconds(AFTER_DAYS * DAY_SECONDS);
+    let last = visit.acting.as_ref().and_then(|one| wire::time::day("", &one.until_date).ok());
+    let last = last.map_or(Moment::MAX, |day| day.begins());
+    let until = ends.plus_seconds(AFTER_DAYS * DAY_SECONDS).min(last);
     let day = visit.day_of(timestamp(until), &hold.it.time_zone);
     let all: BTreeSet<_> =
         hold.asked().map(|one| places::institution(&one.at.institution)).collect();

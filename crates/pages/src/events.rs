@@ -21,7 +21,8 @@ catalogue! {
         Looked: "Consultó datos" | "Looked at data";
         Denied: "Se le negó el acceso" | "Was refused access";
         Own: "institución propia de la persona" | "the person's own institution";
-        OwnData: "datos propios o de quien representa" | "their own data, or of whom they represent";
+        OwnData: "datos propios o de quien representa"
+            | "their own data, or of whom they represent";
         Duty: "su función" | "their duty";
         For: "{} para: {}" | "{} for: {}";
         Care: "reservar y atender" | "booking and care";
@@ -67,6 +68,9 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
         person_change::Kind::Denied => visit.say(Text::Denied).to_owned(),
         _ => plain,
     };
+    if let Some(one) = &change.representation {
+        text = format!("{text}: {}", crate::representatives::representative(visit, one));
+    }
     if !change.institution_code.is_empty() {
         text = format!("{text} ({})", places::institution(&change.institution_code));
     }

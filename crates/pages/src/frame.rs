@@ -53,7 +53,9 @@ impl Visit<'_> {
                 body class=[self.workplace.map(Workplace::code)] {
                     (self.heading(&asset("logo.svg")))
                     main id="main" data-stream=[stream] data-now=(self.now.seconds()) {
-                        @if let Some(acting) = &self.acting { p.done { strong { (acting) } } }
+                        @if let Some(acting) = &self.acting {
+                            p.done { strong { (crate::representatives::person(self, acting)) } }
+                        }
                         h1 id="title" data-live { (title) }
                         @if stream.is_some() {
                             @let refresh = html! { a href="" { (self.say(Text::Refresh)) } };

@@ -17,7 +17,7 @@ catalogue! {
         Child: "Tu hija o hijo" | "Your child";
         Ward: "La persona bajo tu tutela" | "Your ward";
         Helped: "La persona a quien ayudas" | "The person whom you help";
-        Born: "{}, que nació en {}" | "{}, born in {}";
+        Until: "{}, a tu cargo hasta {}" | "{}, in your care until {}";
         Marked: "{} (clave {})" | "{} (code {})";
         Ends: "Termina el {}." | "It ends on {}.";
         End: "Terminar la representación" | "End the representation";
@@ -39,9 +39,10 @@ pub fn person(visit: &Visit<'_>, one: &v1::Representation) -> String {
         Kind::Guardian => Text::Ward,
         Kind::Helper | Kind::Unspecified => Text::Helped,
     });
-    let who = match one.birth_year {
-        0 => who.to_owned(),
-        year => visit.fill(Text::Born, &[&who, &year]),
+    // The year in which they come of age tells children apart.
+    let who = match one.until_date.get(..4).filter(|_| one.kind() == Kind::Parent) {
+        None => who.to_owned(),
+        Some(year) => visit.fill(Text::Until, &[&who, &year]),
     };
     visit.fill(Text::Marked, &[&who, &card::mark(&one.person)])
 }

@@ -45,8 +45,8 @@ pub struct Visit<'a> {
     /// The `X` of a path `for-X/page`, which stands for whom the page is about; else empty. Links
     /// are relative, so they stay with that person, and two tabs never mix two people up.
     pub whom: String,
-    /// What every page says first, where a citizen acts for another.
-    pub acting: Option<String>,
+    /// By what a citizen acts for another, where they do.
+    pub acting: Option<v1::Representation>,
     /// What its form says, or its address where there is no form.
     pub fields: Fields,
     /// Spanish, unless they chose another.
@@ -220,7 +220,9 @@ impl<'a> Visit<'a> {
     /// A value as the command line's tables show it.
     pub fn word(&self, cell: Cell) -> String {
         let word = cell.human(self.language);
-        self.translation.and_then(|own| own.of(&word)).map_or(word, str::to_owned)
+        self.translation
+            .and_then(|own| own.of(&word).or(own.of(&capital(&word))))
+            .map_or(word, str::to_owned)
     }
 
     /// The same at the beginning of a line.

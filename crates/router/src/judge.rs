@@ -9,8 +9,8 @@ use crate::rank::Candidate;
 use crate::way::{Roads, arrival_seconds};
 use ledger::limits::{AGED_AFTER_SECONDS, ARRIVAL_SECONDS_DEFAULT};
 use ledger::words::{
-    Agenda, AgendaId, Basis, BasisKind, InstitutionCode, Moment, NeedKind, Place, Purpose,
-    Registered, Routing, Service, ServiceId, ServiceKind, SlotId, Vacancy, Ward,
+    Agenda, AgendaId, Basis, BasisKind, FacilityId, InstitutionCode, Moment, NeedKind, Place,
+    Purpose, Registered, Routing, Service, ServiceId, ServiceKind, SlotId, Vacancy, Ward,
 };
 use ledger::{Crossroad, Seeker, View};
 
@@ -113,6 +113,11 @@ impl<'a> Judge<'a> {
         Cost::of(&facts, self.routing, self.emergency).total()
     }
 
+    /// A moment before which a service has no free slot. Its own counter may have tickets earlier.
+    pub fn opens(&self, service: ServiceId, at: FacilityId) -> Moment {
+        if self.query.booker.counter == Some(at) { Moment::ZERO } else { self.view.opens(service) }
+    }
+
     /// The bed, or the first slot with room and when it begins.
     fn place(
         &self,
@@ -167,7 +172,8 @@ impl<'a> Judge<'a> {
                 .map(|(index, start, _)| (SlotId { agenda: id, index }, start));
             let free = |(slot, _): &(SlotId, Moment)| !self.is_promised(Place::Slot(*slot));
             first = slots.find(free).or(first);
-            if first.is_some_and(|(_, start)| start == self.view.opens(agenda.service)) {
+            if first.is_some_and(|(_, start)| start == self.opens(agenda.service, agenda.facility))
+            {
                 break;
             }
         }

@@ -187,6 +187,10 @@ impl<'a> Search<'a> {
         });
         let (first, ahead) = self.first(ahead);
         let (mut by_time, from) = (glance.view.soonest(class).peekable(), sphere::point(near));
+        // The tickets of the searcher's own counter are in no such list: it is passed first.
+        let counter = glance.query.booker.counter.and_then(|id| glance.view.facility(id));
+        let counter =
+            counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
         for (squared, found) in first.into_iter().chain(ahead) {
             if found.is_none() && !self.may_end() {
                 continue;
@@ -194,7 +198,9 @@ impl<'a> Search<'a> {
             let metres = sphere::metres(squared);
             // Where all wait for weeks, a place hours away could still be better. So each step
             // outward is also one through the soonest of the country, past those that cannot be.
-            if let NeedKind::Slot { earliest, .. } = glance.query.need.kind {
+            if let NeedKind::Slot { earliest, .. } = glance.query.need.kind
+                && counter.is_none_or(|own| sphere::metres(own) < metres)
+            {
                 let is_out = |&(opens, id): &(Moment, ServiceId)| {
                     atlas.spot(id).map(|spot| spot.metres_from(&from)).is_none_or(|theirs| {
                         theirs < metres
@@ -256,7 +262,9 @@ impl<'a> Search<'a> {
     fn look_at(&mut self, spot: &Spot, metres: Option<u32>, load_permille: u16) {
         let opens = match self.judge.query.need.kind {
             NeedKind::Bed { .. } => Moment::ZERO,
-            NeedKind::Slot { earliest, .. } => self.judge.view.opens(spot.service).max(earliest),
+            NeedKind::Slot { earliest, .. } => {
+                self.judge.opens(spot.service, spot.facility).max(earliest)
+            }
         };
         if self.is_behind(|judge| judge.least_cost(metres, load_permille, opens)) {
             return;

@@ -98,7 +98,7 @@ fn every_list_has_pages() {
 #[test]
 fn every_read_names_its_revision() {
     let reads: Vec<_> = methods().into_iter().filter(|m| is_read(m) && !is_pure(m)).collect();
-    assert_eq!(reads.len(), 35);
+    assert_eq!(reads.len(), 36);
     for read in reads {
         let revision = read.output().get_field_by_name("revision").map(|field| field.kind());
         assert_eq!(revision, Some(Kind::Uint64), "{}", read.full_name());

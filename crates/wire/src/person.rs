@@ -239,7 +239,6 @@ pub fn representation(known: &Representation) -> v1::Representation {
         representative: request::person_bytes(Some(known.representative)),
         kind: known.kind as i32,
         until_date: time::day_text(known.until),
-        birth_year: known.born.into(),
     }
 }
 

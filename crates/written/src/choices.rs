@@ -32,7 +32,12 @@ macro_rules! choices {
 const NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Words that people write for others.
-const ALSO: [(&str, &str); 9] = [
+const ALSO: [(&str, &str); 14] = [
+    ("dentista", "dentistry"),
+    ("odontología", "dentistry"),
+    ("pediatra", "paediatrics"),
+    ("cardiólogo", "cardiology"),
+    ("ginecólogo", "gynaecology-obstetrics"),
     ("terapia intensiva", "intensive"),
     ("UCI", "intensive"),
     ("UTI", "intensive"),

@@ -66,7 +66,7 @@ impl Draft<'_> {
         let kind = self.chance.one_of(RepresentationKind::ALL);
         let days = self.chance.one_of([0, 1, 30, 365, 6_575, 6_576]);
         let until = Day(Day::of(self.now).0.saturating_add(days));
-        Act::Represent(Representation { person, representative, kind, until, born: 0 })
+        Act::Represent(Representation { person, representative, kind, until })
     }
 
     pub fn end_representation(&mut self) -> Act {

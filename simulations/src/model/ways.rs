@@ -148,6 +148,12 @@ impl Model {
 
     /// A booking is moved, and its referral with it: the patient is on the way again.
     pub(super) fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
+        let (old, new) = (self.commitments[&from].clone(), &self.commitments[&to]);
+        let visits = old.rare.modality.0 == Some(ledger::words::Modality::InPerson);
+        let stays = self.service_of(old.place) == self.service_of(new.place);
+        if stays && (!visits || old.rare.basis == new.rare.basis) {
+            self.change(to, |new| new.rare.modality = old.rare.modality);
+        }
         let Some(id) = self.commitments[&from].rare.referral else { return };
         self.name_referral(from, None);
         self.name_referral(to, Some(id));

@@ -33,8 +33,8 @@ pub use facilities::{
     whole, with_offer,
 };
 pub use people::{
-    CREDENTIAL, FEED, PERSON, REPRESENTATION, VERIFIED_PERSON, credential, feed, person,
-    person_number, representation, representation_kind, verified_person,
+    CREDENTIAL, FEED, PERSON, VERIFIED_PERSON, credential, feed, person, person_number,
+    representation_kind, verified_person,
 };
 pub use permissions::{
     CONSENT, CONSENT_REQUEST, JUSTIFICATION, ORDER, consent, consent_request, justification, order,

@@ -47,7 +47,7 @@ words::words! {
 
 sheet! {
     /// That one acts for another.
-    pub REPRESENTATION representation(known: &v1::Representation) {
+    REPRESENTATION representation(known: &v1::Representation) {
         "representative" "representante" | "representative" =>
             bookings::person(&known.representative);
         "kind" "como" | "as" => representation_kind(known.kind);

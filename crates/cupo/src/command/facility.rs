@@ -19,8 +19,8 @@ use written::{choices, values};
 #[derive(Debug, Subcommand)]
 pub enum Facility {
     #[command(about = say([
-        "Importa el catálogo CLUES como se publica (CSV; UTF-8 o Latin-1)",
-        "Import the CLUES catalogue as published (CSV; UTF-8 or Latin-1)",
+        "Importa el catálogo CLUES como se publica (xlsx o CSV)",
+        "Import the CLUES catalogue as published (xlsx or CSV)",
     ]))]
     Import(Import),
     #[command(about = say(["Lista los establecimientos", "List the facilities"]))]

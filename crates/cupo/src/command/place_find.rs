@@ -44,6 +44,7 @@ pub struct PlaceFind {
         ]))]
     pub same_day: Vec<i32>,
     #[arg(long, value_name = "BOOKING", value_parser = values::commitment, conflicts_with = "until",
+        requires = "specialty",
         help = say(["Solo antes que esta cita", "Only earlier than this appointment"]))]
     pub earlier_than: Option<u64>,
     #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",

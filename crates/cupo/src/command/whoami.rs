@@ -43,8 +43,8 @@ sheet! {
             records::moment(found.expire_time.as_ref(), records::NO_PLACE)
         };
         "represents" "representa a" | "represents" => {
-            let all = found.represents.iter().map(records::representation);
-            Cell::Records(records::REPRESENTATION.with(all))
+            let all = found.represents.iter();
+            Cell::List(all.map(|one| records::person_number(&one.person)).collect())
         };
     }
 }

@@ -264,5 +264,5 @@ fn of_all_bytes_the_numbers_of_persons_are_uuids() {
         "voice",
     ];
     assert_eq!(others, BTreeSet::from(expected));
-    assert_eq!(persons.len(), 36);
+    assert_eq!(persons.len(), 38);
 }

@@ -92,8 +92,8 @@ async fn search(
         Some(Of::Facility(name)) => Trail::Facility(names::facility(&view, "facility", name)?),
         Some(Of::Staff(author)) => {
             let staff = request::author(Some(author))?.filter(|one| one.role != Role::Citizen);
-            let es = "un ciudadano no es personal; busca a la persona".into();
-            let en = "a citizen is no member of staff; search for the person".into();
+            let es = "nombra a un ciudadano; busca a la persona".into();
+            let en = "names a citizen; search for the person".into();
             Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Unfit { es, en }))?)
         }
         Some(Of::Withdrawals(true)) => Trail::Withdrawals,

@@ -28,15 +28,22 @@ pub(super) async fn add(
         kind.ok_or_else(|| FieldError::new("kind", Problem::Choice { given: asked.kind }))?;
     let today = Day::of(edge.clock.now());
     if who.born().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
-        let (es, en) = ("es menor de edad; indica a un adulto", "is a minor; name an adult");
+        let (es, en) =
+            ("nombra a un menor de edad; indica a un adulto", "names a minor; name an adult");
         return Err(unfit("representative", es, en).into());
     }
     let until = until(kind, whom.born().and_then(adult), &asked.until_date, today)?;
-    let born = whom.born().map_or(0, |(year, _)| year);
     let act = |view: &View, _: &_| {
         let (person, representative) =
             (whom.find("person", view)?, who.find("representative", view)?);
-        Ok(Act::Represent(Representation { person, representative, kind, until, born }))
+        let has_curp = view.person(person).is_ok_and(|(_, one)| !one.standing.is_temporary());
+        if kind == Kind::Parent && has_curp && whom.born().is_none() {
+            let es = "debe ser la CURP del hijo: de ella se sabe que es menor de edad";
+            return Err(
+                unfit("person", es, "must be the child's CURP, which tells their age").into()
+            );
+        }
+        Ok(Act::Represent(Representation { person, representative, kind, until }))
     };
     edge.change(call, asked, act).await
 }
@@ -69,8 +76,8 @@ fn until(kind: Kind, adult: Option<Day>, given: &str, today: Day) -> Result<Day,
     match adult.filter(|_| kind == Kind::Parent) {
         Some(adult) if adult <= today => Err(unfit(
             "person",
-            "ya tiene 18 años o los cumple este mes; puede elegir a quien le ayude (helper)",
-            "is 18, or will be this month; they can choose a helper",
+            "nombra a quien ya tiene 18 años o los cumple este mes; puede elegir un ayudante",
+            "names somebody who is 18, or will be this month; they can choose a helper",
         )),
         Some(adult) => Ok(said.min(adult)),
         None if given.is_empty() => Ok(Day(today.0.saturating_add(USUAL_DAYS))),

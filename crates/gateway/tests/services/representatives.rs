@@ -69,6 +69,20 @@ async fn a_son_books_for_his_mother_from_when_her_clinic_records_it_until_she_en
     let seen = BookingServiceClient::new(hers.clone()).get_booking(get.clone()).await;
     let seen = seen.expect("it is hers").into_inner().commitment.expect("it is there");
     assert_eq!(seen.author.map(|author| author.principal), Some(9));
+    for (code, sees) in [("IMB", true), ("IMS", false)] {
+        let mut desk = BookingServiceClient::new(desk(code));
+        assert_eq!(desk.get_booking(acting_for(mother, get.clone())).await.is_ok(), sees);
+    }
+    let number = Some(v1::person_reference::Person::Number(seen.person.clone()));
+    let ageless = v1::AddRepresentativeRequest {
+        person: Some(v1::PersonReference { person: number, ..Default::default() }),
+        representative: by_curp(&curp(SON)),
+        kind: Kind::Parent.into(),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let refused = PeopleServiceClient::new(desk("IMB")).add_representative(ageless).await;
+    assert!(refused.unwrap_err().message().contains("CURP"));
     let past = acting_for(mother, v1::WhoSawRequest { person: seen.person, ..Default::default() });
     let refused = AuditServiceClient::new(his).who_saw(past).await.expect_err("it is hers alone");
     assert_eq!(reason(&refused), "ONLY_THE_PERSON");

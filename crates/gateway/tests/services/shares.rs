@@ -1,11 +1,11 @@
 //! One login cannot empty the calendars.
 
-use crate::callers::{Asked, Served};
+use crate::callers::{Asked, HOSPITAL, Served};
 use crate::tokens::login;
 use crate::world::{book, leg, reason, request_id, ward};
 use futures::future::join_all;
 use gateway::Settings;
-use ledger::words::Role;
+use ledger::words::{AgendaShape, Clues, Opening, Role};
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 
@@ -97,4 +97,27 @@ async fn a_desk_goes_beyond_the_room_there_is_and_a_citizen_does_not() {
     let beyond = || v1::BookRequest { overcapacity_reason: "urge".into(), ..book(&ward(LARGE)) };
     assert_eq!(booked(&app, beyond()).await, Err("OTHER_ROLE".into()));
     booked(&desk, beyond()).await.expect("it answers for that");
+}
+
+#[tokio::test]
+async fn only_its_own_clinic_overfills_a_slot() {
+    let served = with_beds(1).await;
+    let now = served.world.nodes[0].replica.view().moment();
+    let (start, end) = (now.plus_seconds(3_600), now.plus_seconds(4_200));
+    let shape = AgendaShape::of([Opening { start, end, capacity: 1 }])[0];
+    let room = format!("facilities/{LARGE}/services/room");
+    let publish = v1::PublishAgendaRequest {
+        service: room.clone(),
+        shape: Some(wire::agenda::shape_message(&shape)),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    served.world.capacity().await.publish_agenda(publish).await.expect("it is a slot");
+    for (clues, refusal) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
+        let facility = Clues::parse(clues).ok();
+        let desk = served.signed_in(&access::Login { facility, ..login(8, Role::Desk) });
+        let slot = book(&format!("{room}/slots/0-0"));
+        let beyond = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
+        assert_eq!(booked(&desk, beyond).await.err().as_deref(), refusal);
+    }
 }

@@ -35,3 +35,16 @@ impl SetModality {
         Ok(Done::Plain)
     }
 }
+
+impl Step<'_> {
+    /// A teleconsultation that moves within its service is held as before; in person only on the
+    /// same legal basis, since another may not cover a visit.
+    pub(crate) fn keep_modality(&mut self, from: CommitmentId, to: CommitmentId) {
+        let (Ok(old), Ok(new)) = (self.state.known(from), self.state.known(to)) else { return };
+        let Some(modality) = old.modality() else { return };
+        let stays = self.state.service_at(old.place) == self.state.service_at(new.place);
+        if stays && (modality != Modality::InPerson || old.basis() == new.basis()) {
+            self.scheduled(Scheduled::ModalitySet { commitment: to, modality });
+        }
+    }
+}

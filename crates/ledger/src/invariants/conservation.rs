@@ -83,7 +83,7 @@ fn agendas(state: &State, claims: &mut Claims) -> Option<Violation> {
         let known = *agenda.taken.0 == taken && agenda.live.iter().eq(live.iter().map(|(_, c)| c));
         let opens = state.vacancies.opens(agenda.service);
         let next = Moment::from_micros(state.moment.micros().saturating_add(1));
-        let earlier = agenda.open(next, opens).next().is_some();
+        let earlier = agenda.first_open(next, opens).is_some();
         (!known || earlier).then_some(Violation::AgendaMiscounts(id))
     })
 }

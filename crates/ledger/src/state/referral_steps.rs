@@ -240,6 +240,7 @@ impl Step<'_> {
     /// A booking is moved: its referral lives from the new one, and the patient is on the way
     /// again.
     pub fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
+        self.keep_modality(from, to);
         let known = self.state.commitments.get(from.0);
         let Some(id) = known.and_then(Commitment::referral) else { return };
         self.attach(from, None);

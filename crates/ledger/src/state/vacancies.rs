@@ -122,9 +122,8 @@ impl State {
         };
         let next = Moment::from_micros(now.micros().saturating_add(1));
         let agendas = service.agendas.iter().filter_map(|id| self.agendas.get(u64::from(id.0)));
-        let first = agendas.fold(Moment::MAX, |first, agenda| {
-            agenda.open(next, first).next().map_or(first, |(_, start, _)| start)
-        });
+        let first = agendas
+            .fold(Moment::MAX, |first, agenda| agenda.first_open(next, first).unwrap_or(first));
         self.vacancies.set_opens(service.profile.kind.class(), id, first);
     }
 

@@ -171,3 +171,17 @@ fn who_withdraws_their_permission_is_taken_off_the_waiting_list() {
         ",
     );
 }
+
+#[test]
+fn a_teleconsultation_that_moves_is_held_as_before() {
+    let script = check(
+        "
+        0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 cap=1 => agenda 1
+        1 d1 book 1-0 => granted 0 at 0
+        1 d1 modality 0 Telephone => ok
+        1 d1 transfer 0 1-1 => granted 1 at 0
+        ",
+    );
+    let moved = script.ledger.commitment(CommitmentId(1)).unwrap();
+    assert_eq!(moved.modality(), Some(Modality::Telephone));
+}

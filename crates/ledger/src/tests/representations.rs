@@ -91,14 +91,14 @@ fn days_and_numbers_are_bounded() {
     let children: String = (10..25).map(child).collect();
     check(&format!(
         "{children}
-        0 d1 represent 3 1 parent 0 => OutOfBounds {{ bound: RepresentationDays }}
-        0 d1 represent 3 1 parent 6576 => OutOfBounds {{ bound: RepresentationDays }}
-        0 d1 represent 2 3 helper 10 => OutOfBounds {{ bound: Representatives }}
+        0 d1 represent 3 1 parent 0 => OutOfBounds RepresentationDays
+        0 d1 represent 3 1 parent 6576 => OutOfBounds RepresentationDays
+        0 d1 represent 2 3 helper 10 => OutOfBounds Representatives
         0 d1 represent 2 1 parent 6575 => person 1
         0 d1 represent 10 1 helper 10 => person 1
         0 d1 represent 11 1 helper 10 => person 1
         0 d1 represent 12 1 helper 10 => person 1
-        0 d1 represent 13 1 helper 10 => OutOfBounds {{ bound: Representatives }}
+        0 d1 represent 13 1 helper 10 => OutOfBounds Representatives
         864000 d1 represent 13 1 helper 20 => person 1
     "
     ));

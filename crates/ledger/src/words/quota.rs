@@ -101,6 +101,15 @@ impl Agenda {
         session.quotas.at(seconds.checked_div(session.step_seconds.into())?)
     }
 
+    /// When its first slot with room begins between two moments, walk-in tickets apart: they stay
+    /// free until their day, however full a clinic is.
+    #[must_use]
+    pub fn first_open(&self, from: Moment, before: Moment) -> Option<Moment> {
+        let mut open = self.open(from, before);
+        open.find(|(index, ..)| self.quota(*index) != Some(Quota::WalkIn))
+            .map(|(_, start, _)| start)
+    }
+
     /// People a slot has room for, with its share of the overbooking, which is spread evenly.
     #[must_use]
     #[inline]

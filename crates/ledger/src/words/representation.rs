@@ -15,8 +15,6 @@ pub struct Representation {
     pub kind: RepresentationKind,
     /// The first day on which it no longer holds.
     pub until: Day,
-    /// The person's year of birth, by which a parent tells children apart; 0 where unknown.
-    pub born: u16,
 }
 
 /// As what somebody acts for another.

@@ -53,7 +53,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         (consent::question(visit, &booking))
         @if it.status() == Status::Held && booking.question().is_none() { (booking.decide(visit)) }
         @if it.status() == Status::Booked { (actions(visit, &booking)) }
-        p.screen { a href=(id.to("receipt")) { (visit.say(Text::Receipt)) } }
+        @if super::family::is_offered(visit, "receipt") {
+            p.screen { a href=(id.to("receipt")) { (visit.say(Text::Receipt)) } }
+        }
         p.screen { a href=(HOME) { (visit.say(Text::Home)) } }
     };
     visit.page(&booking.title(visit), body)

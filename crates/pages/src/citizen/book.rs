@@ -183,7 +183,7 @@ async fn place(visit: &Visit<'_>) -> Answer {
     let sooner = visit.fields.has("before");
     let later = found.remedies.and_then(|all| all.later).filter(|_| !sooner && also.is_none());
     let body = html! {
-        p { (wanted) }
+        p { (wanted) @if let Some(also) = also { " + " (visit.title(words::specialty(also))) } }
         @for one in &found.candidates { (offer(visit, one)) }
         @if found.candidates.is_empty() {
             p { strong { (visit.say(if sooner { Text::NotSooner } else { Text::Nothing })) } }
@@ -265,6 +265,10 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
     } else {
         change!(visit, Bookings.book(BookRequest { legs, person }))
     };
+    let taken = taken.map_err(|failure| match visit.fields.has("second") {
+        true => Failure::Wrong(format!("{} {}", visit.say(Text::First), failure.told(visit))),
+        false => failure,
+    });
     let booked = booking::granted(&taken?);
     let then = Fields::read(visit.fields.text("then").as_bytes()).with("second", 1);
     frame::see(&match (then.has("start"), visit.fields.has("second")) {

@@ -28,6 +28,7 @@ catalogue! {
         ForOthers: "Por quién actúas" | "For whom you act";
         ForYou: "Quién actúa por ti" | "Who acts for you";
         Nobody: "Nadie." | "Nobody.";
+        NoHelper: "Esto le toca a la persona misma." | "This is for the person themself.";
         Ended: "No representas a esa persona, o ya no. Pregunta en la ventanilla de su clínica."
             | "You do not represent that person, or no longer. Ask at their clinic's counter.";
     }
@@ -36,22 +37,29 @@ catalogue! {
 /// Pages about the visitor's own login. Another's credential would let them sign in as the other.
 const OWN: [&str; 6] = ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
+/// Pages about permissions and the past.
+const NO_HELPERS: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
+
 /// Makes a visit one for whom its path names; says whether its page can be for another.
 pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     let found = visit.caller.represents.iter().find(|one| key(one) == visit.whom).cloned();
     let found = found.ok_or_else(|| Failure::Wrong(visit.say(Text::Ended).to_owned()))?;
-    visit.acting = Some(told::person(visit, &found));
+    visit.acting = Some(found.clone());
     visit.present = Uuid::from_slice(&found.person).unwrap_or_default().into();
     // A helper's word is no permission, like that of an account that nobody has verified.
     visit.caller.verified = found.kind() != RepresentationKind::Helper;
     visit.caller.person = found.person;
     visit.caller.represents.clear();
+    if !visit.caller.verified && NO_HELPERS.contains(&visit.page.as_str()) {
+        return Err(Failure::Wrong(visit.say(Text::NoHelper).to_owned()));
+    }
     Ok(!OWN.contains(&visit.page.as_str()))
 }
 
-/// Whether a page is of use to who acts for another.
+/// Whether a page is of use to the visitor, who may act for another.
 pub fn is_offered(visit: &Visit<'_>, page: &str) -> bool {
-    !OWN.contains(&page) && (visit.caller.verified || page == "waiting")
+    visit.acting.is_none()
+        || !OWN.contains(&page) && (visit.caller.verified || !NO_HELPERS.contains(&page))
 }
 
 /// A link to a page of each one for whom they act.

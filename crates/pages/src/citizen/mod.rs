@@ -96,7 +96,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
         (visit.say(permissions::Text::Seen), "seen"),
         (visit.say(receipt::Text::Check), "verify"),
     ];
-    more.retain(|(_, to)| is_own || family::is_offered(visit, to));
+    more.retain(|(_, to)| family::is_offered(visit, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
         @if all.is_empty() { p { (visit.say(Text::None)) } }

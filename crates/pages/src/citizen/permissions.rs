@@ -110,7 +110,7 @@ pub async fn seen(visit: &Visit<'_>) -> Answer {
             @if let Some(right) = events::right(visit, one) {
                 br; (visit.fill(Text::Right, &[&right]))
             }
-            br; span.hint { (capital(&visit.when(one.time, zone))) }
+            br; span.hint { (capital(&visit.when(one.time, zone))) ", " (visit.clocks(zone)) }
         } } }
     };
     let mut rows: Vec<Markup> = all.iter().map(row).collect();

@@ -20,8 +20,10 @@ catalogue! {
         Title: "Buscar lugar: {}" | "Find a place: {}";
         Covered: "Le atiende {}. Otra institución necesita su permiso, salvo en una urgencia."
             | "Covered by {}. Another institution needs their permission, except in an emergency.";
-        Foreign: "{} no tiene su afiliación ni su permiso. Cada lugar dice qué falta."
-            | "{} neither covers them nor has their permission. Each place says what is missing.";
+        Foreign: "{} no tiene su afiliación ni su permiso. Cada lugar dice qué falta. Sus \
+                  reservas y representantes se ven en su propia institución."
+            | "{} neither covers them nor has their permission. Each place says what is missing. \
+               Their own institution sees their bookings and representatives.";
         Void: "Esta credencial ya no vale. Comprueba quién es con otra identificación."
             | "This credential is no longer good. Check who it is by another document.";
         Unchecked: "No se puede saber aquí si la credencial fue reemplazada."
@@ -111,7 +113,7 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
         (true, false) => "unchecked",
     };
     let covered = places::institutions(&seen.institution_codes);
-    let mark = format!("{mark} {}", card::mark(&number));
+    let mark = format!("{mark} · {}", card::mark(&number));
     Ok(Case::of(visit, &number).with("mark", &mark).with("covered", &covered).with("card", card))
 }
 
@@ -283,7 +285,10 @@ pub async fn hours(visit: &Visit<'_>) -> Answer {
             |slot: Fields, hour: &str| html! { a.button href=(slot.to("several")) { (hour) } };
         return hours::page(visit, link).await;
     }
-    hours::page(visit, |slot, hour| forms::button("keep", slot, hour)).await
+    let offer = |slot: Fields, hour: &str| {
+        forms::button(if slot.has("move") { "move" } else { "keep" }, slot, hour)
+    };
+    hours::page(visit, offer).await
 }
 
 /// Keeps a place, and asks the person where that is needed; in an emergency books it.

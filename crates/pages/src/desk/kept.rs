@@ -1,13 +1,13 @@
 //! A place that the desk has kept or booked, and why an emergency left no time to ask.
 
 use crate::booking::{self, Booking};
-use crate::calls::numbered;
+use crate::calls::{numbered, only};
 use crate::cases::Case;
 use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::Visit;
 use crate::workplace::HOME;
-use crate::{consent, forms, frame, remote};
+use crate::{consent, forms, frame, hours, remote, when};
 use client::records;
 use maud::{Markup, html};
 use terminal::catalogue;
@@ -27,6 +27,7 @@ catalogue! {
         NoneNearer: "No había un lugar más cerca" | "There was no place nearer";
         OwnFull: "Su institución no tenía lugar" | "Their own institution was full";
         Mistake: "Se declaró urgencia por error" | "It was declared an emergency in error";
+        Move: "Cambiar el día o la hora" | "Change the day or time";
         Theirs: "Sus reservas" | "Their bookings";
         Search: "Buscar otro lugar para esta persona" | "Find another place for this person";
         Referral: "Volver a la referencia" | "Back to the referral";
@@ -50,6 +51,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             (consent::question(visit, &booking))
             @if status == Status::Held { (booking.decide(visit)) } @else { div.actions {
                 a.button.main href=(HOME) autofocus { (visit.say(Text::Next)) }
+                @if status == Status::Booked && booking.it.slot_start_time.is_some() {
+                    @let asked = with("service", &booking.it.service).with("move", booking.it.id);
+                    a.button href=(asked.to("hours")) { (visit.say(Text::Move)) }
+                }
                 @if status == Status::Booked { (booking.print_or_cancel(visit)) }
             } }
         }
@@ -67,11 +72,22 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
 }
 
+/// Moves the appointment `move` to the slot that was chosen.
+pub async fn move_to(visit: &Visit<'_>) -> Answer {
+    let name = format!("bookings/{}", visit.needs::<u64>("move")?);
+    let candidates = only(&hours::chosen(visit).await?.name);
+    let moved =
+        change!(visit, Bookings.transfer_booking(TransferBookingRequest { name, candidates }))?;
+    frame::see(&booking::granted(&moved))
+}
+
 /// What somebody at the desk is booked for. While they are there, any of it can be opened.
 pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     let person = numbered(&case.person());
-    let all = ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))?.commitments;
+    let mut all =
+        ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))?.commitments;
+    all.sort_by_key(|one| when::moment(one.slot_start_time));
     let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
     let rows = all.into_iter().map(|it| {
         let at = directory.of(&it.service).clone();

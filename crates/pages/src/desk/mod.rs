@@ -44,6 +44,7 @@ routes! {
     POST "case" => case::say_need;
     GET "hours" => case::hours;
     POST "keep" => case::keep;
+    POST "move" => kept::move_to;
     GET "several" => several::page;
     POST "series" => several::series;
     POST "modality" => remote::change;
@@ -73,7 +74,7 @@ pub fn serve(visit: &mut Visit<'_>) -> bool {
         return false;
     };
     visit.present = person.into();
-    ["booking", "answer", "confirm", "release", "cancel", "modality", "live"]
+    ["booking", "answer", "confirm", "release", "cancel", "modality", "hours", "move", "live"]
         .contains(&visit.page.as_str())
 }
 

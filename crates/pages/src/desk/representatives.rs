@@ -24,8 +24,8 @@ catalogue! {
         Parent: "Madre o padre: acta de nacimiento" | "Parent: birth certificate";
         Guardian: "Tutor: resolución judicial" | "Guardian: court's decision";
         Helper: "Ayudante: la persona lo pide aquí" | "Helper: the person asks for it here";
-        Again: "CURP de la persona representada, si la tiene"
-            | "The represented person's CURP, if they have one";
+        Again: "Para madre o padre: otra vez la CURP del hijo, si la tiene"
+            | "For a parent: the child's CURP again, if they have one";
         Until: "Termina el (opcional)" | "Ends on (optional)";
         About: "Sin fecha vale un año; con la CURP de un hijo, hasta sus 18. Padres y tutores \
                 también dan permisos; un ayudante no. Queda registrado a tu nombre."

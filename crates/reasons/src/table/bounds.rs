@@ -101,8 +101,8 @@ words! {
         "4 representantes por persona y 16 personas por representante como máximo"
         | "at most 4 representatives for a person, and 16 people for a representative";
     "bound" "representationDays":
-        "una representación termina después de hoy y dura 18 años como máximo"
-        | "a representation ends after today, and lasts 18 years at most";
+        "una representación que termine después de hoy y dure 18 años como máximo"
+        | "a representation that ends after today, and lasts 18 years at most";
     "bound" "merges":
         "32 fusiones por persona como máximo"
         | "at most 32 merges per person";

@@ -13,8 +13,8 @@ rows! {
         "si es la misma, fusiónalas" | "if they are the same person, merge them",
         "cupo person merge";
     112 SAME_PERSON: InvalidArgument, Conflict,
-        "ya son la misma persona" | "they are the same person already",
-        "no hace falta fusionarlas" | "there is nothing to merge", "cupo person show";
+        "las dos son la misma persona" | "both are the same person",
+        "indica a dos personas distintas" | "name two different people", "cupo person show";
     113 PERSON_TEMPORARY: FailedPrecondition, Conflict,
         "la persona está registrada provisionalmente"
             | "the person is registered for the time being only",

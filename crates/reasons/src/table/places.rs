@@ -140,8 +140,8 @@ rows! {
         "revisa la persona y el servicio" | "check the person and the service",
         "cupo booking waiting SERVICE";
     71 SERIES_BROKEN: FailedPrecondition, NoCapacity,
-        "no se reservó nada: el {starts} no hay lugar, o la persona ya tiene cita"
-            | "nothing was booked: at {starts} there is no room, or the person has a visit",
+        "no se reservó nada: el {starts} no hay lugar, es de otra cuota, o ya hay una cita"
+            | "nothing was booked: {starts} is full, of another quota, or the person has a visit",
         "elige otra hora, o acepta las citas que haya (best effort)"
             | "choose another hour, or take the visits that there are (best effort)",
         "cupo booking series --best-effort";

@@ -165,7 +165,7 @@ choices! {
         57 PersonUnlinked { 1 one person, 2 one version },
         58 PersonDied { 1 one person, 2 maybe mistake },
         59 Represented(one),
-        49 RepresentationEnded(one),
+        77 RepresentationEnded(one),
         60 ConsentGranted {
             1 one consent, 2 one person, 3 one purposes, 4 one institutions, 5 one until,
             6 one channel

@@ -21,7 +21,7 @@ messages! {
         6 added representatives
     }
     Representatives { 1 many all }
-    Representation { 1 one person, 2 one representative, 3 one kind, 4 one until, 5 one born }
+    Representation { 1 one person, 2 one representative, 3 one kind, 4 one until }
     EndRepresentation { 1 one person, 2 one representative }
     Feed { 1 one sequence, 2 one heard, 3 one changed }
     Scope { 1 one purposes, 2 many institutions, 3 one from, 4 one until }

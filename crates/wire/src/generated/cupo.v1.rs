@@ -2784,8 +2784,6 @@ pub struct Representation {
     pub kind: i32,
     #[prost(string, tag = "4")]
     pub until_date: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "5")]
-    pub birth_year: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Scope {

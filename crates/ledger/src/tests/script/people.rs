@@ -52,7 +52,6 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
                 _ => RepresentationKind::Helper,
             },
             until: day(words[4]),
-            born: 0,
         }),
         "dismiss" => Act::EndRepresentation(EndRepresentation {
             representative: person(words[1]),
