@@ -8,9 +8,8 @@ import { startBrowser, startDemo } from "./demo.js";
 import { TELEPHONE, visitor, weight } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
-const demo = await startDemo();
-// Its own load varies more than what is measured.
-demo.pause();
+// Half of the nation's bookings at eight in the morning.
+const demo = await startDemo({ facilities: 3000, rate: 165 });
 
 /** @param {string} path @returns {Promise<import("node:http").IncomingMessage>} */
 async function open(path) {
@@ -97,6 +96,8 @@ async function live() {
 try {
   await telephone();
   await answers();
+  // The load varies more than what waiting screens cost.
+  demo.pause();
   await live();
 } finally {
   await demo.stop();

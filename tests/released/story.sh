@@ -107,15 +107,15 @@ permissions() {
   desk cupo justification give "$(desk value id justification list)" --reason life-in-danger
 }
 
-# A slot within a day, also before a weekend: nobody arrives days ahead. A program that knows no
-# hours gives none.
+# A slot tomorrow in Mexico, also before a weekend: nobody arrives days ahead. A program that knows
+# no hours gives none.
 tomorrow() {
-  local place=${slot%/slots/*}
-  "$program" schedule publish "$(cut -d/ -f2 <<<"$place")" "${place##*/}" --days mon-sun \
-    --on-holidays --from 3:00 --to 4:00 --minutes 20 --horizon-days 2 --strand >/dev/null 2>&1 || return
+  "$program" schedule publish $home cardiology --days mon-sun --on-holidays --horizon-days 14 \
+    --first-date "$(date -u -d '+18 hours' +%F)" --from 01:00 --to 05:00 --minutes 10 --strand \
+    >/dev/null 2>&1 || return
   # The server that is asked next may be a moment behind.
   for _ in $(seq 50); do
-    desk value place place slots "$place" --hours 3:00-4:00 2>/dev/null | grep . && return
+    desk value place place slots $ours/cardiology --hours 01:00-05:00 2>/dev/null | grep . && return
     sleep 0.2
   done
   return 1
