@@ -55,7 +55,8 @@ fn a_failing_story_is_made_short_and_still_fails() {
     let failure = found(Mistake::FencingStays);
     let shorter = shrink(&failure.story, mistake);
     assert!(retell(&shorter, mistake).is_some());
-    assert!(retell(&shorter, None).is_none(), "the ledger is not at fault");
+    let fault = retell(&shorter, None).map(|mismatch| mismatch.to_string());
+    assert_eq!(fault, None, "the ledger is not at fault");
     // What numbers the records that the last commands name must stay.
     let (told, before) = (telling(&shorter), telling(&failure.story));
     assert!(told * 2 <= before, "{told} of {before}");

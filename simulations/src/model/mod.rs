@@ -190,8 +190,13 @@ impl Model {
     }
 
     fn ask(&mut self, act: &Act) -> Result<Done, Refusal> {
-        let level = FeatureLevel(level_of(act));
-        if self.level < level {
+        let said = match self.presence {
+            said if said.representative.0.is_some() => 6,
+            said if !said.is_empty() => 3,
+            _ => 1,
+        };
+        let level = FeatureLevel(level_of(act).max(said));
+        if self.level < level && !matches!(act, Act::RaiseLevel(_)) {
             return Err(Refusal::UpgradeUnfinished { level });
         }
         self.may_represent(act)?;

@@ -107,7 +107,7 @@ async fn only_its_own_clinic_overfills_a_slot() {
     let shape = AgendaShape::of([Opening { start, end, capacity: 1 }])[0];
     let room = format!("facilities/{LARGE}/services/room");
     let publish = v1::PublishAgendaRequest {
-        service: room.clone(),
+        service: room,
         shape: Some(wire::agenda::shape_message(&shape)),
         request_id: request_id(),
         ..Default::default()
@@ -116,7 +116,7 @@ async fn only_its_own_clinic_overfills_a_slot() {
     for (clues, refusal) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
         let facility = Clues::parse(clues).ok();
         let desk = served.signed_in(&access::Login { facility, ..login(8, Role::Desk) });
-        let slot = book(&format!("{room}/slots/0-0"));
+        let slot = book(&format!("facilities/{LARGE}/slots/0-0"));
         let beyond = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
         assert_eq!(booked(&desk, beyond).await.err().as_deref(), refusal);
     }
