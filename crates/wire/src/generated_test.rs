@@ -37,8 +37,28 @@ fn generate(into: &Path) {
         let messages = messages.emit_rerun_if_changed(false).out_dir(into);
         messages.compile_fds(set).expect("descriptors make code");
     }
-    let code = std::fs::read_to_string(into.join("cupo.v1.rs")).expect("it was just written");
-    std::fs::write(into.join("cupo.v1.rs"), as_bytes(&code)).expect("the folder can be written");
+    let rewrite = |name: &str, by: fn(&str) -> String| {
+        let code = std::fs::read_to_string(into.join(name)).expect("it was just written");
+        std::fs::write(into.join(name), by(&code)).expect("the folder can be written");
+    };
+    rewrite("cupo.v1.rs", |code| unboxed(&as_bytes(code)));
+    rewrite("cupo.internal.v1.rs", unboxed);
+}
+
+/// The same code, whose services are implemented by plain `async fn`. Under the bounds that
+/// `async_trait` adds, the compiler proves anew for each method that the whole replica is `Send`.
+fn unboxed(code: &str) -> String {
+    let mut parts = code.split("    #[async_trait]\n");
+    let mut made = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (service, rest) = part.split_at(part.find("\n    }\n").expect("a trait ends"));
+        made += &service
+            .replace("async fn ", "fn ")
+            .replace(") -> ", ") -> impl Future<Output = ")
+            .replace(">;", ">> + Send;");
+        made += rest;
+    }
+    made
 }
 
 /// The same code, whose unary calls go through `unary.rs`.

@@ -14,7 +14,6 @@ use wire::{FieldError, Problem, request, time, v1};
 /// The access service.
 pub(crate) struct Access(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl AccessService for Access {
     async fn get_caller(
         &self,

@@ -22,7 +22,6 @@ use wire::{FieldError, Problem, event, names, request, time, v1};
 /// The auditors' service.
 pub(crate) struct Audit(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl AuditService for Audit {
     type ExportStream = Export;
     type TailEventsStream = Events;

@@ -22,7 +22,6 @@ use wire::{FieldError, booking, commitment, names, outcome, place, request, time
 /// The booking service.
 pub(crate) struct Booking(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl BookingService for Booking {
     type StreamBookingsStream = Answers;
 

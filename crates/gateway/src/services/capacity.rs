@@ -26,7 +26,6 @@ use wire::{InputError, agenda, capacity, names, place, time, v1};
 /// The capacity service.
 pub(crate) struct Capacity(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl CapacityService for Capacity {
     type StreamCapacityStream = FacilityStream;
     type WatchCapacityStream = CapacityWatch;

@@ -25,7 +25,6 @@ use wire::{FieldError, Problem, catalogue, names, outcome, request, v1};
 /// The catalogue's service.
 pub(crate) struct Catalogue(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl CatalogueService for Catalogue {
     async fn import_facilities(
         &self,

@@ -21,7 +21,6 @@ use wire::{FieldError, Problem, time, v1};
 /// The cluster's service.
 pub(crate) struct Cluster(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl ClusterService for Cluster {
     type CopySnapshotStream = SnapshotCopy;
     type WatchStream = Watch;

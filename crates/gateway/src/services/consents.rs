@@ -16,7 +16,6 @@ use wire::{FieldError, Problem, commitment, names, person, time, v1};
 /// The consent service.
 pub(crate) struct Consents(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl ConsentService for Consents {
     async fn grant_consent(
         &self,

@@ -27,7 +27,6 @@ use wire::{FieldError, InputError, Problem, person, request, time, v1};
 /// The people service.
 pub(crate) struct People(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl PeopleService for People {
     async fn register_person(
         &self,

@@ -17,7 +17,6 @@ use wire::{FieldError, Problem, free_text, person, policy, v1};
 /// The policy service.
 pub(crate) struct Policies(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl PolicyService for Policies {
     async fn put_policy(
         &self,

@@ -22,7 +22,6 @@ use wire::{
 /// The referral service.
 pub(crate) struct Referrals(pub Arc<Edge>);
 
-#[tonic::async_trait]
 impl ReferralService for Referrals {
     async fn create_referral(
         &self,

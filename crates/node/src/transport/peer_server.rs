@@ -118,7 +118,6 @@ fn prove(certified: &Certified, from: u64) -> Result<(), String> {
     }
 }
 
-#[tonic::async_trait]
 impl PeerService for PeerServer {
     type ConverseStream = Pin<Box<dyn Stream<Item = Result<ConverseResponse, Status>> + Send>>;
 

@@ -168,7 +168,6 @@ pub mod peer_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with PeerServiceServer.
-    #[async_trait]
     pub trait PeerService: std::marker::Send + std::marker::Sync + 'static {
         /// Server streaming response type for the Converse method.
         type ConverseStream: tonic::codegen::tokio_stream::Stream<
@@ -176,10 +175,10 @@ pub mod peer_service_server {
             >
             + std::marker::Send
             + 'static;
-        async fn converse(
+        fn converse(
             &self,
             request: tonic::Request<tonic::Streaming<super::ConverseRequest>>,
-        ) -> std::result::Result<tonic::Response<Self::ConverseStream>, tonic::Status>;
+        ) -> impl Future<Output = std::result::Result<tonic::Response<Self::ConverseStream>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
     pub struct PeerServiceServer<T> {

@@ -1962,68 +1962,67 @@ pub mod catalogue_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with CatalogueServiceServer.
-    #[async_trait]
     pub trait CatalogueService: std::marker::Send + std::marker::Sync + 'static {
-        async fn import_facilities(
+        fn import_facilities(
             &self,
             request: tonic::Request<super::ImportFacilitiesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ImportFacilitiesResponse>,
             tonic::Status,
-        >;
-        async fn list_facilities(
+        >> + Send;
+        fn list_facilities(
             &self,
             request: tonic::Request<super::ListFacilitiesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListFacilitiesResponse>,
             tonic::Status,
-        >;
-        async fn get_facility(
+        >> + Send;
+        fn get_facility(
             &self,
             request: tonic::Request<super::GetFacilityRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetFacilityResponse>,
             tonic::Status,
-        >;
-        async fn close_facility(
+        >> + Send;
+        fn close_facility(
             &self,
             request: tonic::Request<super::CloseFacilityRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn merge_facility(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn merge_facility(
             &self,
             request: tonic::Request<super::MergeFacilityRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn close_facility_service(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn close_facility_service(
             &self,
             request: tonic::Request<super::CloseFacilityServiceRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn reopen_facility(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn reopen_facility(
             &self,
             request: tonic::Request<super::ReopenFacilityRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn reopen_facility_service(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn reopen_facility_service(
             &self,
             request: tonic::Request<super::ReopenFacilityServiceRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn confirm_capacity(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn confirm_capacity(
             &self,
             request: tonic::Request<super::ConfirmCapacityRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn publish_envelope_key(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn publish_envelope_key(
             &self,
             request: tonic::Request<super::PublishEnvelopeKeyRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn put_institution(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn put_institution(
             &self,
             request: tonic::Request<super::PutInstitutionRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn list_institutions(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_institutions(
             &self,
             request: tonic::Request<super::ListInstitutionsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListInstitutionsResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct CatalogueServiceServer<T> {
@@ -3630,48 +3629,47 @@ pub mod access_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with AccessServiceServer.
-    #[async_trait]
     pub trait AccessService: std::marker::Send + std::marker::Sync + 'static {
-        async fn get_caller(
+        fn get_caller(
             &self,
             request: tonic::Request<super::GetCallerRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetCallerResponse>,
             tonic::Status,
-        >;
-        async fn get_sign_in_page(
+        >> + Send;
+        fn get_sign_in_page(
             &self,
             request: tonic::Request<super::GetSignInPageRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetSignInPageResponse>,
             tonic::Status,
-        >;
-        async fn sign_in(
+        >> + Send;
+        fn sign_in(
             &self,
             request: tonic::Request<super::SignInRequest>,
-        ) -> std::result::Result<tonic::Response<super::SignInResponse>, tonic::Status>;
-        async fn end_logins(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::SignInResponse>, tonic::Status>> + Send;
+        fn end_logins(
             &self,
             request: tonic::Request<super::EndLoginsRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn share_calendar(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn share_calendar(
             &self,
             request: tonic::Request<super::ShareCalendarRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ShareCalendarResponse>,
             tonic::Status,
-        >;
-        async fn end_calendar(
+        >> + Send;
+        fn end_calendar(
             &self,
             request: tonic::Request<super::EndCalendarRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn get_calendar(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_calendar(
             &self,
             request: tonic::Request<super::GetCalendarRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetCalendarResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct AccessServiceServer<T> {
@@ -6745,47 +6743,46 @@ pub mod audit_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with AuditServiceServer.
-    #[async_trait]
     pub trait AuditService: std::marker::Send + std::marker::Sync + 'static {
-        async fn get_head(
+        fn get_head(
             &self,
             request: tonic::Request<super::GetHeadRequest>,
-        ) -> std::result::Result<tonic::Response<super::GetHeadResponse>, tonic::Status>;
-        async fn prove(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::GetHeadResponse>, tonic::Status>> + Send;
+        fn prove(
             &self,
             request: tonic::Request<super::ProveRequest>,
-        ) -> std::result::Result<tonic::Response<super::ProveResponse>, tonic::Status>;
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ProveResponse>, tonic::Status>> + Send;
         /// Server streaming response type for the Export method.
         type ExportStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::ExportResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn export(
+        fn export(
             &self,
             request: tonic::Request<super::ExportRequest>,
-        ) -> std::result::Result<tonic::Response<Self::ExportStream>, tonic::Status>;
+        ) -> impl Future<Output = std::result::Result<tonic::Response<Self::ExportStream>, tonic::Status>> + Send;
         /// Server streaming response type for the TailEvents method.
         type TailEventsStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::TailEventsResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn tail_events(
+        fn tail_events(
             &self,
             request: tonic::Request<super::TailEventsRequest>,
-        ) -> std::result::Result<tonic::Response<Self::TailEventsStream>, tonic::Status>;
-        async fn who_saw(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<Self::TailEventsStream>, tonic::Status>> + Send;
+        fn who_saw(
             &self,
             request: tonic::Request<super::WhoSawRequest>,
-        ) -> std::result::Result<tonic::Response<super::WhoSawResponse>, tonic::Status>;
-        async fn search_events(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::WhoSawResponse>, tonic::Status>> + Send;
+        fn search_events(
             &self,
             request: tonic::Request<super::SearchEventsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::SearchEventsResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct AuditServiceServer<T> {
@@ -8475,167 +8472,166 @@ pub mod booking_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with BookingServiceServer.
-    #[async_trait]
     pub trait BookingService: std::marker::Send + std::marker::Sync + 'static {
-        async fn search_places(
+        fn search_places(
             &self,
             request: tonic::Request<super::SearchPlacesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::SearchPlacesResponse>,
             tonic::Status,
-        >;
-        async fn create_hold(
+        >> + Send;
+        fn create_hold(
             &self,
             request: tonic::Request<super::CreateHoldRequest>,
-        ) -> std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>;
-        async fn book(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>> + Send;
+        fn book(
             &self,
             request: tonic::Request<super::BookRequest>,
-        ) -> std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>;
-        async fn confirm_hold(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>> + Send;
+        fn confirm_hold(
             &self,
             request: tonic::Request<super::ConfirmHoldRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn release_hold(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn release_hold(
             &self,
             request: tonic::Request<super::ReleaseHoldRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn extend_hold(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn extend_hold(
             &self,
             request: tonic::Request<super::ExtendHoldRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ExtendHoldResponse>,
             tonic::Status,
-        >;
-        async fn book_series(
+        >> + Send;
+        fn book_series(
             &self,
             request: tonic::Request<super::BookSeriesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::BookSeriesResponse>,
             tonic::Status,
-        >;
-        async fn confirm_attendance(
+        >> + Send;
+        fn confirm_attendance(
             &self,
             request: tonic::Request<super::ConfirmAttendanceRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn set_modality(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn set_modality(
             &self,
             request: tonic::Request<super::SetModalityRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn join_waiting_list(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn join_waiting_list(
             &self,
             request: tonic::Request<super::JoinWaitingListRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn leave_waiting_list(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn leave_waiting_list(
             &self,
             request: tonic::Request<super::LeaveWaitingListRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn get_waiting_list(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_waiting_list(
             &self,
             request: tonic::Request<super::GetWaitingListRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetWaitingListResponse>,
             tonic::Status,
-        >;
-        async fn cancel_booking(
+        >> + Send;
+        fn cancel_booking(
             &self,
             request: tonic::Request<super::CancelBookingRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn transfer_booking(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn transfer_booking(
             &self,
             request: tonic::Request<super::TransferBookingRequest>,
-        ) -> std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>;
-        async fn exchange_bookings(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::GrantResponse>, tonic::Status>> + Send;
+        fn exchange_bookings(
             &self,
             request: tonic::Request<super::ExchangeBookingsRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn record_arrival(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn record_arrival(
             &self,
             request: tonic::Request<super::RecordArrivalRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn record_discharge(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn record_discharge(
             &self,
             request: tonic::Request<super::RecordDischargeRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn record_fulfilment(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn record_fulfilment(
             &self,
             request: tonic::Request<super::RecordFulfilmentRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn record_no_show(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn record_no_show(
             &self,
             request: tonic::Request<super::RecordNoShowRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn correct_booking(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn correct_booking(
             &self,
             request: tonic::Request<super::CorrectBookingRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn dispute_booking(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn dispute_booking(
             &self,
             request: tonic::Request<super::DisputeBookingRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn get_booking(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn get_booking(
             &self,
             request: tonic::Request<super::GetBookingRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetBookingResponse>,
             tonic::Status,
-        >;
-        async fn get_stranded_bookings(
+        >> + Send;
+        fn get_stranded_bookings(
             &self,
             request: tonic::Request<super::GetStrandedBookingsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetStrandedBookingsResponse>,
             tonic::Status,
-        >;
-        async fn list_bookings(
+        >> + Send;
+        fn list_bookings(
             &self,
             request: tonic::Request<super::ListBookingsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListBookingsResponse>,
             tonic::Status,
-        >;
-        async fn list_booking_history(
+        >> + Send;
+        fn list_booking_history(
             &self,
             request: tonic::Request<super::ListBookingHistoryRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListBookingHistoryResponse>,
             tonic::Status,
-        >;
-        async fn attach_envelope(
+        >> + Send;
+        fn attach_envelope(
             &self,
             request: tonic::Request<super::AttachEnvelopeRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn release_envelope(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn release_envelope(
             &self,
             request: tonic::Request<super::ReleaseEnvelopeRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReleaseEnvelopeResponse>,
             tonic::Status,
-        >;
-        async fn shred_envelope(
+        >> + Send;
+        fn shred_envelope(
             &self,
             request: tonic::Request<super::ShredEnvelopeRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn look_up_request(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn look_up_request(
             &self,
             request: tonic::Request<super::LookUpRequestRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::LookUpRequestResponse>,
             tonic::Status,
-        >;
+        >> + Send;
         /// Server streaming response type for the StreamBookings method.
         type StreamBookingsStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::StreamBookingsResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn stream_bookings(
+        fn stream_bookings(
             &self,
             request: tonic::Request<tonic::Streaming<super::StreamBookingsRequest>>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<Self::StreamBookingsStream>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct BookingServiceServer<T> {
@@ -11054,7 +11050,6 @@ pub mod capacity_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with CapacityServiceServer.
-    #[async_trait]
     pub trait CapacityService: std::marker::Send + std::marker::Sync + 'static {
         /// Server streaming response type for the StreamCapacity method.
         type StreamCapacityStream: tonic::codegen::tokio_stream::Stream<
@@ -11062,97 +11057,97 @@ pub mod capacity_service_server {
             >
             + std::marker::Send
             + 'static;
-        async fn stream_capacity(
+        fn stream_capacity(
             &self,
             request: tonic::Request<tonic::Streaming<super::StreamCapacityRequest>>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<Self::StreamCapacityStream>,
             tonic::Status,
-        >;
-        async fn report_capacity(
+        >> + Send;
+        fn report_capacity(
             &self,
             request: tonic::Request<super::ReportCapacityRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReportCapacityResponse>,
             tonic::Status,
-        >;
-        async fn get_capacity(
+        >> + Send;
+        fn get_capacity(
             &self,
             request: tonic::Request<super::GetCapacityRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetCapacityResponse>,
             tonic::Status,
-        >;
-        async fn list_capacities(
+        >> + Send;
+        fn list_capacities(
             &self,
             request: tonic::Request<super::ListCapacitiesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListCapacitiesResponse>,
             tonic::Status,
-        >;
-        async fn publish_schedule(
+        >> + Send;
+        fn publish_schedule(
             &self,
             request: tonic::Request<super::PublishScheduleRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ScheduleResponse>,
             tonic::Status,
-        >;
-        async fn except_schedule(
+        >> + Send;
+        fn except_schedule(
             &self,
             request: tonic::Request<super::ExceptScheduleRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ScheduleResponse>,
             tonic::Status,
-        >;
-        async fn recompute_schedule(
+        >> + Send;
+        fn recompute_schedule(
             &self,
             request: tonic::Request<super::RecomputeScheduleRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ScheduleResponse>,
             tonic::Status,
-        >;
-        async fn get_schedules(
+        >> + Send;
+        fn get_schedules(
             &self,
             request: tonic::Request<super::GetSchedulesRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetSchedulesResponse>,
             tonic::Status,
-        >;
-        async fn publish_agenda(
+        >> + Send;
+        fn publish_agenda(
             &self,
             request: tonic::Request<super::PublishAgendaRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::PublishAgendaResponse>,
             tonic::Status,
-        >;
-        async fn block_slots(
+        >> + Send;
+        fn block_slots(
             &self,
             request: tonic::Request<super::BlockSlotsRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn withdraw_agenda(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn withdraw_agenda(
             &self,
             request: tonic::Request<super::WithdrawAgendaRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
-        async fn list_slots(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
+        fn list_slots(
             &self,
             request: tonic::Request<super::ListSlotsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListSlotsResponse>,
             tonic::Status,
-        >;
+        >> + Send;
         /// Server streaming response type for the WatchCapacity method.
         type WatchCapacityStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::WatchCapacityResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn watch_capacity(
+        fn watch_capacity(
             &self,
             request: tonic::Request<super::WatchCapacityRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<Self::WatchCapacityStream>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct CapacityServiceServer<T> {
@@ -12483,91 +12478,90 @@ pub mod cluster_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with ClusterServiceServer.
-    #[async_trait]
     pub trait ClusterService: std::marker::Send + std::marker::Sync + 'static {
-        async fn get_status(
+        fn get_status(
             &self,
             request: tonic::Request<super::GetStatusRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetStatusResponse>,
             tonic::Status,
-        >;
-        async fn list_members(
+        >> + Send;
+        fn list_members(
             &self,
             request: tonic::Request<super::ListMembersRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListMembersResponse>,
             tonic::Status,
-        >;
-        async fn initialize(
+        >> + Send;
+        fn initialize(
             &self,
             request: tonic::Request<super::InitializeRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::MembershipResponse>,
             tonic::Status,
-        >;
-        async fn join(
+        >> + Send;
+        fn join(
             &self,
             request: tonic::Request<super::JoinRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::MembershipResponse>,
             tonic::Status,
-        >;
-        async fn replace(
+        >> + Send;
+        fn replace(
             &self,
             request: tonic::Request<super::ReplaceRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::MembershipResponse>,
             tonic::Status,
-        >;
-        async fn remove(
+        >> + Send;
+        fn remove(
             &self,
             request: tonic::Request<super::RemoveRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::MembershipResponse>,
             tonic::Status,
-        >;
-        async fn upgrade(
+        >> + Send;
+        fn upgrade(
             &self,
             request: tonic::Request<super::UpgradeRequest>,
-        ) -> std::result::Result<tonic::Response<super::UpgradeResponse>, tonic::Status>;
-        async fn save_snapshot(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::UpgradeResponse>, tonic::Status>> + Send;
+        fn save_snapshot(
             &self,
             request: tonic::Request<super::SaveSnapshotRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::SaveSnapshotResponse>,
             tonic::Status,
-        >;
+        >> + Send;
         /// Server streaming response type for the CopySnapshot method.
         type CopySnapshotStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::CopySnapshotResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn copy_snapshot(
+        fn copy_snapshot(
             &self,
             request: tonic::Request<super::CopySnapshotRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<Self::CopySnapshotStream>,
             tonic::Status,
-        >;
-        async fn verify_snapshot(
+        >> + Send;
+        fn verify_snapshot(
             &self,
             request: tonic::Request<super::VerifySnapshotRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::VerifySnapshotResponse>,
             tonic::Status,
-        >;
+        >> + Send;
         /// Server streaming response type for the Watch method.
         type WatchStream: tonic::codegen::tokio_stream::Stream<
                 Item = std::result::Result<super::WatchResponse, tonic::Status>,
             >
             + std::marker::Send
             + 'static;
-        async fn watch(
+        fn watch(
             &self,
             request: tonic::Request<super::WatchRequest>,
-        ) -> std::result::Result<tonic::Response<Self::WatchStream>, tonic::Status>;
+        ) -> impl Future<Output = std::result::Result<tonic::Response<Self::WatchStream>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
     pub struct ClusterServiceServer<T> {
@@ -13525,43 +13519,42 @@ pub mod consent_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with ConsentServiceServer.
-    #[async_trait]
     pub trait ConsentService: std::marker::Send + std::marker::Sync + 'static {
-        async fn grant_consent(
+        fn grant_consent(
             &self,
             request: tonic::Request<super::GrantConsentRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GrantConsentResponse>,
             tonic::Status,
-        >;
-        async fn revoke_consent(
+        >> + Send;
+        fn revoke_consent(
             &self,
             request: tonic::Request<super::RevokeConsentRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::WithdrawalResponse>,
             tonic::Status,
-        >;
-        async fn get_permissions(
+        >> + Send;
+        fn get_permissions(
             &self,
             request: tonic::Request<super::GetPermissionsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetPermissionsResponse>,
             tonic::Status,
-        >;
-        async fn answer_consent_request(
+        >> + Send;
+        fn answer_consent_request(
             &self,
             request: tonic::Request<super::AnswerConsentRequestRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::AnswerConsentRequestResponse>,
             tonic::Status,
-        >;
-        async fn decide_booking(
+        >> + Send;
+        fn decide_booking(
             &self,
             request: tonic::Request<super::DecideBookingRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::WithdrawalResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct ConsentServiceServer<T> {
@@ -14707,89 +14700,88 @@ pub mod people_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with PeopleServiceServer.
-    #[async_trait]
     pub trait PeopleService: std::marker::Send + std::marker::Sync + 'static {
-        async fn register_person(
+        fn register_person(
             &self,
             request: tonic::Request<super::RegisterPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn link_person(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn link_person(
             &self,
             request: tonic::Request<super::LinkPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn unlink_person(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn unlink_person(
             &self,
             request: tonic::Request<super::UnlinkPersonRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn merge_persons(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn merge_persons(
             &self,
             request: tonic::Request<super::MergePersonsRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn erase_person(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn erase_person(
             &self,
             request: tonic::Request<super::ErasePersonRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ErasePersonResponse>,
             tonic::Status,
-        >;
-        async fn record_death(
+        >> + Send;
+        fn record_death(
             &self,
             request: tonic::Request<super::RecordDeathRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn add_representative(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn add_representative(
             &self,
             request: tonic::Request<super::AddRepresentativeRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn remove_representative(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn remove_representative(
             &self,
             request: tonic::Request<super::RemoveRepresentativeRequest>,
-        ) -> std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>;
-        async fn get_person(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::PersonResponse>, tonic::Status>> + Send;
+        fn get_person(
             &self,
             request: tonic::Request<super::GetPersonRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetPersonResponse>,
             tonic::Status,
-        >;
-        async fn feed_affiliations(
+        >> + Send;
+        fn feed_affiliations(
             &self,
             request: tonic::Request<super::FeedAffiliationsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::FeedAffiliationsResponse>,
             tonic::Status,
-        >;
-        async fn get_feeds(
+        >> + Send;
+        fn get_feeds(
             &self,
             request: tonic::Request<super::GetFeedsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetFeedsResponse>,
             tonic::Status,
-        >;
-        async fn change_credential(
+        >> + Send;
+        fn change_credential(
             &self,
             request: tonic::Request<super::ChangeCredentialRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ChangeCredentialResponse>,
             tonic::Status,
-        >;
-        async fn list_void_credentials(
+        >> + Send;
+        fn list_void_credentials(
             &self,
             request: tonic::Request<super::ListVoidCredentialsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListVoidCredentialsResponse>,
             tonic::Status,
-        >;
-        async fn verify(
+        >> + Send;
+        fn verify(
             &self,
             request: tonic::Request<super::VerifyRequest>,
-        ) -> std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status>;
-        async fn verify_many(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::VerifyResponse>, tonic::Status>> + Send;
+        fn verify_many(
             &self,
             request: tonic::Request<super::VerifyManyRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::VerifyManyResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct PeopleServiceServer<T> {
@@ -16174,61 +16166,60 @@ pub mod policy_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with PolicyServiceServer.
-    #[async_trait]
     pub trait PolicyService: std::marker::Send + std::marker::Sync + 'static {
-        async fn put_policy(
+        fn put_policy(
             &self,
             request: tonic::Request<super::PutPolicyRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::PutPolicyResponse>,
             tonic::Status,
-        >;
-        async fn get_policy(
+        >> + Send;
+        fn get_policy(
             &self,
             request: tonic::Request<super::GetPolicyRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetPolicyResponse>,
             tonic::Status,
-        >;
-        async fn enter_order(
+        >> + Send;
+        fn enter_order(
             &self,
             request: tonic::Request<super::EnterOrderRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::EnterOrderResponse>,
             tonic::Status,
-        >;
-        async fn countersign_order(
+        >> + Send;
+        fn countersign_order(
             &self,
             request: tonic::Request<super::CountersignOrderRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::OrderChangeResponse>,
             tonic::Status,
-        >;
-        async fn end_order(
+        >> + Send;
+        fn end_order(
             &self,
             request: tonic::Request<super::EndOrderRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::OrderChangeResponse>,
             tonic::Status,
-        >;
-        async fn list_orders(
+        >> + Send;
+        fn list_orders(
             &self,
             request: tonic::Request<super::ListOrdersRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListOrdersResponse>,
             tonic::Status,
-        >;
-        async fn justify(
+        >> + Send;
+        fn justify(
             &self,
             request: tonic::Request<super::JustifyRequest>,
-        ) -> std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>;
-        async fn list_justifications(
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::JustifyResponse>, tonic::Status>> + Send;
+        fn list_justifications(
             &self,
             request: tonic::Request<super::ListJustificationsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListJustificationsResponse>,
             tonic::Status,
-        >;
+        >> + Send;
     }
     #[derive(Debug)]
     pub struct PolicyServiceServer<T> {
@@ -17377,96 +17368,95 @@ pub mod referral_service_server {
     )]
     use tonic::codegen::*;
     /// Generated trait containing gRPC methods that should be implemented for use with ReferralServiceServer.
-    #[async_trait]
     pub trait ReferralService: std::marker::Send + std::marker::Sync + 'static {
-        async fn create_referral(
+        fn create_referral(
             &self,
             request: tonic::Request<super::CreateReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn triage_referral(
+        >> + Send;
+        fn triage_referral(
             &self,
             request: tonic::Request<super::TriageReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn suggest_triage(
+        >> + Send;
+        fn suggest_triage(
             &self,
             request: tonic::Request<super::SuggestTriageRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::SuggestTriageResponse>,
             tonic::Status,
-        >;
-        async fn get_referral(
+        >> + Send;
+        fn get_referral(
             &self,
             request: tonic::Request<super::GetReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::GetReferralResponse>,
             tonic::Status,
-        >;
-        async fn list_referral_history(
+        >> + Send;
+        fn list_referral_history(
             &self,
             request: tonic::Request<super::ListReferralHistoryRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListReferralHistoryResponse>,
             tonic::Status,
-        >;
-        async fn list_referrals(
+        >> + Send;
+        fn list_referrals(
             &self,
             request: tonic::Request<super::ListReferralsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListReferralsResponse>,
             tonic::Status,
-        >;
-        async fn answer_offer(
+        >> + Send;
+        fn answer_offer(
             &self,
             request: tonic::Request<super::AnswerOfferRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn advance_referral(
+        >> + Send;
+        fn advance_referral(
             &self,
             request: tonic::Request<super::AdvanceReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn close_referral(
+        >> + Send;
+        fn close_referral(
             &self,
             request: tonic::Request<super::CloseReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn return_referral(
+        >> + Send;
+        fn return_referral(
             &self,
             request: tonic::Request<super::ReturnReferralRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ReferralChangeResponse>,
             tonic::Status,
-        >;
-        async fn list_offers(
+        >> + Send;
+        fn list_offers(
             &self,
             request: tonic::Request<super::ListOffersRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListOffersResponse>,
             tonic::Status,
-        >;
-        async fn list_returns(
+        >> + Send;
+        fn list_returns(
             &self,
             request: tonic::Request<super::ListReturnsRequest>,
-        ) -> std::result::Result<
+        ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::ListReturnsResponse>,
             tonic::Status,
-        >;
-        async fn set_intake(
+        >> + Send;
+        fn set_intake(
             &self,
             request: tonic::Request<super::SetIntakeRequest>,
-        ) -> std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>;
+        ) -> impl Future<Output = std::result::Result<tonic::Response<super::ChangeResponse>, tonic::Status>> + Send;
     }
     #[derive(Debug)]
     pub struct ReferralServiceServer<T> {
