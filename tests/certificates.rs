@@ -180,7 +180,8 @@ async fn three_machines_are_set_up_as_the_page_says() {
     }
     terminal.follows(&Section::of_cluster_page("## Several machines"));
     let until = Instant::now() + SEEN_WITHIN;
-    let ask = "cupo --cluster cluster/machines/cluster.toml cluster status -o csv";
+    let ask = "cupo --cluster cluster/machines/cluster.toml cluster status -o csv \
+               --authority certificates/authority.pem --certificate certificates/operator-1.pem";
     while terminal.types(ask).out.lines().count() < 4 {
         assert!(Instant::now() < until, "{}", terminal.log());
         tokio::time::sleep(Duration::from_millis(200)).await;

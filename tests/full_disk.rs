@@ -186,8 +186,11 @@ async fn go_on(cluster: &mut Cluster, desk: &Desk) {
 async fn answer(client: &Client, at: usize, refused: bool) -> Option<ErrorReason> {
     let until = Instant::now() + NOTICE;
     loop {
-        let institution =
-            Institution { name: "institutions/IMB".to_owned(), display_name: "IMB".to_owned() };
+        let institution = Institution {
+            name: "institutions/IMB".to_owned(),
+            display_name: "IMB".to_owned(),
+            holidays: None,
+        };
         let request = PutInstitutionRequest {
             institution: Some(institution),
             request_id: request_id(),

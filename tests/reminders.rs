@@ -1,5 +1,5 @@
-//! Reminders reach a file, and a webhook or a mail server that fails at first: each at least once,
-//! and none of what was cancelled.
+//! Reminders reach a file, and a webhook or a mail server that fails at first: each at least once.
+//! Who was cancelled is told that instead.
 
 use crate::support::desk::legs;
 use crate::support::nation::somebody;
@@ -63,17 +63,18 @@ async fn every_appointment_that_stands_is_recalled_at_least_once() {
 
     let same = remind("one", &["--to", &path("one")]).await;
     assert_eq!(same.code, Some(2), "the outbox would be written over its reminders");
-    for sent in [2, 0] {
+    for sent in [3, 0] {
         assert_eq!(remind("one", &["--to", &path("lines")]).await.json()["sent"], sent);
     }
     let lines = fs::read_to_string(path("lines")).expect("it was written");
     let read = |line| booking(&serde_json::from_str(line).expect("a line is JSON"));
-    assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..2]);
+    assert_eq!(lines.lines().map(read).collect::<Vec<_>>(), names[..3]);
+    assert_eq!(lines.matches(r#""kind":"cancelled""#).count(), 1, "{lines}");
 
-    let ((address, heard), secret) = (receiver(&[503, 204, 204]), path("secret"));
+    let ((address, heard), secret) = (receiver(&[503, 204, 204, 204]), path("secret"));
     fs::write(&secret, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYX\n").expect("it can be written");
     fs::set_permissions(&secret, fs::Permissions::from_mode(0o600)).expect("it is ours");
-    for (code, expected) in [(1, &names[..2]), (0, &names[..1]), (0, &names[..0])] {
+    for (code, expected) in [(1, &names[..3]), (0, &names[..1]), (0, &names[..0])] {
         let said = remind("other", &["--webhook", &address, "--secret", &secret]).await;
         assert_eq!(said.code, Some(code), "{}", said.err);
         assert_eq!(heard.try_iter().collect::<Vec<_>>(), expected);
@@ -143,6 +144,11 @@ async fn an_offer_and_a_closed_hour_are_mailed_at_once() {
     let slot = nation.slots().find(|name| name.ends_with("-100")).expect("it is open");
     typed(format!("booking create {slot} --person {ana}")).await.done();
     let booked = typed(format!("booking list --person {ana}")).await.json();
+    let folio = booked[0]["name"].as_str().expect("it has a name");
+    let slip = cluster.directory().join("slip.pdf");
+    typed(format!("booking slip {folio} --to {}", slip.display())).await.done();
+    let slip = String::from_utf8_lossy(&fs::read(slip).expect("it was written")).into_owned();
+    assert!(slip.contains(clues) && slip.contains("Comprobante de cita"), "{slip}");
     let day = &booked[0]["slot_start_time"].as_str().expect("it has an hour")[..10];
     typed(format!("schedule close {clues} general-practice --day {day}")).await.done();
     mailed(ana, "debe cambiarse").await;

@@ -200,7 +200,9 @@ export const tasks = {
     await citizen.opens("/web/citizen/book?for=48&near=17.06,-96.72&part=3&lang=en");
     await citizen.sees("There is no place", "citizen-nothing");
     await citizen.chooses("Español");
-    await citizen.chooses("lista de espera");
+    await citizen.sees("Buscar cerca de otra ciudad");
+    assert.doesNotMatch(await citizen.page.innerText("main"), /lista de espera/, "nobody has it");
+    await citizen.opens("/web/citizen/wait?for=48&near=17.06,-96.72");
     await citizen.sees("Ninguna unidad");
     await citizen.opens("/web/citizen/wait?for=4&near=19.36,-99.09");
     await citizen.sees("Anotarme aquí", "citizen-wait");
@@ -220,7 +222,7 @@ export const tasks = {
     await desk.enters("UCI adulto con ventilador, rojo");
     await desk.sees("Reservar ya", "desk-emergency");
     await desk.enters();
-    await desk.sees(/Cama reservada.*Hospital.*Teléfono/, "desk-booked");
+    await desk.sees(/Cama reservada.*Hospital.*Calle del Ejemplo.*Teléfono/, "desk-booked");
     const id = desk.id();
     assert.equal((await booking(demo, id)).basis.kind, "BASIS_KIND_EMERGENCY");
     await auditor.opens("/web/auditor/owed");
@@ -313,8 +315,11 @@ export const tasks = {
     await desk.chooses("Dice que sí");
     const row = `li:has(strong:text-is("Folio ${desk.id()}"))`;
     await desk.opens("/web/desk/");
-    await desk.sees("Buscan lugar 1", "desk-home");
-    await ward.learns("Piden lugar 1", "ward-home");
+    await desk.sees(/Buscan lugar 1.*Persona sin identificar · /, "desk-home");
+    await desk.enters(new URL(referral).searchParams.get("id") ?? "");
+    await desk.sees("A quién se preguntó");
+    await desk.opens("/web/desk/");
+    await ward.learns(/Piden lugar 1.*Para: /, "ward-home");
     await ward.chooses("Aceptar");
     await desk.learns("Por trasladar o en camino 1");
     await desk.opens(referral);
@@ -364,11 +369,12 @@ export const tasks = {
       from: "03:00",
       to: "04:00",
       minutes: "20",
+      practitioner: "4711",
     })) {
-      await ward.page.fill(`[name=${name}]`, value);
+      await ward.page.locator(`[name=${name}]`).first().fill(value);
     }
     await ward.enters();
-    await ward.sees(/domingo.*03:00.*04:00/, "ward-schedule");
+    await ward.sees(/domingo.*03:00.*04:00.*4711/, "ward-schedule");
     await ward.chooses("Quitar", 'li:has-text("03:00")');
     await ward.page.fill("[name=first]", date);
     await ward.enters();
@@ -426,11 +432,11 @@ export const tasks = {
     await ward.unfolds("Cuotas");
     const shift = { days: "domingo", from: "03:00", to: "04:00", minutes: "20", walk_in: "2" };
     for (const [name, value] of Object.entries(shift))
-      await ward.page.fill(`[name=${name}]`, value);
+      await ward.page.locator(`[name=${name}]`).first().fill(value);
     await ward.enters();
     await ward.page.fill("#overbooking", "15");
     await ward.enters();
-    await ward.sees("fichas: 2", "ward-quotas");
+    await ward.sees("fichas 2", "ward-quotas");
     assert.equal(await ward.page.inputValue("#overbooking"), "15");
     await ward.chooses("Quitar", 'li:has-text("03:00")');
 

@@ -93,8 +93,11 @@ pub const WARD: &str = "bed-general";
 
 /// Registers an institution by its letters.
 pub async fn put_institution(client: &Client, letters: &str) {
-    let institution =
-        Institution { name: format!("institutions/{letters}"), display_name: letters.to_owned() };
+    let institution = Institution {
+        name: format!("institutions/{letters}"),
+        display_name: letters.to_owned(),
+        holidays: None,
+    };
     let request = PutInstitutionRequest {
         institution: Some(institution),
         request_id: request_id(),

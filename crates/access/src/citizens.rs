@@ -1,6 +1,7 @@
 //! How citizens sign in: by Llave MX, or at a counter. Either way they get a token of cupo's own.
 
 use crate::Binding;
+use crate::caller::{NAMED_ELSEWHERE, principal};
 use crate::files::secret_text;
 use crate::issuer::{Issuer, IssuerError, Login};
 use crate::limits::SIGN_INS_MAX;
@@ -99,17 +100,19 @@ impl Citizens {
         asked.await.map_err(|_| NotSignedIn::Silent)?
     }
 
-    /// A token for a person who signed in themself, and how long it holds.
+    /// A token for a person who signed in themself, and how long it holds. An account that nobody
+    /// has verified is an author of its own: its CURP may be somebody else's.
     ///
     /// # Errors
     /// The issuer's.
     pub fn token(
         &self,
         person: PersonId,
-        verified: bool,
+        account: &Account,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, verified, bound_to, self.lasts)
+        let own = principal(&account.number, &person.0.to_string()) - NAMED_ELSEWHERE;
+        self.issue(person, Some(own).filter(|_| !account.verified), bound_to, self.lasts)
     }
 
     /// The same for somebody at a counter or kiosk, whose credential its staff have looked at.
@@ -121,18 +124,20 @@ impl Citizens {
         person: PersonId,
         bound_to: Option<Binding>,
     ) -> Result<(String, Duration), IssuerError> {
-        self.issue(person, true, bound_to, AT_COUNTER)
+        self.issue(person, None, bound_to, AT_COUNTER)
     }
 
     fn issue(
         &self,
         person: PersonId,
-        verified: bool,
+        unverified: Option<u64>,
         bound_to: Option<Binding>,
         lasts: Duration,
     ) -> Result<(String, Duration), IssuerError> {
         let (facility, institution) = (None, None);
-        let (author, person) = (Self::author(person), Some(person));
+        let apart = unverified.map(|principal| Author { principal, role: Role::Citizen });
+        let (author, person) = (apart.unwrap_or(Self::author(person)), Some(person));
+        let verified = apart.is_none();
         let login = Login { author, facility, institution, person, verified, lasts, bound_to };
         Ok((self.issuer.issue(&login)?, lasts))
     }

@@ -27,6 +27,7 @@ const MORNINGS: Shift = Shift {
     last: Day::MAX,
     on_holidays: false,
     quotas: Added(None),
+    practitioner: Added(None),
 };
 
 fn apply(ledger: &mut Ledger, act: Act) {
@@ -43,7 +44,7 @@ fn resident_bytes() -> f64 {
 fn main() {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("three letters");
-    let institution = Institution { name: Text::new("IMSS-Bienestar").expect("short") };
+    let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
     apply(&mut ledger, Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     apply(&mut ledger, Act::PutInstitution(PutInstitution { code, institution }));
     for number in 0..FACILITIES {
@@ -59,7 +60,7 @@ fn main() {
             Schedule { shifts: vec![MORNINGS], horizon_days: 365, ..Schedule::default() };
         let asked = Instant::now();
         let (horizon, shapes) =
-            lay_out(&schedule, Zone::CAPITAL, NOW, Moment::ZERO).expect("hours");
+            lay_out(&schedule, Zone::CAPITAL.into(), NOW, Moment::ZERO).expect("hours");
         laying += asked.elapsed();
         slots += shapes.iter().map(AgendaShape::slots).sum::<u32>();
         let timetable = Arc::new(Timetable { schedule, horizon, ..Timetable::default() });

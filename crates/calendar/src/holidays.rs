@@ -1,6 +1,6 @@
 //! The days of rest of the Ley Federal del Trabajo, artículo 74, as amended in the Diario Oficial
-//! of 30 September 2024. Election days (fracción IX) are set by other laws: a clinic enters them as
-//! closures, as it does its institution's own days.
+//! of 30 September 2024. Election days (fracción IX) are set by other laws: an operator enters them
+//! among each institution's own days.
 
 use crate::local::{LocalDate, Weekday};
 

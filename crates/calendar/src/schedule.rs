@@ -6,11 +6,35 @@ use crate::{
     DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
 };
 use ledger::words::{
-    AgendaShape, Day, Horizon, Moment, Offset, Opening, Schedule, Session, Sessions, Shift,
+    AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Opening, Schedule, Session,
+    Sessions, Shift,
 };
 
 /// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
 const LAST_WEEK: u8 = 1 << 4;
+
+/// A clinic's clocks, and its institution's own days of rest.
+#[derive(Clone, Copy, Debug)]
+pub struct Calendar<'a> {
+    /// Its zone.
+    pub zone: Zone,
+    /// Days that count as official holidays there.
+    pub holidays: &'a [Holiday],
+}
+
+impl From<Zone> for Calendar<'_> {
+    fn from(zone: Zone) -> Self {
+        Self { zone, holidays: &[] }
+    }
+}
+
+impl Calendar<'_> {
+    /// Those of these shifts that begin on a day.
+    fn held(self, shifts: &[Shift], day: Day) -> impl Iterator<Item = &Shift> {
+        let rests = self.holidays.iter().any(|holiday| holiday.day == day);
+        shifts.iter().filter(move |shift| is_held(shift, day) && (shift.on_holidays || !rests))
+    }
+}
 
 /// All slots from now to the horizon. What was `open` stays so, also under a shorter horizon.
 ///
@@ -18,11 +42,11 @@ const LAST_WEEK: u8 = 1 << 4;
 /// When a shift holds no slot, or breaks a bound.
 pub fn lay_out(
     schedule: &Schedule,
-    zone: Zone,
+    calendar: Calendar<'_>,
     now: Moment,
     open: Moment,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    extend(schedule, zone, now, now, Horizon { until: open, ..Horizon::default() })
+    extend(schedule, calendar, now, now, Horizon { until: open, ..Horizon::default() })
 }
 
 /// The slots beyond a horizon that are due by now, and the horizon after them.
@@ -31,30 +55,31 @@ pub fn lay_out(
 /// As [`lay_out`].
 pub fn roll(
     schedule: &Schedule,
-    zone: Zone,
+    calendar: Calendar<'_>,
     now: Moment,
     known: &Horizon,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
     let mut known = known.clone();
     let past = known.offsets.partition_point(|offset| offset.from <= now);
     known.offsets.drain(..past.saturating_sub(1));
-    extend(schedule, zone, now, known.until.max(now), known)
+    extend(schedule, calendar, now, known.until.max(now), known)
 }
 
 fn extend(
     schedule: &Schedule,
-    zone: Zone,
+    calendar: Calendar<'_>,
     now: Moment,
     from: Moment,
     mut horizon: Horizon,
 ) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    let zone = calendar.zone;
     let today = zone.local(now).date.day();
     let released = at(zone, today, schedule.release_minute)? <= now;
     let next = Day(today.0.saturating_add(released.into()));
     horizon.next = at(zone, next, schedule.release_minute)?;
     let beyond = Day(next.0.saturating_add(schedule.horizon_days));
     horizon.until = horizon.until.max(at(zone, beyond, 0)?);
-    let slots = slots(schedule, zone, from, horizon.until)?;
+    let slots = slots(schedule, calendar, from, horizon.until)?;
     horizon.offsets.extend(offsets(zone, from, horizon.until));
     horizon.offsets.dedup_by_key(|offset| offset.seconds);
     Ok((horizon, AgendaShape::of(slots)))
@@ -66,14 +91,16 @@ fn extend(
 /// When they lie outside the years that are understood.
 pub fn sessions(
     schedule: &Schedule,
-    zone: Zone,
+    calendar: Calendar<'_>,
     from: Moment,
     until: Moment,
 ) -> Result<Option<Sessions>, PatternError> {
+    let zone = calendar.zone;
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
     let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
-    for shift in schedule.shifts.iter().filter(|one| overbooking > 0 || one.quotas.0.is_some()) {
-        for day in (first.saturating_sub(1)..=last).map(Day).filter(|day| is_held(shift, *day)) {
+    for day in (first.saturating_sub(1)..=last).map(Day) {
+        let held = calendar.held(&schedule.shifts, day);
+        for shift in held.filter(|one| overbooking > 0 || one.quotas.0.is_some()) {
             list.push(Session {
                 from: at(zone, day, shift.from_minute)?,
                 until: at(zone, day, end(shift.from_minute, shift.until_minute))?,
@@ -113,10 +140,11 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
 /// The slots that begin from one moment on and before another, in order.
 fn slots(
     schedule: &Schedule,
-    zone: Zone,
+    calendar: Calendar<'_>,
     from: Moment,
     until: Moment,
 ) -> Result<Vec<Opening>, PatternError> {
+    let zone = calendar.zone;
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
     let (mut usual, mut extra) = (Vec::new(), Vec::new());
     let (mut closed, mut replaced) = (Vec::new(), Vec::new());
@@ -125,15 +153,14 @@ fn slots(
         let span = |from, until| {
             Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
         };
-        for shift in schedule.shifts.iter().filter(|shift| is_held(shift, day)) {
-            usual.extend(session(shift, zone, day)?);
+        for shift in calendar.held(&schedule.shifts, day) {
+            usual.extend(attended(schedule, shift, zone, day)?);
         }
         for shift in schedule.extras.iter().filter(|shift| is_held(shift, day)) {
-            extra.extend(session(shift, zone, day)?);
+            extra.extend(attended(schedule, shift, zone, day)?);
             replaced.push(span(shift.from_minute, shift.until_minute)?);
         }
-        for closure in schedule.closures.iter().filter(|one| (one.first..=one.last).contains(&day))
-        {
+        for closure in closures(schedule, day, None) {
             closed.push(span(closure.from_minute, closure.until_minute)?);
         }
     }
@@ -144,6 +171,34 @@ fn slots(
     slots.dedup_by(|next, one| next.start < one.end);
     slots.retain(|slot| (from..until).contains(&slot.start));
     Ok(slots)
+}
+
+/// The closures of a day: the absences of this practitioner, or those of everybody.
+fn closures(schedule: &Schedule, day: Day, whose: Option<u32>) -> impl Iterator<Item = &Closure> {
+    let all = schedule.closures.iter().filter(move |one| one.practitioner.0 == whose);
+    all.filter(move |one| (one.first..=one.last).contains(&day))
+}
+
+/// The slots of a session for which its practitioner is there. Who is absent for a whole day misses
+/// the shifts that begin on it, also a night's.
+fn attended(
+    schedule: &Schedule,
+    shift: &Shift,
+    zone: Zone,
+    day: Day,
+) -> Result<Vec<Opening>, PatternError> {
+    let mut away = Vec::new();
+    let around = (day.0.saturating_sub(1)..=day.0.saturating_add(1)).map(Day);
+    for on in around.filter(|_| shift.practitioner.0.is_some()) {
+        for absence in closures(schedule, on, shift.practitioner.0) {
+            match (absence.from_minute, absence.until_minute) {
+                (0, 0) if on == day => return Ok(Vec::new()),
+                (0, 0) => {}
+                (from, until) => away.push((at(zone, on, from)?, at(zone, on, end(from, until))?)),
+            }
+        }
+    }
+    Ok(outside(session(shift, zone, day)?.collect(), away))
 }
 
 /// The slots that touch none of these spans of time, in order.

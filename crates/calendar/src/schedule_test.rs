@@ -1,8 +1,8 @@
 //! Hours as the clock on the wall shows them.
 
-use crate::schedule::{lay_out, overlap, roll};
+use crate::schedule::{Calendar, lay_out, overlap, roll};
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
-use ledger::words::{AgendaShape, Closure, Day, Moment, Schedule, Shift};
+use ledger::words::{Added, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text};
 
 /// One slot at 8:00 on every day.
 const DAILY: Shift = Shift {
@@ -17,7 +17,8 @@ const DAILY: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: true,
-    quotas: ledger::words::Added(None),
+    quotas: Added(None),
+    practitioner: Added(None),
 };
 const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
 
@@ -46,7 +47,7 @@ fn told(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
 #[track_caller]
 fn check(schedule: &Schedule, expected: &str) {
     let now = moment(tijuana(), "2027-03-13", "06:00");
-    let (_, shapes) = lay_out(schedule, tijuana(), now, Moment::ZERO).unwrap();
+    let (_, shapes) = lay_out(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
     assert_eq!(told(tijuana(), &shapes).join(", "), expected);
 }
 
@@ -71,7 +72,13 @@ fn shifts_are_held_on_their_days_by_the_clock_on_the_wall() {
 fn closures_take_slots_away_and_extra_sessions_replace_them() {
     let (first, last) = (day("2027-03-14"), day("2027-03-15"));
     let closed = |from_minute, until_minute| Schedule {
-        closures: vec![Closure { first, last, from_minute, until_minute }],
+        closures: vec![Closure {
+            first,
+            last,
+            from_minute,
+            until_minute,
+            practitioner: Added(None),
+        }],
         ..hours(DAILY, 3)
     };
     check(&closed(0, 0), "03-13 08:00, 03-16 08:00");
@@ -87,17 +94,17 @@ fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
     for zone in MEXICAN_ZONES {
         // The year of the reform, and the one after it.
         let now = moment(zone, "2022-01-01", "07:00");
-        let (mut horizon, mut rolled) = lay_out(&schedule, zone, now, Moment::ZERO).unwrap();
+        let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
         for _ in 0..700 {
             assert_eq!(zone.local(horizon.next).time.to_string(), "07:00:00");
             let early = Moment::from_seconds(horizon.next.seconds() - 1);
-            assert_eq!(roll(&schedule, zone, early, &horizon).unwrap().1, []);
-            let (next, shapes) = roll(&schedule, zone, horizon.next, &horizon).unwrap();
+            assert_eq!(roll(&schedule, zone.into(), early, &horizon).unwrap().1, []);
+            let (next, shapes) = roll(&schedule, zone.into(), horizon.next, &horizon).unwrap();
             assert!(next.offsets.len() <= 3, "{zone}");
             horizon = next;
             rolled.extend(shapes);
         }
-        let (_, at_once) = lay_out(&schedule, zone, now, horizon.until).unwrap();
+        let (_, at_once) = lay_out(&schedule, zone.into(), now, horizon.until).unwrap();
         let rolled = told(zone, &rolled);
         assert_eq!(rolled, told(zone, &at_once), "{zone}");
         assert_eq!(rolled.iter().filter(|slot| slot.ends_with("08:00")).count(), 731, "{zone}");
@@ -108,7 +115,7 @@ fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
 fn a_change_of_the_clocks_is_kept_to_the_second_where_there_are_no_slots() {
     let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
     let (kept, _) =
-        lay_out(&none, zone, moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
+        lay_out(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
     let around = ["01:59:59", "03:00"].map(|time| kept.offset_at(moment(zone, "2027-03-14", time)));
     assert_eq!(around, [Some(-8 * 3_600), Some(-7 * 3_600)]);
 }
@@ -132,4 +139,34 @@ fn holidays_are_those_of_the_law() {
     };
     assert_eq!(of(2027), "01-01 02-01 03-15 05-01 09-16 11-15 12-25");
     assert_eq!(of(2030), "01-01 02-04 03-18 05-01 09-16 10-01 11-18 12-25");
+}
+
+#[test]
+fn an_absence_takes_its_practitioners_shifts_and_a_holiday_those_that_rest() {
+    let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
+    let of = |number, shift| Shift { practitioner: Added(Some(number)), first, ..shift };
+    let night = Shift { slot_minutes: 150, ..NIGHT };
+    let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY }), of(2, night)];
+    let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
+        let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
+            let practitioner = Added(Some(number));
+            Closure { first, last: first, from_minute, until_minute, practitioner }
+        };
+        let closures = absent.map(absence).into_iter().collect();
+        let schedule = Schedule { shifts: shifts.clone(), closures, ..Schedule::default() };
+        let (zone, until) = (tijuana(), moment(tijuana(), "2027-02-10", "12:00"));
+        let now = moment(zone, "2027-02-09", "00:00");
+        let (_, shapes) = lay_out(&schedule, Calendar { zone, holidays }, now, until).unwrap();
+        let slots = shapes.into_iter().flat_map(AgendaShape::openings);
+        let mut starts: Vec<_> = slots.map(|slot| slot.start.seconds_since(now) / 3_600).collect();
+        starts.sort_unstable();
+        starts
+    };
+    assert_eq!(hours(None, &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
+    assert_eq!(hours(Some((2, first, [0, 0])), &[]), [8, 32]);
+    assert_eq!(hours(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
+    let rest = [Holiday { day: first, name: Text::default(), source: Text::default() }];
+    assert_eq!(hours(None, &rest), [23, 25, 32]);
 }

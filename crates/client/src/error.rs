@@ -210,8 +210,8 @@ impl Explain for ClientError {
             ),
             Self::Unreachable { silent, request } => unreachable(silent, *request),
             Self::Unsecured { address, why, request } => unsecured(address, why, *request),
-            Self::Late { purpose: Purpose::Read, address, timeout, request, .. } => {
-                unanswered(address, *timeout, *request)
+            Self::Late { purpose: Purpose::Read, address, timeout, no_quorum, request } => {
+                unanswered(address, *timeout, *no_quorum, *request)
             }
             Self::Late { purpose, address, timeout, no_quorum, request } => {
                 let late = late(*purpose, address, *timeout, *request);
@@ -305,7 +305,7 @@ fn unsecured(address: &str, why: &Unsecured, request: Uuid) -> Explanation {
 }
 
 /// A question that changes nothing and was not answered.
-fn unanswered(address: &str, timeout: Duration, request: Uuid) -> Explanation {
+fn unanswered(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
@@ -322,6 +322,10 @@ fn unanswered(address: &str, timeout: Duration, request: Uuid) -> Explanation {
             "repeat the command, with more --timeout or with other servers in --cluster",
         ],
     );
+    if no_quorum {
+        let row = row(ErrorReason::NoQuorum);
+        explanation.what = Texts::each(|language| row.what(&Facts::default(), language));
+    }
     explanation.request = Some(request);
     explanation
 }

@@ -18,7 +18,8 @@ use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Code, Request, Response, Status};
 use uuid::Uuid;
-use wire::v1::{Author, ErrorReason};
+use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::{Author, ErrorReason, GetStatusRequest};
 
 /// Where calls say the token that proves who makes them.
 const TOKEN: &str = "authorization";
@@ -243,6 +244,30 @@ impl Session {
         F: Fn(Asked) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
+        let mut asked = self.ask_in_turn(purpose, attempt).await;
+        // A server waits for a leader until the deadline, so it has not yet said there is none.
+        if let Err(ClientError::Late { no_quorum: no_quorum @ false, .. }) = &mut asked {
+            *no_quorum = self.lacks_a_majority().await;
+        }
+        asked
+    }
+
+    /// Whether servers answer, and none of them takes requests.
+    async fn lacks_a_majority(&self) -> bool {
+        let status = |asked: Asked| {
+            let request = asked.request(GetStatusRequest {});
+            async move { ClusterServiceClient::new(asked.channel).get_status(request).await }
+        };
+        let all = self.ask_each(limits::ATTEMPT_MIN, status).await;
+        let ready: Vec<_> = all.into_iter().filter_map(|(_, one)| Some(one.ok()?.ready)).collect();
+        !ready.is_empty() && !ready.contains(&true)
+    }
+
+    async fn ask_in_turn<T, F, A>(&self, purpose: Purpose, attempt: F) -> Result<T, ClientError>
+    where
+        F: Fn(Asked) -> A,
+        A: Future<Output = Result<Response<T>, Status>>,
+    {
         let until = Instant::now() + self.timeout;
         let first = self.preferred.load(Ordering::Relaxed);
         let mut silent: Vec<Silent> = Vec::new();
@@ -277,7 +302,8 @@ impl Session {
             let Some(pause) = pause.filter(|pause| *pause < left && patient) else {
                 let settled = !status::is_transport(&status) && status.code() != Code::Unavailable;
                 let in_doubt = left_behind && purpose != Purpose::Read && !settled;
-                if in_doubt || status::ran_out(&status) {
+                let unreached = no_quorum && status::is_transport(&status);
+                if in_doubt || unreached || status::ran_out(&status) {
                     return Err(self.late(purpose, &address, no_quorum));
                 }
                 return Err(self.refused(purpose, status, silent, address));

@@ -18,3 +18,7 @@ pub const REMINDERS_UNSAVED_MAX: usize = 256;
 
 /// Hours before an appointment at which somebody may be reminded: thirty days.
 pub const REMINDER_HOURS_MAX: i64 = 720;
+
+/// How long it is worth telling somebody that their appointment was moved or cancelled, in seconds.
+/// A new outbox reads years of journal.
+pub const NEWS_SECONDS: u64 = 7 * 86_400;

@@ -149,6 +149,7 @@ pub async fn found_nation(
     for (one, number) in establishments.iter_mut().zip(1..) {
         // No area code begins with a zero.
         one.record.profile.telephone = Added(Text::new(&format!("000 {number:07}")).ok());
+        one.record.profile.address = Added(Text::new(&format!("Calle del Ejemplo {number}")).ok());
     }
     let codes = establishments.iter().map(|one| one.record.profile.institution).collect();
     put_institutions(session, &codes).await?;

@@ -10,10 +10,9 @@ use crate::limits::{
 };
 use crate::rounds::Rounds;
 use crate::slots::zone_of;
+use calendar::schedule::{self, Calendar};
 use ledger::acts::{LeaveWaiting, OfferPlace, RollSchedule};
-use ledger::words::{
-    Added, Booker, Ending, Moment, Place, Service, ServiceId, SlotId, Status, Waiter,
-};
+use ledger::words::{Added, Booker, Moment, Place, Service, ServiceId, SlotId, Waiter};
 use ledger::{Act, View};
 use std::time::Duration;
 
@@ -41,10 +40,10 @@ fn look(view: &View, from: ServiceId, now: Moment) -> (Vec<Act>, ServiceId) {
 fn roll(view: &View, id: ServiceId, service: &Service, now: Moment) -> Option<Act> {
     let known = service.timetable.0.as_ref().filter(|known| known.horizon.next <= now)?;
     let zone = zone_of(view, service).ok()?;
-    let (horizon, shapes) =
-        calendar::schedule::roll(&known.schedule, zone, now, &known.horizon).ok()?;
+    let there = Calendar { zone, holidays: view.holidays_at(service.facility) };
+    let (horizon, shapes) = schedule::roll(&known.schedule, there, now, &known.horizon).ok()?;
     let from = known.horizon.until.max(now);
-    let sessions = calendar::schedule::sessions(&known.schedule, zone, from, horizon.until).ok()?;
+    let sessions = schedule::sessions(&known.schedule, there, from, horizon.until).ok()?;
     let (version, sessions) = (known.version, Added(sessions));
     Some(Act::RollSchedule(RollSchedule { service: id, version, horizon, shapes, sessions }))
 }
@@ -58,10 +57,8 @@ fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Ac
         if view.waits_in_vain(id, waiter, now) {
             acts.push(Act::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.opens(id) < waiter.latest && view.held_for(waiter, now).is_none() {
-            let last = waiter.hold.map(|hold| view.commitment(hold).map(|known| known.status));
             // One night would use up all offers of somebody who sleeps.
-            let was_silent = last.is_some_and(|last| last != Some(Status::Ended(Ending::Released)));
-            if !(was_silent && is_night(view, service, now)) {
+            if !(view.was_silent(waiter) && is_night(view, service, now)) {
                 let booker = view.booker(Some(waiter.author), None);
                 let free = known[usize::from(booker.is_public)]
                     .get_or_insert_with(|| free(view, service, booker, now));
@@ -143,7 +140,7 @@ mod tests {
             [80, 81].map(|hour| Opening { start: at(hour), end: at(hour + 1), capacity: 1 });
         let founding = vec![
             Act::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
-            Act::PutInstitution(PutInstitution { code, institution: Institution { name } }),
+            Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) }),
             Act::PutFacility(clinic),
             Act::PublishAgenda(PublishAgenda { service, shape: AgendaShape::of(slots)[0] }),
             Act::JoinWaiting(JoinWaiting { service, person, earliest: at(0), latest: at(99) }),

@@ -16,7 +16,8 @@ use replica::{Clock, Consistency, Instant, Replica, Role};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::sync::watch;
-use tonic::{Request, Status};
+use tonic::metadata::MetadataMap;
+use tonic::{Extensions, Request, Status};
 use wire::Changing;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, request, time, v1};
@@ -52,11 +53,14 @@ pub(crate) struct Changed {
 impl Edge {
     /// Takes a request in: what is known of the call, and what is asked.
     pub fn begin<T>(&self, request: Request<T>) -> Result<(Call, T), Status> {
-        let waited = request.extensions().get::<Waited>().copied().unwrap_or_default();
-        let call = Call::begin(request.metadata(), waited, &self.settings, self.clock.as_ref())?;
-        let who = Who::read(&request).and_then(|who| self.holds(&who).map(|()| who));
-        let who = who.map_err(|complaint| complaint.status(call.language))?;
-        Ok((call.made_by(who), request.into_inner()))
+        Ok((self.call(request.metadata(), request.extensions())?, request.into_inner()))
+    }
+
+    fn call(&self, metadata: &MetadataMap, extensions: &Extensions) -> Result<Call, Status> {
+        let waited = extensions.get::<Waited>().copied().unwrap_or_default();
+        let call = Call::begin(metadata, waited, &self.settings, self.clock.as_ref())?;
+        let who = Who::read(metadata, extensions).and_then(|who| self.holds(&who).map(|()| who));
+        Ok(call.made_by(who.map_err(|complaint| complaint.status(call.language))?))
     }
 
     /// Whether the login of whoever calls still holds.
@@ -144,19 +148,28 @@ impl Edge {
 
     /// Carries one act out. What it names is looked up in the newest picture here, and, should it
     /// not be there, once more in one that is certainly new enough.
-    pub async fn change<T: Changing>(
+    pub async fn change<T: Changing + Sync>(
         &self,
         call: &Call,
         asked: &T,
-        act: impl Fn(&View, &T) -> Result<Act, InputError>,
+        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
+    ) -> Result<Changed, Complaint> {
+        self.carry_out(call, asked, &|view| act(view, asked)).await
+    }
+
+    /// The same, compiled once for all requests.
+    async fn carry_out(
+        &self,
+        call: &Call,
+        asked: &(dyn Changing + Sync),
+        build: &(dyn Fn(&View) -> Result<Act, InputError> + Sync),
     ) -> Result<Changed, Complaint> {
         let request = RequestId::Unique(request::uuid("request_id", asked.request_id())?);
         let (author, presence) = (call.who.author(asked.author())?, self.presence(call)?);
-        let build = |view: &View| act(view, asked);
         let act = match self.replica.look_up(build) {
             Err(InputError::Unknown { .. }) => {
                 let view = self.replica.read(Consistency::Linearizable, call.until).await?;
-                act(&view, asked)?
+                build(&view)?
             }
             built => built?,
         };
@@ -175,11 +188,11 @@ impl Edge {
     }
 
     /// A change whose answer is only where it took effect.
-    pub async fn plain<T: Changing>(
+    pub async fn plain<T: Changing + Sync>(
         &self,
         call: &Call,
         asked: &T,
-        act: impl Fn(&View, &T) -> Result<Act, InputError>,
+        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
     ) -> Result<v1::ChangeResponse, Complaint> {
         let changed = self.change(call, asked, act).await?;
         Ok(v1::ChangeResponse { revision: changed.revision.0, ..Default::default() })

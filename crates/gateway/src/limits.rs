@@ -156,6 +156,8 @@ pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 pub(crate) const STRANDED_MAX: usize = 100;
 /// Places that are named for each.
 pub(crate) const NEXT_PLACES: usize = 3;
+/// Free slots of a service that are tried for them: a room may have few of its specialist's hours.
+pub(crate) const NEXT_SLOTS_TRIED: usize = 128;
 
 /// How often a stream looks whether its caller's login still holds.
 pub(crate) const LOGIN_LOOK_INTERVAL: Duration = Duration::from_secs(1);

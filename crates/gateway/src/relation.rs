@@ -7,18 +7,22 @@
 //! | more than there is room for | never | with a reason | the same; a slot at their own |
 //! | for whom | for themself | anybody | anybody |
 //! | what is kept of somebody | of themself | of their institution's people | the same |
+//! | identifiers, credential, death | never | the same, or of who is booked there | the same |
 //! | who acts for somebody | as one of the two | of their institution's people alone | the same |
 //! | an institution's list | never | of their own | of their own |
 //! | a booking, a referral | their own | at their own, or theirs | theirs, or at their own |
 //!
 //! Whoever is with staff, and is named, is theirs as well; so is a person for whom no institution
 //! answers. Whose login names an institution and no facility works for all of its facilities.
-//! Operators and auditors are kept to an institution where their login names one, and else to
-//! nothing.
+//! Operators and auditors work for the whole country: an institution in their login only says whose
+//! list they feed and on whose behalf they look. A citizen whose account nobody has verified has
+//! only what they booked with it: the CURP may be somebody else's.
 
 use crate::admission::{Proof, Who};
 use crate::complaint::Complaint;
-use ledger::words::{Author, Commitment, FacilityId, InstitutionCode, PersonId, Referral, Role};
+use ledger::words::{
+    Author, Commitment, FacilityId, InstitutionCode, PersonId, Referral, Role, Status,
+};
 use ledger::{Event, Refusal, View};
 use std::fmt::Display;
 use wire::v1::ErrorReason;
@@ -37,6 +41,8 @@ pub(crate) enum Touched {
     Patient(PersonId),
     /// What is kept of somebody.
     Record(PersonId),
+    /// Who somebody is, and whether they live.
+    Identity(PersonId),
     /// That the second acts for the first.
     Representation(PersonId, PersonId),
     /// The list of an institution's people.
@@ -138,8 +144,7 @@ impl Who {
         let alone = Self { person: None, ..*self };
         match (touched, self.author.zip(self.person)) {
             (Touched::Care(_), Some((author, person)))
-                if author.role != Role::Citizen
-                    && alone.judge_record(view, author, person).is_err() =>
+                if author.role != Role::Citizen && self.covers(view, author, person).is_err() =>
             {
                 alone.judge(view, touched)
             }
@@ -163,6 +168,9 @@ impl Who {
     ) -> Result<(), Complaint> {
         let is_theirs = match touched {
             Touched::Place(_) => true,
+            Touched::Care(care) if !self.has(care.author) => {
+                return Err(ErrorReason::AccountUnverified.into());
+            }
             Touched::Overcapacity => return Err(for_others(author, "desk, facility, operator")),
             Touched::Patient(person) | Touched::Record(person) => self.is_for(view, *person),
             Touched::Representation(one, other) => {
@@ -193,10 +201,9 @@ impl Who {
                 Err(self.elsewhere(author, asked.trim_start_matches("facilities/")))
             }
             Touched::Record(person) => self.judge_record(view, author, *person),
-            // Saying that the person is there would open the record of anybody's patient.
-            Touched::Representation(person, _) => {
-                Self { person: None, ..*self }.judge_record(view, author, *person)
-            }
+            Touched::Representation(person, _) => self.covers(view, author, *person),
+            Touched::Identity(person) if self.sees(view, *person) => Ok(()),
+            Touched::Identity(person) => self.covers(view, author, *person),
             Touched::Institution(code) => self.on_behalf_of(view, Some(*code)).map(drop),
             Touched::Care(care) => {
                 let took = care.author == Some(author);
@@ -210,6 +217,32 @@ impl Who {
             }
             Touched::Login(_) | Touched::Everybody => Err(Refusal::RoleMissing.into()),
         }
+    }
+
+    /// Refuses staff somebody whom only other institutions cover, although they say that the person
+    /// is there: anybody can say so who knows a CURP.
+    pub fn covers(&self, view: &View, author: Author, person: PersonId) -> Result<(), Complaint> {
+        Self { person: None, ..*self }.judge_record(view, author, person)
+    }
+
+    /// Whether somebody is booked where they work.
+    fn sees(&self, view: &View, person: PersonId) -> bool {
+        let all = view.owned_by(person).filter_map(|id| view.commitment(id));
+        let mut at = all
+            .filter(|one| one.status != Status::Held)
+            .filter_map(|one| view.service_of(one.place));
+        at.any(|(_, service)| self.works_at(view, service.facility))
+    }
+
+    /// Whether they are a citizen whose account nobody has verified.
+    pub fn is_unverified(&self) -> bool {
+        let caller = self.proof.caller();
+        caller.is_some_and(|caller| caller.author.role == Role::Citizen && !caller.verified)
+    }
+
+    /// Whether what this author arranged for their person is shown to them.
+    pub fn has(&self, author: Option<Author>) -> bool {
+        !self.is_unverified() || author == self.author
     }
 
     /// Whoever is with them, whoever is nobody's yet, and their own institution's people.

@@ -64,7 +64,7 @@ fn picture() -> View {
     carry_out(Some(author(1, Role::Operator)), Act::RaiseLevel(newest));
     for institution in ["IMB", "IMS"] {
         let name = Text::new(institution).expect("short");
-        let (code, institution) = (code(institution), Institution { name });
+        let (code, institution) = (code(institution), Institution::named(name));
         carry_out(None, Act::PutInstitution(PutInstitution { code, institution }));
     }
     let ward = BedType { censable: false, ..BedType::usual(BedArea::General) };
@@ -142,7 +142,7 @@ fn login(
     let right = Right::of("/cupo.v1.BookingService/GetBooking").expect("it is listed");
     request.extensions_mut().insert(right);
     request.extensions_mut().insert(Proof::Token(caller));
-    Who::read(&request).expect("it agrees with itself")
+    Who::read(request.metadata(), request.extensions()).expect("it agrees with itself")
 }
 
 fn callers() -> [(&'static str, Who); 9] {
@@ -242,7 +242,7 @@ fn whoever_is_with_staff_is_named_and_nobody_speaks_for_another() {
         for (key, value) in said {
             request.metadata_mut().insert(*key, value.parse().expect("plain text"));
         }
-        Who::read(&request)
+        Who::read(request.metadata(), request.extensions())
     };
     let of = |who: Who| *who.proof.caller().expect("they have a login");
     let [_, (_, clerk), .., (_, ana), _, (_, operator), _] = callers();
@@ -262,4 +262,35 @@ fn whoever_is_with_staff_is_named_and_nobody_speaks_for_another() {
     assert_eq!(own, Ok(Some(code("IMB"))), "nobody has to say it");
     assert!(clerk.on_behalf_of(&view, Some(code("IMS"))).is_err());
     assert_eq!(ana.on_behalf_of(&view, None), Ok(None));
+}
+
+#[test]
+fn saying_that_somebody_is_there_gives_no_say_over_who_they_are() {
+    let view = picture();
+    let [_, (_, clerk), ..] = callers();
+    let with_beto = Who { person: Some(person(2)), ..clerk };
+    assert_eq!(with_beto.judge(&view, &Touched::Record(person(2))), Ok(()));
+    assert!(with_beto.judge(&view, &Touched::Identity(person(2))).is_err());
+    assert!(with_beto.covers(&view, author(21, Role::Desk), person(2)).is_err());
+    assert_eq!(clerk.judge(&view, &Touched::Identity(person(1))), Ok(()));
+}
+
+#[test]
+fn an_institution_does_not_speak_for_the_hospitals_of_another() {
+    let holds =
+        |of| login(5, Role::Desk, Some(FACILITIES[1]), Some(of), None).holds(&picture(), NOW);
+    assert_eq!(holds("IMS"), Ok(()));
+    assert!(holds("IMB").is_err());
+}
+
+#[test]
+fn an_unverified_account_has_only_what_it_booked() {
+    let view = picture();
+    let ana = login(8, Role::Citizen, None, None, Some(1));
+    let caller = Caller { verified: false, ..*ana.proof.caller().expect("she has a login") };
+    let unverified = Who { proof: Proof::Token(caller), ..ana };
+    let by_desk = Care::booking(&view, view.commitment(CommitmentId(0)).expect("it is hers"));
+    let own = Care::referral(&view, view.referral(ReferralId(1)).expect("she asked for it"));
+    assert!(unverified.judge(&view, &Touched::Care(by_desk)).is_err());
+    assert_eq!(unverified.judge(&view, &Touched::Care(own)), Ok(()));
 }

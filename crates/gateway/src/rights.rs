@@ -65,8 +65,10 @@ const OPERATORS: Right = row([N, N, N, N, A, N]);
 const REGISTER: Right = row([N, N, N, N, A, A]);
 /// Tells what is kept of somebody.
 const RECORDS: Right = row([N, O, O, O, A, A]);
+/// Tells who they are.
+const PERSONAL: Right = Right { verified: true, ..RECORDS };
 /// Tells what happened to them.
-const HISTORY: Right = Right { helpers: false, ..RECORDS };
+const HISTORY: Right = Right { helpers: false, ..PERSONAL };
 /// What a facility says, and nobody else for it.
 const FACILITY: Right = row([N, N, O, N, A, N]);
 /// What patients do, and those who see to them.
@@ -84,8 +86,7 @@ const TABLE: &[(&str, &[Row])] = &[
     ("AccessService", &[
         (EVERYBODY, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
-        (CONSENTING, &["ShareCalendar"]),
-        (PATIENTS, &["EndCalendar"]),
+        (CONSENTING, &["ShareCalendar", "EndCalendar"]),
         // Its secret is the right to it.
         (EVERYBODY, &["GetCalendar"]),
     ]),
@@ -96,7 +97,7 @@ const TABLE: &[(&str, &[Row])] = &[
     ]),
     ("BookingService", &[
         (row([O, A, A, O, A, A]), &["SearchPlaces"]),
-        (NAMED, &["LookUpRequest"]),
+        (RECORDS, &["LookUpRequest"]),
         (PATIENTS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
         (PATIENTS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
         (PATIENTS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
@@ -133,8 +134,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, N, O, N, A, A]), &["Watch"]),
     ]),
     ("ConsentService", &[
-        (PATIENTS, &["RevokeConsent"]),
-        (CONSENTING, &["GrantConsent", "AnswerConsentRequest", "DecideBooking"]),
+        (CONSENTING, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest", "DecideBooking"]),
         (RECORDS, &["GetPermissions"]),
     ]),
     ("PeopleService", &[
@@ -145,8 +145,8 @@ const TABLE: &[(&str, &[Row])] = &[
         (CONSENTING, &["RemoveRepresentative"]),
         // An institution's own list is its own, whoever sends it.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
-        (row([N, N, N, O, A, N]), &["ErasePerson"]),
-        (RECORDS, &["GetPerson"]),
+        (Right { verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
+        (PERSONAL, &["GetPerson"]),
         (IN_HAND, &["Verify", "VerifyMany"]),
     ]),
     ("PolicyService", &[

@@ -7,7 +7,7 @@ use crate::limits::{CANDIDATES_DEFAULT, DAYS_TOLD_MAX};
 use crate::relation::Touched;
 use crate::slots::{self, Suiting};
 use calendar::Hours;
-use ledger::words::{Booker, Moment, NeedKind, Place, Purpose, Role, ServiceKind};
+use ledger::words::{Booker, Moment, NeedKind, Place, Purpose, Role, ServiceKind, Triage, Turn};
 use ledger::{Crossroad, Seeker, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_MAX};
 use router::{Candidate, Cost, Exclusion, Query, Ranking, Suits};
@@ -72,6 +72,7 @@ impl Edge {
             days.truncate(usize::try_from(asked.days).unwrap_or_default());
             v1::Candidate { days, free, ..whole(found) }
         };
+        let waiting_list = remedies.waiting_list.map(|id| names::service_name(view, id));
         let remedy = |found: Option<Candidate>| found.as_ref().map(whole);
         Ok(v1::SearchPlacesResponse {
             remedies: Some(v1::Remedies {
@@ -82,6 +83,7 @@ impl Edge {
                 without_ventilator: remedy(remedies.without_ventilator),
                 without_both: remedy(remedies.without_both),
                 nowhere: remedies.nowhere,
+                waiting_list: waiting_list.unwrap_or_default(),
             }),
             ..response(view, &ranking, with_days)
         })
@@ -149,13 +151,14 @@ fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     let (need, institutions) = read().map_err(|error: FieldError| error.within("need"))?;
     let author = request::author(asked.author.as_ref())?;
     let known_at = Some(&asked.known_at).filter(|name| !name.is_empty());
+    let person = request::person("person", &asked.person)?;
+    // An emergency is somebody's word: who says so must be known.
+    let triage = request::triage("triage", asked.triage)?.filter(|_| author.is_some());
+    // What is found must be bookable: not the last place, to which somebody else was invited.
+    let waits = author.is_none_or(|one| !matches!(one.role, Role::Facility | Role::Operator));
     Ok(Query {
-        seeker: Seeker {
-            person: request::person("person", &asked.person)?,
-            // An emergency is somebody's word: who says so must be known.
-            triage: request::triage("triage", asked.triage)?.filter(|_| author.is_some()),
-            asks: asked.ask,
-        },
+        seeker: Seeker { person, triage, asks: asked.ask },
+        turn: waits.then(|| Turn::of(triage.unwrap_or(Triage::Blue), now)),
         suits: suits.map(|suits| Arc::new(suits) as Arc<dyn Suits>),
         also,
         radius_metres: given.radius_metres,

@@ -56,6 +56,8 @@ pub struct Settings {
     /// The keys that turn identifiers of people into tokens; without them people are named by
     /// number.
     pub identity_keys: Option<Arc<identity::Keys>>,
+    /// What checks the credentials by which people sign in at a counter.
+    pub credentials: Option<Arc<identity::Verifier>>,
     /// In whose name, and from where, this node signs; without it nothing is signed or exported.
     pub attestation: Option<Attestation>,
     /// How connections are secured; without it only those on the same machine are served.
@@ -122,6 +124,7 @@ impl Default for Settings {
             stop_grace: Duration::from_secs(5),
             origins: Vec::new(),
             identity_keys: None,
+            credentials: None,
             attestation: None,
             door: None,
         }

@@ -2,7 +2,9 @@
 
 use crate::relation::{Care, Touched};
 use calendar::Zone;
-use ledger::acts::{ChangeCredential, Disclose, ErasePerson, Hold, LinkPerson, UnlinkPerson};
+use ledger::acts::{
+    ChangeCredential, Disclose, ErasePerson, Hold, LinkPerson, RecordDeath, UnlinkPerson,
+};
 use ledger::words::{
     AgendaId, CalendarOwner, CommitmentId, FacilityId, JustificationId, PersonId, Place,
     ReferralId, ServiceId,
@@ -54,7 +56,6 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
 
         // Whoever consents or is entered in the register stands before who writes it down.
         Act::GrantConsent(act) => vec![Touched::Patient(act.person)],
-        Act::RecordDeath(act) => vec![Touched::Patient(act.person)],
         Act::RegisterPerson(act) => vec![Touched::Patient(act.person)],
         Act::RevokeConsent(act) => {
             let consent = view.consent(act.consent).ok_or(Refusal::UnknownConsent)?;
@@ -66,16 +67,20 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         }
         // An institution's right to look is for the law to judge, and its own.
         Act::Disclose(act) if act.institution.is_some() => vec![Touched::Patient(act.person)],
-        Act::Disclose(Disclose { person, .. })
-        | Act::LinkPerson(LinkPerson { person, .. })
+        Act::Disclose(Disclose { person, .. }) | Act::ErasePerson(ErasePerson { person }) => {
+            vec![Touched::Record(*person)]
+        }
+        Act::LinkPerson(LinkPerson { person, .. })
         | Act::UnlinkPerson(UnlinkPerson { person, .. })
-        | Act::ErasePerson(ErasePerson { person })
-        | Act::ChangeCredential(ChangeCredential { person, .. }) => vec![Touched::Record(*person)],
+        | Act::RecordDeath(RecordDeath { person, .. })
+        | Act::ChangeCredential(ChangeCredential { person, .. }) => {
+            vec![Touched::Identity(*person)]
+        }
         Act::Represent(act) => vec![Touched::Representation(act.person, act.representative)],
         Act::EndRepresentation(act) => {
             vec![Touched::Representation(act.person, act.representative)]
         }
-        Act::MergePersons(act) => [act.duplicate, act.into].map(Touched::Record).into(),
+        Act::MergePersons(act) => vec![Touched::Identity(act.duplicate), Touched::Record(act.into)],
         Act::FeedAffiliations(act) => vec![Touched::Institution(act.institution)],
         Act::EndLogins(act) => vec![Touched::Login(act.author)],
 

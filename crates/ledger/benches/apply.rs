@@ -39,7 +39,7 @@ impl Nation {
             request: 0,
         };
         let code = InstitutionCode::parse("IMB").expect("three letters");
-        let institution = Institution { name: Text::new("IMSS-Bienestar").expect("short") };
+        let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
         nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
         nation.apply((0..facilities).map(facility).collect());
         let before = resident_bytes();

@@ -35,7 +35,7 @@ impl Register {
             let name = Text::new(code).expect("short");
             Act::PutInstitution(PutInstitution {
                 code: institution(code),
-                institution: Institution { name },
+                institution: Institution::named(name),
             })
         });
         register.apply(institutions.into());

@@ -56,6 +56,9 @@ pub const AGENDA_AHEAD_SECONDS_MAX: u64 = 2 * 366 * 86_400;
 /// Shifts of one service: three for each day of the week, in three seasons.
 pub const SHIFTS_MAX: usize = 64;
 
+/// An institution's own days of rest: those of some years.
+pub const HOLIDAYS_MAX: usize = 128;
+
 /// Closures and extra sessions of one service that are not over.
 pub const EXCEPTIONS_PER_SCHEDULE_MAX: usize = 256;
 
@@ -90,6 +93,9 @@ pub const OFFSETS_MAX: usize = 32;
 
 /// People on the waiting list of one service.
 pub const WAITERS_MAX: usize = 1_000;
+
+/// Those of them to whom the commit that frees a slot tries to give it; a worker tries the rest.
+pub const WAITERS_TRIED_MAX: usize = 16;
 
 /// How long somebody stays on a waiting list, in seconds: a year.
 pub const WAITING_SECONDS_MAX: u64 = 366 * 86_400;
@@ -211,6 +217,8 @@ pub const STREAM_SEQUENCE_MAX: u64 = (1 << 48) - 1;
 /// mistake does not, a -1 or the greatest number a program knows: no report could ever follow it.
 pub const REPORT_SEQUENCE_MAX: u64 = (1 << 62) - 1;
 
+/// Bytes of a facility's street address.
+pub const ADDRESS_BYTES_MAX: usize = 300;
 /// Bytes of a facility's telephone number: with country, area and extension it has half of them.
 pub const TELEPHONE_BYTES_MAX: usize = 48;
 

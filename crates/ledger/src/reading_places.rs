@@ -2,8 +2,8 @@
 
 use crate::ledger::Ledger;
 use crate::words::{
-    Author, Booker, Commitment, CommitmentId, FacilityId, Moment, PersonId, Place, Service,
-    ServiceClass, ServiceId, Status, Vacancy, Waiter,
+    Author, Booker, Commitment, CommitmentId, FacilityId, Holiday, Moment, PersonId, Place,
+    Service, ServiceClass, ServiceId, Vacancy, Waiter,
 };
 use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
@@ -82,17 +82,35 @@ impl Ledger {
         self.state().vacancies.soonest(class)
     }
 
-    /// Whether the slot of a hold or booking was taken out of use before it is over: its patient
-    /// needs another place.
+    /// Whether a slot that a hold or booking needs, its own or another side's, was taken out of use
+    /// before it is over: its patient needs another place.
     #[must_use]
-    pub fn is_stranded(&self, commitment: &Commitment) -> bool {
-        let Place::Slot(slot) = commitment.place else { return false };
-        let waits = matches!(commitment.status, Status::Held | Status::Booked);
-        waits
-            && self.agenda(slot.agenda).is_some_and(|agenda| {
-                let over = agenda.shape.slot_end(slot.index) <= self.moment();
-                agenda.blocked.contains(&slot.index) && !over
-            })
+    pub fn is_stranded(&self, id: CommitmentId) -> bool {
+        self.state().is_stranded(id)
+    }
+
+    /// Whether an appointment would do well at this slot: its other sides can follow, and its
+    /// patient has no other visit then.
+    #[must_use]
+    pub fn fits(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
+        let (state, Some(own)) = (self.state(), self.commitment(id)) else { return false };
+        let mut others = own.person.map_or_else(Vec::new, |person| state.booked_for(person));
+        others.retain(|(_, other)| own.joined(id).all(|one| Some(one) != *other));
+        state.no_clash(to, &others).is_ok()
+            && (self.sides(id).count() == 1 || state.followed(booker, id, to, now).is_ok())
+    }
+
+    /// The days of rest of a facility's institution, beside those of the law.
+    #[must_use]
+    pub fn holidays_at(&self, id: FacilityId) -> &[Holiday] {
+        let code = self.facility(id).map(|facility| facility.profile.institution);
+        code.and_then(|code| self.state().institutions.get(&code)).map_or(&[], |one| one.holidays())
+    }
+
+    /// Whether somebody who waits neither took their last offer nor gave it back.
+    #[must_use]
+    pub fn was_silent(&self, waiter: &Waiter) -> bool {
+        self.state().was_silent(waiter)
     }
 
     /// Somebody on the waiting list of a service, by any of their numbers.
@@ -105,6 +123,12 @@ impl Ledger {
     #[must_use]
     pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
         self.state().held_for(waiter, now)
+    }
+
+    /// Whether the law lets somebody wait for a service.
+    #[must_use]
+    pub fn may_wait(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
+        self.state().may_wait(service, person, now).is_ok()
     }
 
     /// Whether nothing is held for somebody who waits, and nothing more can be.

@@ -75,6 +75,7 @@ impl Nation {
             municipality: site.municipality,
             zone: Text::new(zone.name()).expect("names of zones are short"),
             telephone: Added(None),
+            address: Added(None),
         };
         Establishment {
             record: PutFacility { clues, aliases, profile, services: offer.services },

@@ -55,7 +55,11 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     let peer_server = peer_server.secured(peer_door);
     let peer_server = tokio::spawn(peer_server.serve(peers_in));
     let door = tls.as_ref().map(Tls::for_callers);
+    if logins.as_ref().is_none_or(|logins| logins.trust_loopback()) {
+        Notice::Trusting.tell(language);
+    }
     let edge_settings = gateway::Settings {
+        credentials: pages.verifier(),
         identity_keys,
         measured_ways,
         logins,
@@ -72,19 +76,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     asked.wait().await;
     let seconds = read.node.stop_seconds;
     Notice::Stopping { node, seconds }.tell(language);
-    let stopped = async {
-        // First another one leads, so that whoever is still asking here is forwarded, not refused;
-        // then callers are sent elsewhere; then what is left is carried out.
-        let another_leads = replica.step_down().await;
-        tracing::debug!(another_leads, "leadership is given away");
-        no_callers.cancel();
-        drop(edge.await);
-        tracing::debug!("callers are gone");
-        replica.stop().await;
-        tracing::debug!("everything is carried out and synced");
-        no_peers.cancel();
-        drop(peer_server.await);
-    };
+    let stopped = stop(&replica, (no_callers, edge), (no_peers, peer_server));
     tokio::select! {
         () = stopped => {}
         () = tokio::time::sleep(Duration::from_secs(seconds)) => {
@@ -94,6 +86,24 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     }
     Notice::Stopped { node }.tell(language);
     Ok(Exit::Done)
+}
+
+/// First another one leads, so that whoever is still asking here is forwarded, not refused; then
+/// callers are sent elsewhere; then what is left is carried out.
+async fn stop(
+    replica: &Replica,
+    (no_callers, edge): (CancellationToken, impl Future),
+    (no_peers, peer_server): (CancellationToken, impl Future),
+) {
+    let another_leads = replica.step_down().await;
+    tracing::debug!(another_leads, "leadership is given away");
+    no_callers.cancel();
+    drop(edge.await);
+    tracing::debug!("callers are gone");
+    replica.stop().await;
+    tracing::debug!("everything is carried out and synced");
+    no_peers.cancel();
+    drop(peer_server.await);
 }
 
 /// The files of a node's TLS, and whom they must name; nothing where it has none.

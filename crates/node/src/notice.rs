@@ -15,6 +15,8 @@ pub enum Notice {
         /// Where peers do.
         peers: String,
     },
+    /// Callers on the server's own machine need no login.
+    Trusting,
     /// The server knows a leader and serves.
     Ready {
         /// Its number.
@@ -43,6 +45,14 @@ impl Notice {
             Self::Listening { node, address, peers } => [
                 format!("el nodo {node} escucha en {address}; a sus pares, en {peers}"),
                 format!("node {node} listens on {address}; to its peers, on {peers}"),
+            ],
+            Self::Trusting => [
+                "aviso: quien llame desde esta máquina puede decir que es cualquiera; para exigir \
+                 acceso, indica callers sin trust_loopback"
+                    .into(),
+                "warning: whoever calls from this machine can say that they are anybody; to \
+                 require a login, set callers without trust_loopback"
+                    .into(),
             ],
             Self::Ready { node, leader } => [
                 format!("el nodo {node} está listo; dirige el nodo {leader}"),

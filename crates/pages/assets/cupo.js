@@ -113,8 +113,13 @@ addEventListener("keydown", (event) => {
     !target.matches("input")
   ) {
     target.blur();
-    all(".line input")[0]?.focus();
+    const [line] = all(".line input");
+    line?.focus();
+    if (line instanceof HTMLInputElement) line.select();
   }
+  // From an empty line, or from a row, → leads to the worklists.
+  if (key === "ArrowRight" && !(target instanceof HTMLInputElement && target.value))
+    all("#lists a")[0]?.focus();
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (!step) return;
   const stops = all(".line, .rows > li");

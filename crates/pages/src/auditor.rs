@@ -34,7 +34,7 @@ catalogue! {
         Due: "vence el {}" | "due on {}";
         Overdue: "atrasada" | "overdue";
         Withdrawn: "Permisos retirados" | "Permissions that were withdrawn";
-        Person: "Una persona" | "A person";
+        Person: "Una persona · {}" | "A person · {}";
         Booking: "Folio {}" | "Booking {}";
         Newest: "Lo más reciente primero" | "The newest first";
         Nothing: "No se encontró nada." | "Nothing was found.";
@@ -104,6 +104,15 @@ async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
     } else if let Ok(author) = values::author(&short.replace(' ', ":")) {
         return Ok(with("author", author_text(&author)).to("journal"));
     }
+    // Five letters and then digits: no CURP begins so.
+    let (letters, digits) = short.split_at_checked(5).unwrap_or_default();
+    if let Err(why) = values::clues(what.trim())
+        && letters.bytes().all(|one| one.is_ascii_alphabetic())
+        && (4..=7).contains(&digits.len())
+        && digits.starts_with(|one: char| one.is_ascii_digit())
+    {
+        return Err(visit.unread(&why));
+    }
     let unknown = |why: Failure| Failure::Wrong(visit.fill(Text::Unknown, &[&why.told(visit)]));
     let person = reference(card::read(visit, what).map_err(unknown)?.0);
     let found = ask!(visit, People.get_person(GetPersonRequest { person }))?;
@@ -126,7 +135,8 @@ async fn person(visit: &Visit<'_>) -> Answer {
     )?;
     let older = Some(found.next_page_token).filter(|token| !token.is_empty());
     let older = older.map(|token| case.name().with("from", token));
-    visit.page(visit.say(Text::Person), table(visit, &found.events, older).await?)
+    let title = visit.fill(Text::Person, &[&card::mark(&case.person())]);
+    visit.page(&title, table(visit, &found.events, older).await?)
 }
 
 async fn booking(visit: &Visit<'_>) -> Answer {
@@ -147,7 +157,10 @@ async fn journal(visit: &Visit<'_>) -> Answer {
         ("", Some(author)) => (author_text(&author), Of::Staff(author)),
         (clues, _) => {
             let found = visit.facility(&format!("facilities/{clues}")).await?;
-            (found.display_name, Of::Facility(found.name))
+            (
+                format!("{} · {}", found.display_name, records::code(&found.name)),
+                Of::Facility(found.name),
+            )
         }
     };
     let found = ask!(

@@ -201,7 +201,10 @@ pub fn facts(
             }
         }
         dt { (visit.say(Text::Where)) }
-        dd { strong { (at.display_name) } br; (places::institution(&at.institution)) }
+        dd {
+            strong { (at.display_name) } br; (places::institution(&at.institution))
+            @if !at.address.is_empty() { br; (at.address) }
+        }
         @if !at.telephone.is_empty() {
             dt { (visit.say(Text::Telephone)) } dd { (forms::telephone(&at.telephone)) }
         }

@@ -28,8 +28,8 @@ catalogue! {
         No: "No lo permito" | "I do not permit it";
         SaysYes: "Dice que sí: confirmar" | "They say yes: confirm";
         SaysNo: "Dice que no" | "They say no";
-        Earlier: "Un no libera este lugar. Un permiso anterior sigue valiendo hasta retirarlo."
-            | "A no gives this place back. An earlier permission holds until it is withdrawn.";
+        Earlier: "Sin permiso, el lugar se libera. Un permiso anterior vale hasta retirarlo."
+            | "Without permission the place is given back. An earlier one holds until withdrawn.";
     }
 }
 

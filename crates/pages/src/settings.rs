@@ -5,6 +5,7 @@ use crate::translation::Translation;
 use identity::{Issuer, PublishedKeys, Spanish, Verifier};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use terminal::{Exit, Explain, Explanation};
 
 /// The settings of the pages, with the files that they name read.
@@ -12,7 +13,7 @@ use terminal::{Exit, Explain, Explanation};
 pub struct Settings {
     pub(crate) said: File,
     pub(crate) logo: Option<String>,
-    pub(crate) verifier: Option<Verifier>,
+    pub(crate) verifier: Option<Arc<Verifier>>,
     pub(crate) signer: Option<Issuer>,
     pub(crate) translations: Vec<Translation>,
 }
@@ -104,7 +105,7 @@ impl Settings {
         said.trial_logins = beside(&said.trial_logins);
         let verifier = beside(&said.credential_keys).map(|file| {
             PublishedKeys::parse(&text(&file)?)
-                .map(Verifier::new)
+                .map(|keys| Arc::new(Verifier::new(keys)))
                 .map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
         });
         let signer = beside(&said.credential_signing_key).map(|file| {
@@ -123,6 +124,12 @@ impl Settings {
             signer: signer.transpose()?,
             said,
         })
+    }
+
+    /// What checks credentials, where `credential_keys` is set.
+    #[must_use]
+    pub fn verifier(&self) -> Option<Arc<Verifier>> {
+        self.verifier.clone()
     }
 }
 

@@ -17,8 +17,6 @@ catalogue! {
                December";
         Day: "{} {} de {}" | "{} {} {}";
         Year: "{} de {}" | "{} {}";
-        Zone: "hora de {}" | "{} time";
-        Capital: "la Ciudad de México" | "Mexico City";
     }
 }
 
@@ -92,19 +90,7 @@ impl Visit<'_> {
 
     /// `hora de Tijuana`.
     pub fn clocks(&self, name: &str) -> String {
-        let city = match zone(name) {
-            Zone::CAPITAL => self.say(Text::Capital).to_owned(),
-            zone => records::code(zone.name()).replace('_', " "),
-        };
-        let accents = [
-            ("ncun", "ncún"),
-            ("Meri", "Méri"),
-            ("tlan", "tlán"),
-            ("Jua", "Juá"),
-            ("Bahia", "Bahía de"),
-        ];
-        let city = accents.iter().fold(city, |city, (bare, right)| city.replace(bare, right));
-        self.fill(Text::Zone, &[&city])
+        records::clocks(name).into_language(self.language)
     }
 
     /// A text with `{}` for how long ago something was. The script lets it run on.

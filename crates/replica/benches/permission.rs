@@ -180,7 +180,7 @@ fn person(number: u64) -> PersonId {
 
 async fn found(node: &Replica) {
     let put = |code: &str| {
-        let institution = Institution { name: text(code) };
+        let institution = Institution::named(text(code));
         Act::PutInstitution(PutInstitution { code: code_of(code), institution })
     };
     ask(node, vec![put("IMS"), put("IMB")]).await;

@@ -74,6 +74,6 @@ fn command() -> Command {
     let uuid = since.as_millis() << 80 | 0x7 << 76 | 0b10 << 62 | u128::from(number);
     let code = InstitutionCode::parse("IMS").expect("three letters");
     let name = Text::new("Instituto Mexicano del Seguro Social").expect("it is short");
-    let act = Act::PutInstitution(PutInstitution { code, institution: Institution { name } });
+    let act = Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
     Command { request: RequestId::Unique(uuid), ..Command::natural(act) }
 }

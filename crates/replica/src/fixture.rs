@@ -40,7 +40,7 @@ impl Nation {
             requests: 0,
         };
         let code = InstitutionCode::parse("IMB").expect("three letters");
-        let institution = Institution { name: text("IMSS-Bienestar") };
+        let institution = Institution::named(text("IMSS-Bienestar"));
         nation.ask([Act::PutInstitution(PutInstitution { code, institution })]);
         nation.ask((0..facilities).map(facility));
         nation.ask((0..facilities).map(|number| report(2 * number)));

@@ -102,14 +102,17 @@ impl HelloWord {
         if known < in_force {
             return Err(MembershipError::TooOld { id, known, in_force });
         }
-        let differs = |(version, key): &(&u32, &u64)| {
-            identity_keys.get(*version).is_some_and(|own| own != *key)
-        };
-        if let Some((version, _)) = self.identity_keys.iter().find(differs) {
-            return Err(MembershipError::OtherIdentityKeys { id, version: *version });
+        if let Some(version) = other_key(identity_keys, &self.identity_keys) {
+            return Err(MembershipError::OtherIdentityKeys { id, version });
         }
         Ok(())
     }
+}
+
+/// A version of which two nodes have different identity keys.
+pub(crate) fn other_key(own: &BTreeMap<u32, u64>, theirs: &BTreeMap<u32, u64>) -> Option<u32> {
+    let differs = |(version, key): &(&u32, &u64)| own.get(*version).is_some_and(|own| own != *key);
+    theirs.iter().find(differs).map(|(version, _)| *version)
 }
 
 /// The feature level that a node says it knows: one of the first release says nothing.

@@ -182,6 +182,8 @@ impl Inner {
                 revision,
                 level,
                 holds: holds.map(|log| log.index),
+                silent: member.id != own
+                    && !heard.get(&member.id).is_some_and(|it| self.pulse.is_recent(it)),
                 member,
             }
         };

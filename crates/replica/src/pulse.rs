@@ -7,14 +7,14 @@ pub(crate) use remembered::Life;
 
 use crate::core::Core;
 use crate::digests::{Digests, Verdict};
-use crate::error::{MembershipError, PeerError};
+use crate::error::PeerError;
 use crate::handover::Handover;
 use crate::hello::{self, heard};
 use crate::member::{Member, NodeId};
 use crate::parts::{Fatal, PeerCall};
 use crate::raft::members;
 use crate::runtime::{self, Instant};
-use futures::future::{join, join_all};
+use futures::future::join_all;
 use ledger::Digest;
 use ledger::words::{FeatureLevel, Moment, Revision};
 use prost::Message;
@@ -47,6 +47,9 @@ pub(crate) struct PulseWord {
     /// In an answer: the last entry that who is answered is known to have held before it started.
     #[prost(uint64, tag = "7")]
     pub had: u64,
+    /// Fingerprints of its identity keys, by version.
+    #[prost(btree_map = "uint32, fixed64", tag = "8")]
+    pub identity_keys: BTreeMap<u32, u64>,
 }
 
 /// A state's digest.
@@ -82,6 +85,8 @@ pub(crate) struct Heard {
     life: Life,
     /// Whether it had better not lead.
     unfit: bool,
+    /// The version of an identity key of its own that is not this node's.
+    other_key: Option<u32>,
     at: Instant,
 }
 
@@ -128,6 +133,11 @@ impl Pulse {
         }
     }
 
+    /// Whether that was said lately.
+    pub fn is_recent(&self, heard: &Heard) -> bool {
+        heard.at.elapsed() < self.interval * SILENT_PULSES
+    }
+
     /// What this node tells of itself.
     pub fn own(&self) -> PulseWord {
         let digests = self.digests.newest().into_iter();
@@ -145,6 +155,7 @@ impl Pulse {
                 self.core.gate.is_introduced(),
             )),
             had: 0,
+            identity_keys: (*self.core.identity_keys).clone(),
         }
     }
 
@@ -157,15 +168,7 @@ impl Pulse {
         }
         let mut members = members::members(&self.core.metrics.borrow());
         members.retain(|member| member.id != self.core.node);
-        let met = members.iter().map(|member| async {
-            let hello = tokio::time::timeout(self.interval, hello::ask(&self.core, member));
-            let (hello, goes_on) = join(hello, self.tell(member)).await;
-            if let Ok(Err(MembershipError::OtherIdentityKeys { id: other, version })) = hello {
-                (self.core.fatal)(Fatal::OtherIdentityKeys { version, other });
-                return false;
-            }
-            goes_on
-        });
+        let met = members.iter().map(|member| self.tell(member));
         if join_all(met).await.into_iter().all(|goes_on| goes_on) {
             self.core.gate.set_introduced();
         }
@@ -197,7 +200,8 @@ impl Pulse {
         let former = all.get(&from).copied();
         let life = former.map_or_else(Life::default, |former| former.life);
         let life = word.life.as_ref().map_or(life, |word| life.next(word, acknowledged));
-        all.insert(from, Heard { revision, unfit, level, life, at: Instant::now() });
+        let other_key = hello::other_key(&self.core.identity_keys, &word.identity_keys);
+        all.insert(from, Heard { revision, unfit, level, life, other_key, at: Instant::now() });
         drop(all);
         let in_force = self.core.published.position().level;
         if level < in_force && former.is_none_or(|former| former.level != level) {
@@ -205,11 +209,12 @@ impl Pulse {
         }
         let voters = members::voters(&self.core.metrics.borrow());
         let theirs = word.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
+        let keys_in_doubt = self.judge_keys(&voters);
         match self.digests.compare(from, theirs, &voters) {
-            Verdict::Equal => self.core.gate.set_diverged(false),
+            Verdict::Equal => self.core.gate.set_diverged(keys_in_doubt),
             Verdict::Majority => {
                 tracing::error!(%from, "another node's state differs; the majority agrees with us");
-                self.core.gate.set_diverged(false);
+                self.core.gate.set_diverged(keys_in_doubt);
             }
             Verdict::Undecided(revision) => {
                 tracing::error!(%from, %revision, "nodes disagree and no majority is known");
@@ -221,6 +226,25 @@ impl Pulse {
             }
         }
         life.before
+    }
+
+    /// Stops this node if a majority has other identity keys: one CURP would become two people.
+    /// Says whether some differ, and no majority is known either way.
+    fn judge_keys(&self, voters: &[NodeId]) -> bool {
+        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let said = voters.iter().filter_map(|id| Some((*id, heard.get(id)?.other_key)));
+        let (same, others): (Vec<_>, Vec<_>) = said.partition(|(_, key)| key.is_none());
+        drop(heard);
+        let Some(&(other, Some(version))) = others.first() else { return false };
+        if others.len() > voters.len() / 2 {
+            (self.core.fatal)(Fatal::OtherIdentityKeys { version, other });
+        }
+        let in_doubt =
+            same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
+        if in_doubt {
+            tracing::error!(%other, version, "nodes have other identity keys, and no majority");
+        }
+        in_doubt
     }
 
     /// Up to which entry a node has told this one that it holds all; 0 where this one does not
@@ -271,8 +295,7 @@ impl Pulse {
     /// Those of them that said not long ago that nothing keeps them from leading.
     fn fit(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
         let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
-        let lately = self.interval * SILENT_PULSES;
-        nodes.retain(|id| heard.get(id).is_some_and(|it| !it.unfit && it.at.elapsed() < lately));
+        nodes.retain(|id| heard.get(id).is_some_and(|it| !it.unfit && self.is_recent(it)));
         nodes
     }
 }

@@ -85,6 +85,8 @@ pub struct MemberStatus {
     pub level: Option<FeatureLevel>,
     /// The last entry of the log that it holds, as a leader knows it.
     pub holds: Option<u64>,
+    /// Whether this node has not heard from it lately.
+    pub silent: bool,
 }
 
 /// The log's figures. Numbers are entries' indices.

@@ -153,7 +153,7 @@ impl Nation {
         };
         for code in ["IMS", "IST", "IMB"] {
             let code = InstitutionCode::parse(code).expect("three letters");
-            let institution = Institution { name: Text::new(code.as_str()).expect("short") };
+            let institution = Institution::named(Text::new(code.as_str()).expect("short"));
             nation.apply(vec![Act::PutInstitution(PutInstitution { code, institution })]);
         }
         for number in 0..facilities {

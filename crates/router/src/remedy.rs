@@ -1,11 +1,12 @@
 //! Finds what would lead to a better place.
 
-use crate::atlas::Atlas;
+use crate::atlas::{Atlas, Spot};
 use crate::exclusion::Exclusion;
+use crate::limits::SURVEYED_MAX;
 use crate::query::Query;
 use crate::rank::{Candidate, Ranking, search};
 use ledger::View;
-use ledger::words::{Moment, Need, NeedKind};
+use ledger::words::{Moment, Need, NeedKind, ServiceId, Vacancy};
 use std::mem::take;
 
 /// How much later slots are searched, in seconds: sixty days.
@@ -28,6 +29,8 @@ pub struct Remedies {
     pub without_both: Option<Candidate>,
     /// Whether no facility has such a place, free or taken.
     pub nowhere: bool,
+    /// The nearest service to wait for, where no appointment was found.
+    pub waiting_list: Option<ServiceId>,
 }
 
 /// The best place with each change of the query, if it is better than the best one found, or if
@@ -89,5 +92,20 @@ pub fn remedies(
         without_ventilator,
         without_both: without_both.flatten(),
         nowhere: best.is_none() && !atlas.has(&one.need),
+        waiting_list: best.is_none().then(|| to_wait_for(atlas, view, query, now)).flatten(),
     }
+}
+
+/// The nearest service with appointments of this kind that has hours, and that the person may use.
+fn to_wait_for(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Option<ServiceId> {
+    let NeedKind::Slot { .. } = query.need.kind else { return None };
+    let asked = |spot: &Spot| {
+        (query.institutions.is_empty() || query.institutions.contains(&spot.institution))
+            && view.vacancy(spot.service) != Vacancy::Nothing
+    };
+    let all = atlas.nearest(query.need.kind.class(), query.need.near?, |spot, _| {
+        asked(spot).then_some(spot.service)
+    });
+    let mut near = all.take(SURVEYED_MAX).filter_map(|(_, service)| service);
+    near.find(|id| query.seeker.person.is_none_or(|person| view.may_wait(*id, person, now)))
 }

@@ -1,6 +1,7 @@
 //! Institutions, facilities and services.
 
 use crate::input::{FieldError, Problem};
+use crate::schedule;
 use crate::{names, place, referral, service, time, v1};
 use ledger::View;
 use ledger::acts::{PutFacility, PutInstitution, PutService};
@@ -10,6 +11,7 @@ use ledger::words::{
     Institution, InstitutionCode, Level, Moment, Position, Service, ServiceCode, ServiceId,
     ServiceProfile, ServiceStatus, Text,
 };
+use std::sync::Arc;
 
 /// A row of a catalogue import. Whether its time zone exists is the caller's to say.
 ///
@@ -34,6 +36,7 @@ pub fn put_facility(given: &v1::FacilityRecord) -> Result<PutFacility, FieldErro
             municipality: municipality(given.municipality)?,
             zone: text("time_zone", &given.time_zone)?,
             telephone: added("telephone", &given.telephone)?,
+            address: added("address", &given.address)?,
         },
         services: services
             .map(|(index, one)| read_service(one).map_err(|error| error.item("services", index)))
@@ -56,6 +59,7 @@ pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
         time_zone: profile.zone.to_string(),
         services: row.services.iter().map(service_record).collect(),
         telephone: said(&profile.telephone),
+        address: said(&profile.address),
     }
 }
 
@@ -72,6 +76,7 @@ pub fn facility_profile(told: &v1::Facility) -> Result<FacilityProfile, FieldErr
         municipality: municipality(told.municipality)?,
         zone: text("time_zone", &told.time_zone)?,
         telephone: added("telephone", &told.telephone)?,
+        address: added("address", &told.address)?,
     })
 }
 
@@ -91,7 +96,10 @@ pub fn put_institution(given: Option<&v1::Institution>) -> Result<PutInstitution
     let given = given.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
     let read = || {
         let code = names::institution("name", &given.name)?;
-        Ok(PutInstitution { code, institution: Institution { name: name(&given.display_name)? } })
+        let holidays = given.holidays.as_ref().map(schedule::holidays).transpose();
+        let holidays = Added(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
+        let institution = Institution { name: name(&given.display_name)?, holidays };
+        Ok(PutInstitution { code, institution })
     };
     read().map_err(|error: FieldError| error.within("institution"))
 }
@@ -181,6 +189,9 @@ pub fn institution_message(code: InstitutionCode, institution: &Institution) -> 
     v1::Institution {
         name: names::institution_name(code),
         display_name: institution.name.to_string(),
+        holidays: institution.holidays.0.as_ref().map(|all| v1::Holidays {
+            days: all.days.iter().map(schedule::holiday_message).collect(),
+        }),
     }
 }
 
@@ -198,6 +209,7 @@ pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1:
         municipality: facility.profile.municipality.into(),
         time_zone: facility.profile.zone.to_string(),
         telephone: said(&facility.profile.telephone),
+        address: said(&facility.profile.address),
         status: facility_status(facility.status).into(),
         aliases: facility.aliases.iter().map(alias_message).collect(),
         envelope_keys: facility.envelope_keys().iter().rev().map(envelope_key).collect(),

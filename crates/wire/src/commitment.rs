@@ -81,7 +81,7 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
         undecided_time: rare.and_then(|rare| rare.undecided).and_then(time::timestamp),
         attending_time: rare.and_then(|rare| rare.attending.0).and_then(time::timestamp),
         modality: remote(view, id).map_or(0, |(modality, _)| modality as i32),
-        stranded: view.is_stranded(found),
+        stranded: view.is_stranded(id),
         time_zone: zone(view, service.map(|(_, service)| service.facility)),
     }
 }

@@ -15,7 +15,7 @@ use proptest::prelude::*;
 pub(crate) fn ledger() -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("three letters");
-    let institution = Institution { name: Text::new("IMSS-Bienestar").expect("short") };
+    let institution = Institution::named(Text::new("IMSS-Bienestar").expect("short"));
     let both = vec![
         PutService::new("ward", ServiceKind::Bed(BedType::usual(BedArea::General))),
         PutService::new("room", ServiceKind::Outpatient(Specialty(8))),

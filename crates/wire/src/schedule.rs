@@ -2,8 +2,12 @@
 
 use crate::input::{FieldError, Problem};
 use crate::{booking, request, time, v1};
-use ledger::limits::{CONTACT_BYTES_MAX, OVERBOOKING_PERCENT_MAX, SHIFTS_MAX, SLOT_CAPACITY_MAX};
-use ledger::words::{Added, Closure, Contact, Day, Quotas, Schedule, Shift, Text};
+use ledger::limits::{
+    CONTACT_BYTES_MAX, HOLIDAYS_MAX, OVERBOOKING_PERCENT_MAX, SHIFTS_MAX, SLOT_CAPACITY_MAX,
+};
+use ledger::words::{
+    Added, Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text,
+};
 
 /// Days ahead that can be booked where a clinic does not say.
 const HORIZON_DAYS_DEFAULT: u16 = 90;
@@ -109,7 +113,7 @@ pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
     if given.every_weeks > 1 && given.first_date.is_empty() {
         return Err(FieldError::new("first_date", Problem::Missing));
     }
-    let Closure { first, last, from_minute, until_minute } = span(given)?;
+    let Closure { first, last, from_minute, until_minute, practitioner } = span(given)?;
     let open = (until_minute + DAY_MINUTES - from_minute - 1) % DAY_MINUTES + 1;
     let slot_minutes = within("slot_minutes", given.slot_minutes, 1, open)?;
     let buffer_minutes =
@@ -128,6 +132,7 @@ pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
         last,
         on_holidays: given.on_holidays,
         quotas: quotas(given.quotas.unwrap_or_default(), slots)?,
+        practitioner,
     })
 }
 
@@ -146,6 +151,7 @@ pub fn exception(
         until_minute,
         slot_minutes,
         capacity,
+        practitioner,
     } = given.clone();
     if first_date.is_empty() {
         return Err(FieldError::new("first_date", Problem::Missing));
@@ -164,6 +170,7 @@ pub fn exception(
         until_minute,
         slot_minutes,
         capacity,
+        practitioner,
         ..Default::default()
     };
     let when = span(&session)?;
@@ -180,7 +187,8 @@ fn span(given: &v1::Shift) -> Result<Closure, FieldError> {
     not_before("last_date", last, first)?;
     let from_minute = within("from_minute", given.from_minute, 0, DAY_MINUTES - 1)?;
     let until_minute = within("until_minute", given.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
-    Ok(Closure { first, last, from_minute, until_minute })
+    let practitioner = Added(Some(given.practitioner).filter(|number| *number > 0));
+    Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
 
 fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
@@ -191,6 +199,47 @@ fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
     let es = format!("es {given}; indica {least} o un día posterior");
     let en = format!("is {given}; give {least} or a later day");
     Err(FieldError::new(field, Problem::Unfit { es, en }))
+}
+
+/// An institution's days of rest, in the order of time.
+///
+/// # Errors
+/// When they are too many, or one lacks its date, name or source.
+pub fn holidays(given: &v1::Holidays) -> Result<Holidays, FieldError> {
+    if given.days.len() > HOLIDAYS_MAX {
+        let problem = Problem::Count { given: given.days.len(), max: HOLIDAYS_MAX };
+        return Err(FieldError::new("days", problem));
+    }
+    let read = |(index, given)| holiday(given).map_err(|error| error.item("days", index));
+    let mut days = given.days.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
+    days.sort_by_key(|one| one.day);
+    Ok(Holidays { days })
+}
+
+/// A day of rest.
+///
+/// # Errors
+/// When its date, name or source is missing or wrong.
+pub fn holiday(given: &v1::Holiday) -> Result<Holiday, FieldError> {
+    let said = |field, text: &'_ str| match text {
+        "" => Err(FieldError::new(field, Problem::Missing)),
+        text => Text::new(text).map_err(|error| FieldError::new(field, Problem::Text(error))),
+    };
+    Ok(Holiday {
+        day: said("date", &given.date).and_then(|date| time::day("date", &date))?,
+        name: said("display_name", &given.display_name)?,
+        source: said("source", &given.source)?,
+    })
+}
+
+/// A day of rest as a message.
+#[must_use]
+pub fn holiday_message(holiday: &Holiday) -> v1::Holiday {
+    v1::Holiday {
+        date: time::day_text(holiday.day),
+        display_name: holiday.name.to_string(),
+        source: holiday.source.to_string(),
+    }
 }
 
 /// A small number within its bounds.
@@ -219,8 +268,8 @@ fn numbers<T: From<u8>>(bits: u8) -> Vec<T> {
 /// The days and hours of an extra session.
 #[must_use]
 pub const fn when(extra: &Shift) -> Closure {
-    let Shift { first, last, from_minute, until_minute, .. } = *extra;
-    Closure { first, last, from_minute, until_minute }
+    let Shift { first, last, from_minute, until_minute, practitioner, .. } = *extra;
+    Closure { first, last, from_minute, until_minute, practitioner }
 }
 
 /// What a clinic said, without what only a calendar knows.
@@ -233,6 +282,7 @@ pub fn message(schedule: &Schedule) -> v1::Schedule {
         until_minute: when.until_minute.into(),
         slot_minutes: slot_minutes.into(),
         capacity: capacity.into(),
+        practitioner: when.practitioner.0.unwrap_or(0),
     };
     let closures = schedule.closures.iter().map(|closure| exception(*closure, 0, 0));
     let extras =
@@ -262,6 +312,7 @@ fn shift_message(shift: &Shift) -> v1::Shift {
         first_date: if shift.first == Day(0) { String::new() } else { time::day_text(shift.first) },
         last_date: time::day_text(shift.last),
         on_holidays: shift.on_holidays,
+        practitioner: shift.practitioner.0.unwrap_or(0),
         quotas: shift.quotas.0.map(|kept| v1::Quotas {
             walk_in: kept.walk_in.into(),
             desk: kept.desk.into(),

@@ -9,7 +9,7 @@ use ledger::Refusal;
 use ledger::words::{Clues, ServiceCode};
 use std::collections::{BTreeMap, BTreeSet};
 use terminal::language::{Language, Texts};
-use wire::v1::{BedCount, WardCount};
+use wire::v1::{BedCount, Capacity, WardCount};
 use wire::{FieldError, Problem, capacity, reason};
 
 /// The columns of a table of counts.
@@ -28,6 +28,7 @@ enum Column {
     Closed,
     Available,
     Counted,
+    LastCounted,
 }
 
 impl table::Column for Column {
@@ -45,6 +46,7 @@ impl table::Column for Column {
         (Self::Closed, &["closed", "cerradas"]),
         (Self::Available, &["available", "disponibles"]),
         (Self::Counted, &["counted", "contadas"]),
+        (Self::LastCounted, &["last_counted_time", "última cuenta"]),
     ];
     const NEEDED: &'static [&'static [Self]] = &[&[Self::Service], &[Self::Free]];
 }
@@ -78,6 +80,8 @@ pub struct Count {
     pub said: WardCount,
     /// When it was counted; none for now.
     pub counted: Option<Time>,
+    /// Whether its row was saved from cupo's list, with the time of that count.
+    pub is_saved: bool,
 }
 
 /// Whether a text is the word for *all as before*.
@@ -177,7 +181,7 @@ fn one(
             return Err(problem.texts());
         }
         let said = WardCount { name, as_before: true, ..Default::default() };
-        return Ok(Some(Count { line, clues, said, counted }));
+        return Ok(Some(Count { line, clues, said, counted, is_saved: false }));
     }
     let mut numbers = Numbers::default();
     for ((number, cell), column) in numbers.iter_mut().zip(cells).zip(NUMBERS) {
@@ -190,7 +194,8 @@ fn one(
             text => Some(text.parse().map_err(|_| at(column, &none))?),
         };
     }
-    Ok(Some(Count { line, clues, said: count(name, numbers)?, counted }))
+    let is_saved = !row.of(Column::LastCounted).is_empty();
+    Ok(Some(Count { line, clues, said: count(name, numbers)?, counted, is_saved }))
 }
 
 /// The facility and the name of the service that two columns of a row mean.
@@ -221,6 +226,36 @@ pub(crate) fn service<C: table::Column>(
     })?;
     let name = format!("facilities/{clues}/services/{}", code.as_str());
     Ok((clues, name))
+}
+
+/// Holds the rows of a table against the wards that there are, by name. A saved row that nobody has
+/// changed is as old as it was: it may come from an export that is stuck.
+///
+/// # Errors
+/// All lines whose ward there is not.
+pub fn known(
+    mut counts: Vec<Count>,
+    wards: &BTreeMap<String, Capacity>,
+) -> Result<Vec<Count>, TableError> {
+    let mut faults = Faults::default();
+    for count in &mut counts {
+        let Some(ward) = wards.get(&count.said.name) else {
+            let problem = wrong(
+                "ese establecimiento no tiene esas camas; mira cupo ward list CLUES",
+                "that facility has no such beds; see cupo ward list CLUES",
+            );
+            faults.add(count.line, at(Column::Service, &problem));
+            continue;
+        };
+        let last =
+            WardCount { beds: ward.beds, available: ward.reported_available, ..Default::default() };
+        if count.is_saved && capacity::counted(&last) == capacity::counted(&count.said) {
+            let then = ward.counted_time.or(ward.heard_time);
+            let then = then.and_then(|then| wire::time::moment("", &then).ok());
+            count.counted = count.counted.or(then.map(Time::Moment));
+        }
+    }
+    faults.unless(counts)
 }
 
 /// The facilities whose clocks say when something was counted.
@@ -261,6 +296,25 @@ pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<Stri
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_saved_row_that_nobody_changed_is_as_old_as_it_was_and_an_unknown_ward_is_named() {
+        let name = "facilities/OCIMB000011/services/icu".to_owned();
+        let counted_time = "2027-01-05T10:45:00Z".parse().ok();
+        let beds = Some(BedCount { free: 3, occupied: 7, open: 10, ..Default::default() });
+        let ward =
+            Capacity { beds, reported_available: Some(3), counted_time, ..Default::default() };
+        let wards = BTreeMap::from([(name, ward)]);
+        let is_old = |row: &str| {
+            let text = format!("service,free,occupied,last_counted_time\n{row}\n");
+            let counts = read_counts(text.as_bytes(), Clues::parse("OCIMB000011").ok())?;
+            known(counts, &wards).map(|counts| counts[0].counted.is_some())
+        };
+        let rows = ["icu,3,7,10:45", "icu,2,8,10:45", "icu,igual,,10:45", "icu,3,7,"];
+        assert_eq!(rows.map(|row| is_old(row).ok()), [true, false, false, false].map(Some));
+        let told = is_old("icu,3,7,\nicy,1,1,").expect_err("it is mistyped").to_string();
+        assert!(told.contains("line 3: service: that facility has no such beds"), "{told}");
+    }
 
     const WARD: &str = "OCIMS000894";
 

@@ -10,6 +10,7 @@ pub mod choices;
 pub mod counts;
 mod date;
 pub mod findings;
+pub mod holidays;
 pub mod hours;
 pub mod import;
 pub mod need;

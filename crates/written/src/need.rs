@@ -53,6 +53,12 @@ impl<'a> Said<'a> {
         match word {
             "CON" | "DE" | "EN" | "PARA" | "Y" | "UN" | "UNA" | "TRIAGE" | "PACIENTE" | "WITH"
             | "FOR" | "AND" | "A" | "AN" | "IN" | "PATIENT" => {}
+            "URGENTE" | "URGENT" => {
+                return Err(wrong(
+                    "di qué tan urgente es con su color: rojo, naranja, amarillo, verde o azul",
+                    "say how urgent it is by its colour: red, orange, yellow, green or blue",
+                ));
+            }
             "CAMA" | "BED" => self.is_bed = true,
             "CITA" | "CONSULTA" | "APPOINTMENT" | "VISIT" => self.is_visit = true,
             "TELECONSULTA" | "TELECONSULTATION" => self.is_remote = true,
@@ -177,6 +183,7 @@ mod tests {
             ("", "di un tipo de cama"),
             ("rojo", "di un tipo de cama"),
             ("uci ventilaodr", "ventilaodr"),
+            ("uci urgente", "con su color"),
             ("uci rojo verde", "un solo color"),
             ("uci no rojo", "«no»"),
             ("cardiología rojo", "pide una cama"),

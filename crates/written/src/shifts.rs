@@ -35,6 +35,7 @@ enum Column {
     App,
     FirstVisit,
     FollowUp,
+    Practitioner,
 }
 
 impl table::Column for Column {
@@ -57,6 +58,7 @@ impl table::Column for Column {
         (Self::App, &["app"]),
         (Self::FirstVisit, &["first_visit", "primera vez"]),
         (Self::FollowUp, &["follow_up", "subsecuentes"]),
+        (Self::Practitioner, &["practitioner", "matrícula"]),
     ];
     const NEEDED: &'static [&'static [Self]] =
         &[&[Self::Service], &[Self::Days], &[Self::From], &[Self::To], &[Self::Minutes]];
@@ -200,6 +202,7 @@ fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String
         first_date: cell(row, Column::First, date)?,
         last_date: cell(row, Column::Last, date)?,
         on_holidays: cell(row, Column::Holidays, yes)?,
+        practitioner: cell(row, Column::Practitioner, number::<1>)?,
         quotas: Some(Quotas {
             walk_in: cell(row, Column::WalkIn, number::<0>)?,
             desk: cell(row, Column::Desk, number::<0>)?,

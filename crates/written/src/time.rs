@@ -21,6 +21,9 @@ const NO_HOUR: ValueError = wrong(
     "an hour is written 9:00, 14:30 or 2:30 pm",
 );
 
+/// How far ahead an hour alone is meant at most: one that has just passed is not tomorrow's.
+const NEXT_SECONDS: u64 = 22 * 3_600;
+
 /// A time as it was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Time {
@@ -32,6 +35,8 @@ pub enum Time {
     Day(LocalDate),
     /// When the clocks of a place last showed this.
     Last(LocalTime),
+    /// When they next show it.
+    Next(LocalTime),
 }
 
 impl Time {
@@ -64,6 +69,7 @@ impl Time {
             Self::Moment(moment) => return Ok(moment),
             Self::Shown(day, time) => (day, time),
             Self::Last(time) => (last(time, zone, now()), time),
+            Self::Next(time) => (last(time, zone, now().plus_seconds(NEXT_SECONDS)), time),
             Self::Day(day) => {
                 let midnight = LocalTime::new(0, 0, 0).map_err(|_| WRONG)?;
                 return zone.moment_or_next(day, midnight).map_err(|_| WRONG);
@@ -161,6 +167,31 @@ pub fn until(text: &str) -> Result<Time, ValueError> {
         Time::Day(day) => day.plus_days(1).map(Time::Day).ok_or(WRONG),
         time => Ok(time),
     }
+}
+
+/// A moment from which something holds where no place is known: by the clocks of Mexico City, which
+/// is how cupo shows it.
+///
+/// # Errors
+/// As [`from`].
+pub fn from_anywhere(text: &str) -> Result<Moment, ValueError> {
+    from(text)?.at(Zone::CAPITAL)
+}
+
+/// The same for a moment until which it holds.
+///
+/// # Errors
+/// As [`until`].
+pub fn until_anywhere(text: &str) -> Result<Moment, ValueError> {
+    until(text)?.at(Zone::CAPITAL)
+}
+
+/// When something is expected: a time, or an hour alone for when clocks next show it.
+///
+/// # Errors
+/// As [`time`].
+pub fn expected(text: &str) -> Result<Time, ValueError> {
+    time(text).or_else(|wrong| clock(text).map(Time::Next).map_err(|_| wrong))
 }
 
 /// A moment where no place is known whose clocks could be meant.

@@ -260,6 +260,9 @@ pub fn area(text: &str) -> Result<i32, ValueError> {
 
 /// Whom a bed is for.
 pub fn age_group(text: &str) -> Result<i32, ValueError> {
+    if ["NINO", "NINA", "CHILD"].contains(&crate::plain::plain(text).as_str()) {
+        return Ok(wire::v1::AgeGroup::Paediatric.into());
+    }
     let name = |age_group| {
         let bed = BedType { age_group, ..BedType::default() };
         records::attributes(&bed).pop().unwrap_or_default()
@@ -275,8 +278,8 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
         return Ok(specialty.into());
     }
     let wrong = wrong(
-        "una especialidad es su nombre (cardiología) o su número (8), como en service.proto",
-        "a specialty is its name (cardiology) or its number (8), as in service.proto",
+        "una especialidad es su nombre (cardiología) o su número (8); ver cupo facility get",
+        "a specialty is its name (cardiology) or its number (8); see cupo facility get",
     );
     shown(text, &[words::specialty], wrong)
 }

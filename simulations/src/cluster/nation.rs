@@ -25,7 +25,7 @@ pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
 pub fn founding() -> Vec<Command> {
     let mut acts = Vec::new();
     for (number, name) in (0..).zip(["IMSS-Bienestar", "IMSS"]) {
-        let (code, institution) = (institution(number), Institution { name: text(name) });
+        let (code, institution) = (institution(number), Institution::named(text(name)));
         acts.push(Act::PutInstitution(PutInstitution { code, institution }));
     }
     acts.extend((0..FACILITIES).map(|number| facility(number, institution(number))));

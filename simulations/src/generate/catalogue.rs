@@ -163,7 +163,7 @@ impl Draft<'_> {
 
 /// An institution that is called as its code.
 pub(super) fn put_institution(code: &str) -> Act {
-    let institution = Institution { name: Text::new(code).unwrap_or_default() };
+    let institution = Institution::named(Text::new(code).unwrap_or_default());
     Act::PutInstitution(PutInstitution { code: institution_code(code), institution })
 }
 

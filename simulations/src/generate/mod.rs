@@ -68,7 +68,7 @@ pub struct Generator {
 type Draw = fn(&mut Draft<'_>) -> Act;
 
 /// Each act's weight, and how it is drawn.
-const ACTS: [(u32, Draw); 75] = [
+const ACTS: [(u32, Draw); 77] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
     (28, |draft| draft.put_facility()),
@@ -95,6 +95,8 @@ const ACTS: [(u32, Draw); 75] = [
     (16, |draft| draft.scheduling(Draft::set_modality)),
     (16, |draft| draft.scheduling(Draft::exchange_hours)),
     (24, |draft| draft.scheduling(Draft::book_in_session)),
+    (24, |draft| draft.scheduling(Draft::book_sides)),
+    (24, |draft| draft.scheduling(Draft::move_sides)),
     (240, |draft| draft.hold()),
     (90, |draft| draft.confirm()),
     (60, |draft| draft.release()),

@@ -3,20 +3,21 @@
 use super::draft::Draft;
 use ledger::Act;
 use ledger::acts::{
-    Attend, BookSeries, Exchange, Hold, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
-    RaiseLevel, RollSchedule, SetModality, Terms,
+    Attend, BookSeries, Exchange, Hold, JoinWaiting, LeaveWaiting, Leg, OfferPlace, PutSchedule,
+    RaiseLevel, RollSchedule, SetModality, Terms, Transfer,
 };
 use ledger::words::{
     Added, AgendaShape, FacilityId, FeatureLevel, Horizon, Modality, Moment, PersonId, Place,
-    Quotas, Revision, Schedule, ServiceId, Session, Sessions, Status, Timetable,
+    Quotas, Revision, Schedule, ServiceId, ServiceKind, Session, Sessions, Status, Timetable,
 };
 use std::sync::Arc;
 
 impl Draft<'_> {
     /// An act of clinics, or now and then the level that it waits for.
     pub fn scheduling(&mut self, draw: fn(&mut Self) -> Act) -> Act {
-        if self.model.level < FeatureLevel::QUOTAS && self.chance.once_in(60) {
-            let to = self.chance.one_of([FeatureLevel::SCHEDULING, FeatureLevel::QUOTAS]);
+        if self.model.level < FeatureLevel::MOVING && self.chance.once_in(60) {
+            let levels = [FeatureLevel::SCHEDULING, FeatureLevel::QUOTAS, FeatureLevel::MOVING];
+            let to = self.chance.one_of(levels);
             return Act::RaiseLevel(RaiseLevel { to });
         }
         draw(self)
@@ -111,6 +112,33 @@ impl Draft<'_> {
         let slot = self.chance.pick(&self.model.slots_of(service));
         let place = slot.map_or_else(|| self.place(), |(slot, _)| Place::Slot(slot));
         Act::Hold(Hold::plain(vec![place], Terms::Book, self.person()))
+    }
+
+    /// A teleconsultation, with a slot of any service at its time.
+    pub fn book_sides(&mut self) -> Act {
+        let service =
+            self.service(|one| matches!(one.profile.kind, ServiceKind::Teleconsultation(_)));
+        let mut slots = self.model.slots_of(service);
+        slots.retain(|(_, slot)| slot.start > self.now);
+        let Some((first, hours)) = self.chance.pick(&slots) else { return self.book_in_session() };
+        let all = self.model.services.keys().flat_map(|id| self.model.slots_of(*id));
+        let then = all.filter(|(_, slot)| slot.start < hours.end && hours.start < slot.end);
+        let candidates = then.map(|(slot, _)| Place::Slot(slot)).take(8).collect();
+        let mut hold = Hold::plain(vec![Place::Slot(first)], Terms::Book, self.person());
+        hold.legs.push(Leg { candidates });
+        Act::Hold(hold)
+    }
+
+    /// One of several that were booked together goes to other slots of its service.
+    pub fn move_sides(&mut self) -> Act {
+        let commitment = self.commitment(|one| one.status == Status::Booked && one.joint.count > 1);
+        let place = self.model.commitments.get(&commitment).map(|one| one.place);
+        let Some(Place::Slot(slot)) = place else { return self.transfer() };
+        let service = self.model.agendas.get(&slot.agenda).map(|agenda| agenda.service);
+        let slots = service.map_or_else(Vec::new, |service| self.model.slots_of(service));
+        let some = (0..4).filter_map(|_| self.chance.pick(&slots));
+        let candidates = some.map(|(slot, _)| Place::Slot(slot)).collect();
+        Act::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
     }
 
     /// The facility of the slot that an act asks for first.

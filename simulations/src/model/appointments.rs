@@ -6,7 +6,9 @@ use super::{Commitment, Model};
 use ledger::acts::{
     Attend, BookSeries, Hold, JoinWaiting, LeaveWaiting, OfferPlace, SetModality, Terms,
 };
-use ledger::limits::{SERIES_VISITS_MAX, WAITER_HOLD_SECONDS, WAITERS_MAX, WAITING_SECONDS_MAX};
+use ledger::limits::{
+    SERIES_VISITS_MAX, WAITER_HOLD_SECONDS, WAITERS_MAX, WAITERS_TRIED_MAX, WAITING_SECONDS_MAX,
+};
 use ledger::words::{
     Booker, CommitmentId, Deed, Ending, PersonId, Place, Role, ServiceId, ServiceKind, Status,
     Waiter,
@@ -141,6 +143,24 @@ impl Model {
         waiter.offered.push(act.place);
         waiter.hold = Some(granted.first);
         Ok(Done::Granted(granted))
+    }
+
+    /// Who waits and answered their last offer gets a slot that is given up, in the same commit.
+    pub(super) fn offer_freed(&mut self, place: Place) {
+        let Some(service) = self.service_of(place).filter(|_| self.level.0 >= 7) else { return };
+        let (asks, mut tried) = ((self.author, std::mem::take(&mut self.presence)), 0);
+        for waiter in self.services[&service].waiters.clone() {
+            let last = waiter.hold.map(|hold| self.commitments.get(&hold).map(|one| one.status));
+            if last.is_some_and(|last| last != Some(Status::Ended(Ending::Released))) {
+                continue;
+            }
+            match self.offer_place(&OfferPlace { place, person: waiter.person }) {
+                Err(Refusal::NotWaiting) => {}
+                Err(_) if tried + 1 < WAITERS_TRIED_MAX => tried += 1,
+                _ => break,
+            }
+        }
+        (self.author, self.presence) = asks;
     }
 
     pub(super) fn book_series(&mut self, act: &BookSeries) -> Result<Done, Refusal> {

@@ -195,6 +195,7 @@ impl Model {
         for one in hold.together(act.commitment) {
             self.end(one, Ending::Released);
         }
+        self.offer_freed(hold.place);
         Ok(Done::Plain)
     }
 
@@ -257,7 +258,10 @@ impl Model {
     }
 
     pub(super) fn transfer(&mut self, act: &Transfer) -> Result<Done, Refusal> {
-        let booking = self.moving(act)?;
+        let booking = match self.moving(act) {
+            Err(Refusal::GrantedTogether) if self.level.0 >= 7 => return self.move_together(act),
+            moving => moving?,
+        };
         let patient = self.patient(booking.person)?;
         self.is_alive(booking.person)?;
         // An emergency goes on elsewhere; every other right is looked for afresh.
@@ -317,6 +321,7 @@ impl Model {
         if booking.status == Status::Arrived {
             self.has_a_bed(first);
         }
+        self.offer_freed(booking.place);
         let mut choices = [0; LEGS_MAX];
         choices[0] = choice;
         Ok(Done::Granted(Granted { first, fencing: self.revision, legs: 1, choices }))

@@ -4,7 +4,9 @@ use super::{Facility, Mistake, Model, Service};
 use ledger::acts::{
     CloseFacility, CloseService, MergeFacility, PutInstitution, ReopenFacility, ReopenService,
 };
-use ledger::limits::{ALIASES_PER_FACILITY_MAX, INSTITUTIONS_MAX, NAMED_COMMITMENTS_MAX};
+use ledger::limits::{
+    ALIASES_PER_FACILITY_MAX, HOLIDAYS_MAX, INSTITUTIONS_MAX, NAMED_COMMITMENTS_MAX,
+};
 use ledger::words::{Alias, CommitmentId, FacilityId, FacilityStatus, Moment, Place, ServiceId};
 use ledger::{Bound, Done, Refusal};
 
@@ -65,12 +67,18 @@ impl Model {
     }
 
     pub(super) fn put_institution(&mut self, act: &PutInstitution) -> Result<Done, Refusal> {
-        let known = self.institutions.get(&act.code);
+        if act.institution.holidays().len() > HOLIDAYS_MAX {
+            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+        }
+        let (known, mut said) = (self.institutions.get(&act.code), act.institution.clone());
+        if said.holidays.0.is_none() {
+            said.holidays.0 = known.and_then(|known| known.holidays.0.clone());
+        }
         if known.is_none() && self.institutions.len() == INSTITUTIONS_MAX {
             return Err(Refusal::CatalogueFull { bound: Bound::Institutions });
         }
-        if known != Some(&act.institution) {
-            self.institutions.insert(act.code, act.institution.clone());
+        if known != Some(&said) {
+            self.institutions.insert(act.code, said);
             self.catalogue_revision = self.revision;
         }
         Ok(Done::Plain)

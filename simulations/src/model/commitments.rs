@@ -74,7 +74,11 @@ impl Model {
             return Err(Refusal::AlreadyArrived);
         }
         together.retain(|one| status(one).is_some_and(Status::is_live));
-        together.into_iter().for_each(|one| self.end(one, Ending::Cancelled));
+        for one in together {
+            let place = self.commitments[&one].place;
+            self.end(one, Ending::Cancelled);
+            self.offer_freed(place);
+        }
         Ok(Done::Plain)
     }
 

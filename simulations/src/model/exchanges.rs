@@ -75,7 +75,11 @@ impl Model {
     }
 
     /// By what right somebody may lie there.
-    fn may_go(&self, booking: &Commitment, place: Place) -> Result<Option<Basis>, Refusal> {
+    pub(super) fn may_go(
+        &self,
+        booking: &Commitment,
+        place: Place,
+    ) -> Result<Option<Basis>, Refusal> {
         let patient = self.patient(booking.person)?;
         self.is_alive(booking.person)?;
         let Some(person) = patient else { return Ok(None) };

@@ -100,7 +100,9 @@ impl Model {
     fn rename(&self, record: &mut Facility, act: &PutFacility) {
         let before = record.clues;
         let telephone = act.profile.telephone.0.clone().or(record.profile.telephone.0.take());
-        record.profile = FacilityProfile { telephone: Added(telephone), ..act.profile.clone() };
+        let address = Added(act.profile.address.0.clone().or(record.profile.address.0.take()));
+        record.profile =
+            FacilityProfile { telephone: Added(telephone), address, ..act.profile.clone() };
         record.clues = act.clues;
         if before != act.clues {
             record.aliases.retain(|alias| alias.clues != act.clues);

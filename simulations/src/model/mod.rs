@@ -36,6 +36,7 @@ mod representations;
 mod requests;
 mod schedules;
 mod searches;
+mod sides;
 mod time;
 mod urgency;
 mod wards;
@@ -302,6 +303,8 @@ const fn level_of(act: &Act) -> u16 {
         Act::ReadList(_) | Act::PutCalendar(_) => 6,
         Act::Hold(act) if act.another.0.is_some() => 4,
         Act::EndLogins(_) | Act::Exchange(_) | Act::RecordDeath(_) => 4,
+        Act::PutInstitution(act) if act.institution.holidays.0.is_some() => 7,
+        Act::PutFacility(act) if act.profile.address.0.is_some() => 7,
         Act::SetModality(_) => 6,
         Act::PutSchedule(act) if act.sessions.0.is_some() => 6,
         Act::RollSchedule(act) if act.sessions.0.is_some() => 6,

@@ -36,6 +36,15 @@ impl Model {
             self.change_person(now, |person| person.dead = true);
         }
         self.seek_no_more(person, CloseReason::Died, |_, _, _| true);
+        let whose = |id| if self.people.contains_key(&id) { self.end_of(id) } else { id };
+        let ahead = self.commitments.iter().filter(|(_, one)| {
+            (self.level.0 >= 7 && one.status == Status::Booked)
+                && one.person.map(whose) == Some(whose(person))
+                && (matches!(one.place, Place::Bed(_)) || self.begins(one.place) > self.moment)
+        });
+        let ahead: Vec<_> = ahead.map(|(id, one)| (*id, one.place)).collect();
+        ahead.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
+        ahead.iter().for_each(|(_, place)| self.offer_freed(*place));
     }
 
     /// Somebody has died, or was said to by mistake.

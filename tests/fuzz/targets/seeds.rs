@@ -33,7 +33,7 @@ fn acts() -> Vec<Act> {
     };
     let slot = Place::Slot(SlotId { agenda: AgendaId(0), index: 1 });
     vec![
-        Act::PutInstitution(PutInstitution { code, institution: Institution { name: text("x") } }),
+        Act::PutInstitution(PutInstitution { code, institution: Institution::named(text("x")) }),
         Act::PutFacility(facility),
         Act::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
         Act::Hold(Hold {

@@ -25,6 +25,7 @@ sheet! {
         "telephone" "teléfono" | "telephone" => Cell::text(&facility.telephone);
         "envelope_key" "llave para sobres" | "key for envelopes" =>
             Cell::text(facility.envelope_keys.first().map_or("", |newest| &newest.fingerprint));
+        "address" "domicilio" | "address" => Cell::text(&facility.address);
     }
 }
 

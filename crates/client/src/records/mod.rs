@@ -46,7 +46,7 @@ pub use referrals::{
 };
 
 pub use slots::{CLINIC_DAY, FREE_DAY, SLOT, clinic_day, free_day, slot, weekday};
-pub use times::{NO_PLACE, moment, now, time};
+pub use times::{NO_PLACE, clocks, moment, now, time};
 pub use wards::{WARD, ward};
 pub use words::{area as bed_area, attributes, basis_kind, kind, level, referral_stage, triage};
 

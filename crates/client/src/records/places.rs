@@ -39,6 +39,8 @@ sheet! {
         "distance_metres" "distancia" | "distance" => distance(place.distance_metres);
         "cost_minutes" "puntaje (minutos)" | "cost (min)" =>
             minutes(place.cost.unwrap_or_default().total_seconds);
+        "start_time" "empieza" | "starts" =>
+            times::time(place.start_time.as_ref(), &place.time_zone);
     }
 }
 

@@ -101,6 +101,7 @@ sheet! {
         "app" "app" | "app" => beyond(0, kept.app);
         "first_visit" "primera vez" | "first visit" => beyond(0, kept.first_visit);
         "follow_up" "subsecuentes" | "follow-up" => beyond(0, kept.follow_up);
+        "practitioner" "matrícula" | "practitioner" => practitioner(shift.practitioner);
     }
 }
 
@@ -109,6 +110,7 @@ sheet! {
     pub EXCEPTION exception(of: &v1::Schedule, one: &v1::ScheduleException, source: &str) {
         "service" "servicio" | "service" => Cell::text(code(&of.service));
         "kind" "tipo" | "kind" => match (source, one.slot_minutes) {
+            ("", 0) if one.practitioner > 0 => word("absent", "ausencia"),
             ("", 0) => word("closed", "cerrado"),
             ("", _) => word("extra", "extra"),
             _ => word("holiday", "festivo"),
@@ -120,6 +122,16 @@ sheet! {
         "minutes" "minutos" | "minutes" => beyond(0, one.slot_minutes);
         "capacity" "cupo" | "capacity" => beyond(0, one.capacity);
         "source" "fuente" | "source" => Cell::text(source);
+        "practitioner" "matrícula" | "practitioner" => practitioner(one.practitioner);
+    }
+}
+
+sheet! {
+    /// An institution's day of rest, in the columns in which it is published.
+    pub HOLIDAY holiday(one: &v1::Holiday) {
+        "date" "día" | "date" => Cell::text(&one.date);
+        "name" "nombre" | "name" => Cell::text(&one.display_name);
+        "source" "fuente" | "source" => Cell::text(&one.source);
     }
 }
 
@@ -184,12 +196,13 @@ sheet! {
 }
 
 sheet! {
-    /// An appointment after an exchange.
+    /// An appointment after an exchange or a move.
     pub EXCHANGED exchanged(one: &v1::Commitment) {
         "transferred_from" "era" | "was" => Cell::text(&one.transferred_from);
         "name" "registro" | "name" => Cell::text(&one.name);
         "slot_start_time" "empieza" | "starts" =>
             times::time(one.slot_start_time.as_ref(), &one.time_zone);
+        "place" "lugar" | "place" => Cell::text(&one.place);
     }
 }
 
@@ -206,6 +219,10 @@ pub fn exceptions(of: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
     let mut all: Vec<_> = own.chain(holidays).collect();
     all.sort_by(|(one, _), (other, _)| one.first_date.cmp(&other.first_date));
     all.iter().map(|(one, source)| exception(of, one, source)).collect()
+}
+
+fn practitioner(number: u32) -> Cell {
+    if number == 0 { Cell::Nothing } else { Cell::Number(number.into()) }
 }
 
 fn clock(minute: u32) -> Cell {

@@ -5,6 +5,7 @@
 use calendar::{LocalDate, Zone, rfc3339};
 use ledger::words::Moment;
 use prost_types::Timestamp;
+use terminal::language::Texts;
 use terminal::output::Cell;
 
 /// The zone of what belongs to no facility: people read Mexico City's clocks.
@@ -52,4 +53,25 @@ pub fn now() -> Moment {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     let micros = since.map(|since| since.as_micros()).unwrap_or_default();
     Moment::from_micros(u64::try_from(micros).unwrap_or(u64::MAX))
+}
+
+/// Whose clocks a zone has: `hora de Tijuana`.
+#[must_use]
+pub fn clocks(zone: &str) -> Texts<String> {
+    let accents = [
+        ("ncun", "ncún"),
+        ("Meri", "Méri"),
+        ("tlan", "tlán"),
+        ("Jua", "Juá"),
+        ("Bahia", "Bahía de"),
+    ];
+    let [es, en] = match Zone::parse(zone).unwrap_or(Zone::CAPITAL) {
+        Zone::CAPITAL => ["la Ciudad de México", "Mexico City"].map(String::from),
+        zone => {
+            let city = super::code(zone.name()).replace('_', " ");
+            let city = accents.iter().fold(city, |city, (bare, right)| city.replace(bare, right));
+            [city.clone(), city]
+        }
+    };
+    Texts { es: format!("hora de {es}"), en: format!("{en} time") }
 }

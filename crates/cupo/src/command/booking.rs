@@ -26,6 +26,16 @@ pub enum Booking {
     Create(Taking),
     #[command(about = say(["Muestra una reserva", "Show a booking"]))]
     Get(Booked),
+    #[command(about = say([
+        "Escribe el comprobante para el paciente: folio, hora, domicilio, qué llevar",
+        "Write the patient's slip: number, hour, address, what to bring",
+    ]))]
+    Slip {
+        #[command(flatten)]
+        booked: Booked,
+        #[arg(long, value_name = "FILE", help = say(["El PDF que se escribe", "The PDF to write"]))]
+        to: PathBuf,
+    },
     #[command(about = say(["Lista reservas", "List bookings"]))]
     List(BookingList),
     #[command(about = say([
@@ -35,6 +45,11 @@ pub enum Booking {
     Stranded {
         #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
         clues: Clues,
+        #[arg(long = "move", help = say([
+            "Pasa cada una a su siguiente lugar",
+            "Move each of them to its next place",
+        ]))]
+        moves: bool,
     },
     #[command(about = say([
         "Muestra lo que pasó con una reserva",
@@ -78,7 +93,9 @@ pub async fn run(context: &Context, about: Booking) -> Result<Exit, Failure> {
         Booking::Create(taking) => place_take::book(context, &taking).await,
         Booking::Transfer(to) => place_take::transfer(context, &to).await,
         Booking::Get(booked) => booking_get::run(context, &booked).await,
-        Booking::Stranded { clues } => booking_stranded::run(context, clues).await,
+        Booking::Slip { booked, to } => booking_get::slip(context, &booked, &to).await,
+        Booking::Stranded { clues, moves: false } => booking_stranded::run(context, clues).await,
+        Booking::Stranded { clues, .. } => booking_stranded::move_all(context, clues).await,
         Booking::History(booked) => booking_history::of_one(context, &booked).await,
         Booking::List(whose) => booking_list::run(context, &whose).await,
         Booking::Compare { file } => booking_compare::run(context, &file).await,

@@ -8,12 +8,12 @@ use client::records;
 use client::{Asked, ClientError, reason_of};
 use serde_json::Value;
 use std::path::Path;
-use terminal::language::Texts;
+use terminal::language::{Language, Texts};
 use terminal::output::{Cell, Row};
 use terminal::{Exit, Explain, sheet};
 use wire::v1::booking_service_client::BookingServiceClient;
-use wire::v1::{Commitment, ErrorReason, LookUpRequestRequest};
-use written::table::{self, Column as _, Faults, TableError};
+use wire::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
+use written::table::{self, Faults, TableError};
 
 /// Bytes of a list that are read: a million bookings.
 const LIST_BYTES_MAX: usize = 256 << 20;
@@ -55,7 +55,7 @@ enum Known {
 /// # Errors
 /// The file is no such list, or the cluster does not answer.
 pub async fn run(context: &Context, file: &Path) -> Result<Exit, Failure> {
-    let bytes = files::bytes(file, LIST_BYTES_MAX)?;
+    let bytes = files::list(file, LIST_BYTES_MAX)?;
     let listed = read(&bytes).map_err(|problem| files::wrong(file, problem))?;
     let mut rows = Vec::new();
     for one in &listed {
@@ -137,40 +137,47 @@ const OTHERWISE: Cell =
 /// The bookings of a list in JSON, a record a line, or a table with a line of keys.
 fn read(bytes: &[u8]) -> Result<Vec<Listed>, [String; 2]> {
     let begins = bytes.trim_ascii_start().first();
-    let records = match begins {
-        Some(b'[' | b'{') => json(&written::text::text(bytes))?,
-        _ => rows(bytes)?,
-    };
-    let mut listed = Vec::with_capacity(records.len());
-    for (at, record) in (1..).zip(records) {
-        let field = |key: &str| -> String {
-            let found = record.iter().find(|(known, _)| known == key);
-            found.map(|(_, value)| value.trim().to_owned()).unwrap_or_default()
-        };
-        let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
-        let number = match &name {
-            Some(name) => {
-                let digits = name.rsplit('/').next().unwrap_or(name);
-                let number = digits.parse().map_err(|_| {
-                    [
-                        format!("registro {at}: {name:?} no es una reserva: bookings/N o N"),
-                        format!("record {at}: {name:?} is no booking: bookings/N or N"),
-                    ]
-                })?;
-                Some(number)
-            }
-            None => None,
-        };
-        let (request, status, place) = (field("request_id"), field("status"), field("place"));
-        if number.is_none() && request.is_empty() {
-            return Err([
-                format!("el registro {at} no tiene name, id ni request_id"),
-                format!("record {at} has none of the fields name, id and request_id"),
-            ]);
-        }
-        listed.push(Listed { number, request, status, place });
+    if !matches!(begins, Some(b'[' | b'{')) {
+        return rows(bytes);
     }
-    Ok(listed)
+    let read = (1..).zip(json(&written::text::text(bytes))?).map(|(at, record)| {
+        let field = |key: &str| {
+            record.iter().find(|(known, _)| known == key).map_or("", |(_, value)| value.trim())
+        };
+        Listed::of(field).map_err(|Texts { es, en }| {
+            [format!("registro {at}: {es}"), format!("record {at}: {en}")]
+        })
+    });
+    read.collect()
+}
+
+impl Listed {
+    fn of<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
+        let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
+        let number = name.map(|name| {
+            records::code(name).parse().map_err(|_| Texts {
+                es: format!("{name:?} no es una reserva: bookings/N o N"),
+                en: format!("{name:?} is no booking: bookings/N or N"),
+            })
+        });
+        let [request, place] = ["request_id", "place"].map(|key| field(key).to_owned());
+        if number.is_none() && request.is_empty() {
+            return Err(Texts {
+                es: "no tiene name, id ni request_id".to_owned(),
+                en: "it has none of the fields name, id and request_id".to_owned(),
+            });
+        }
+        Ok(Self { number: number.transpose()?, request, status: status(field("status")), place })
+    }
+}
+
+/// The code of a status, in whatever language and capitals it is written.
+fn status(text: &str) -> String {
+    let text = text.to_lowercase();
+    let all = (1..=CommitmentStatus::Withdrawn.into()).map(records::words::commitment_status);
+    let is_it =
+        |word: &Cell| [Language::Es, Language::En].iter().any(|one| word.human(*one) == text);
+    all.into_iter().find(is_it).map_or_else(|| text.clone(), |word| word.field())
 }
 
 /// Keys with their values.
@@ -222,16 +229,14 @@ impl table::Column for Key {
     const NEEDED: &'static [&'static [Self]] = &[&[Self("name"), Self("id"), Self("request_id")]];
 }
 
-fn rows(bytes: &[u8]) -> Result<Vec<Record>, [String; 2]> {
+fn rows(bytes: &[u8]) -> Result<Vec<Listed>, [String; 2]> {
     let (mut records, mut faults) = (Vec::new(), Faults::default());
-    let read = table::read::<Key>(bytes, |line, row| match row {
-        Ok(row) => records.push(
-            Key::HEADINGS
-                .iter()
-                .map(|(key, _)| (key.0.to_owned(), row.of(*key).to_owned()))
-                .collect(),
-        ),
-        Err(broken) => faults.add(line.number, broken.texts()),
+    let read = table::read::<Key>(bytes, |line, row| {
+        let row = row.map_err(|broken| broken.texts());
+        match row.and_then(|row| Listed::of(|key| row.of(Key(key)))) {
+            Ok(listed) => records.push(listed),
+            Err(problem) => faults.add(line.number, problem),
+        }
     });
     match read.and_then(|()| faults.unless(records)) {
         // Whoever booked nothing has an empty list.
@@ -260,7 +265,7 @@ mod tests {
         ];
         let rows = [
             "name,status,place\nbookings/12,booked,facilities/A/slots/0-1\nholds/13,,\n",
-            "\u{feff}id,place,status\r\n12,facilities/A/slots/0-1,booked\r\n13,,\r\n",
+            "\u{feff}id,place,status\r\n12,facilities/A/slots/0-1,Booked\r\n13,,\r\n",
             r#"[{"name":"bookings/12","status":"booked","place":"facilities/A/slots/0-1"},
                 {"id":13,"status":null}]"#,
             "{\"name\":\"bookings/12\",\"status\":\"booked\",\
@@ -280,8 +285,8 @@ mod tests {
         let rows = [
             ("place\nhere\n", "no column `name`"),
             ("name,id\n,\nbed,\n", "\"bed\" is no booking"),
-            ("{\"place\":1}", "record 1 has none of the fields name, id and request_id"),
-            ("name\nbookings/1\nbed\n", "record 2: \"bed\" is no booking"),
+            ("{\"place\":1}", "record 1: it has none of the fields name, id and request_id"),
+            ("name\nbookings/1\nbed\ncot\n", "line 4: \"cot\" is no booking"),
             ("[1]", "1 is no record"),
             ("{\"id\":", "EOF"),
         ];

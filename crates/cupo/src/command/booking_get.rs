@@ -1,10 +1,12 @@
-//! `cupo booking get`.
+//! `cupo booking get` and `slip`.
 
-use super::{Context, Failure};
+use super::{Context, Failure, files, referral_sheet};
 use crate::messages::{Help, Notice};
+use crate::paper::slip;
 use clap::Args;
 use client::{Asked, ClientError, records};
 use ledger::words::Clues;
+use std::path::Path;
 use terminal::{Exit, say};
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
@@ -26,6 +28,19 @@ pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     let name = format!("bookings/{}", booked.booking);
     let commitment = context.commitment(&name, None).await?;
     context.thing(&records::COMMITMENT, &records::commitment(&commitment))?;
+    Ok(Exit::Done)
+}
+
+/// Writes a booking's slip as a PDF.
+///
+/// # Errors
+/// Why it was not written.
+pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit, Failure> {
+    let booking = context.commitment(&format!("bookings/{}", booked.booking), None).await?;
+    let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
+    let at = referral_sheet::party(context, facility).await?;
+    let at = at.ok_or(ClientError::Incomplete { what: "service" })?;
+    files::write_private(to, &identity::pdf(&slip::pages(&booking, &at)))?;
     Ok(Exit::Done)
 }
 

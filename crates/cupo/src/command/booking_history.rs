@@ -74,6 +74,16 @@ pub async fn of_day(
     list(context, &found, records::commitment)
 }
 
+/// A booking that the ledger remembers no longer; an empty one where the history does not either.
+///
+/// # Errors
+/// Nobody says.
+pub async fn ended(context: &Context, id: u64) -> Result<Commitment, Failure> {
+    let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
+    let found = ask(context, By::Name(format!("bookings/{id}")), &page).await?;
+    Ok(found.histories.first().map(as_told).unwrap_or_default())
+}
+
 async fn ask(
     context: &Context,
     by: By,
@@ -117,8 +127,8 @@ fn list(
 /// A booking as its history leaves it. What a history does not tell, such as the fencing number,
 /// stays out.
 fn as_told(history: &BookingHistory) -> Commitment {
-    let mut told =
-        Commitment { name: history.name.clone(), id: history.id, ..Commitment::default() };
+    let (name, id, stranded) = (history.name.clone(), history.id, history.stranded);
+    let mut told = Commitment { name, id, stranded, ..Commitment::default() };
     for event in &history.events {
         let Some(Happening::Commitment(change)) = &event.happening else { continue };
         told.name.clone_from(&change.name);
@@ -172,6 +182,7 @@ mod tests {
         let mut history = BookingHistory {
             name: "bookings/7".to_owned(),
             id: 7,
+            stranded: false,
             events: vec![
                 event(1, Kind::Granted, held, "holds/7", "a bed"),
                 event(2, Kind::Booked, CommitmentStatus::Booked, "bookings/7", ""),

@@ -94,10 +94,10 @@ pub enum Consent {
 #[derive(Clone, Debug, Args)]
 #[group(id = "yes_or_no", required = true, multiple = false)]
 pub struct Answer {
-    #[arg(long, value_parser = time::moment, value_name = "TIME",
+    #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
         help = say([
-            "Sí, hasta esta hora (RFC 3339)",
-            "Yes, until this time (RFC 3339)",
+            "Sí, hasta este día u hora (de la Ciudad de México, o RFC 3339)",
+            "Yes, until this day or time (of Mexico City, or RFC 3339)",
         ]))]
     pub yes_until: Option<Moment>,
     #[arg(long, help = say(["No; el lugar se libera", "No; the place is released"]))]
@@ -123,16 +123,16 @@ pub struct Scope {
             "At which institutions, separated by commas [default: all]",
         ]))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = time::moment, value_name = "TIME",
+    #[arg(long, value_parser = time::from_anywhere, value_name = "TIME",
         help = say([
-            "Desde cuándo (RFC 3339) [si falta: ahora]",
-            "From when (RFC 3339) [default: now]",
+            "Desde este día u hora [si falta: ahora]",
+            "From this day or time [default: now]",
         ]))]
     pub from: Option<Moment>,
-    #[arg(long, value_parser = time::moment, value_name = "TIME",
+    #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
         help = say([
-            "Hasta cuándo (RFC 3339)",
-            "Until when (RFC 3339)",
+            "Hasta este día u hora (de la Ciudad de México, o RFC 3339)",
+            "Until this day or time (of Mexico City, or RFC 3339)",
         ]))]
     pub until: Moment,
 }

@@ -11,7 +11,7 @@ use std::io;
 use std::io::{BufWriter, Stdout};
 use std::path::PathBuf;
 use std::time::Duration;
-use terminal::language::Language;
+use terminal::language::{Language, Texts};
 use terminal::output::{Cell, Format, Printer, Row, Rows, Sheet, width};
 use terminal::{Exit, language, say, sheet};
 use uuid::Uuid;
@@ -250,6 +250,11 @@ impl Context {
         Ok(Exit::Done)
     }
 
+    /// Tells people something, given in Spanish and in English, beside the data.
+    pub fn tell(&self, [es, en]: [String; 2]) {
+        terminal::tell(&Texts { es, en }.into_language(self.language));
+    }
+
     /// Says whether there is more than was shown, or nothing at all.
     pub fn ends(&self, shown: usize, token: String) {
         if !token.is_empty() {
@@ -258,6 +263,7 @@ impl Context {
             Notice::NothingFound.tell(self.language);
         }
     }
+
     /// Prints what was changed, and at which revision.
     ///
     /// # Errors

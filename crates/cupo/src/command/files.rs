@@ -1,6 +1,6 @@
 //! Files: read within a bound, written for whom they are meant.
 
-use super::PeopleError;
+use super::{Failure, PeopleError};
 use std::fs;
 use std::fs::OpenOptions;
 use std::io::{self, BufRead, Read, Write};
@@ -11,15 +11,16 @@ use written::table::{self, TableError};
 
 /// The bytes of a file, or of stdin where its name is `-`.
 pub(super) fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
-    let unreadable = |error| unreadable(file, error);
+    if file == Path::new("-") {
+        return within(io::stdin().lock(), file, bytes_max);
+    }
+    within(fs::File::open(file).map_err(|error| unreadable(file, error))?, file, bytes_max)
+}
+
+fn within(from: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
     let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let mut bytes = Vec::new();
-    if file == Path::new("-") {
-        io::stdin().lock().take(limit).read_to_end(&mut bytes).map_err(unreadable)?;
-    } else {
-        let open = fs::File::open(file).map_err(unreadable)?;
-        open.take(limit).read_to_end(&mut bytes).map_err(unreadable)?;
-    }
+    from.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable(file, error))?;
     if bytes.len() > bytes_max {
         return Err(PeopleError::TooLong { file: name(file), bytes_max });
     }
@@ -31,6 +32,19 @@ pub(super) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
     match file.to_str() {
         Some("-") => table::load(io::stdin().lock()),
         _ => table::load(fs::File::open(file)?),
+    }
+}
+
+/// The bytes of JSON, which may be one long line, or else of a table.
+pub(super) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, Failure> {
+    let unreadable = |error| unreadable(file, error);
+    let mut from: Box<dyn BufRead> = match file.to_str() {
+        Some("-") => Box::new(io::stdin().lock()),
+        _ => Box::new(io::BufReader::new(fs::File::open(file).map_err(unreadable)?)),
+    };
+    match from.fill_buf().map_err(unreadable)?.trim_ascii_start().first() {
+        Some(b'[' | b'{') => Ok(within(from, file, json_bytes_max)?),
+        _ => Ok(table::load(from)?),
     }
 }
 

@@ -68,6 +68,7 @@ mod referral;
 mod referral_sheet;
 mod remind;
 mod schedule;
+mod schedule_calendar;
 mod schedule_hours;
 mod schedule_quotas;
 mod server;

@@ -118,7 +118,15 @@ pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure>
     }
     let rows: Vec<_> = found.exclusions.iter().map(records::exclusion).collect();
     aside(context, &records::EXCLUSION, &rows)?;
-    aside(context, &records::REMEDY, &records::remedies(&found.remedies.unwrap_or_default()))?;
+    let remedies = found.remedies.unwrap_or_default();
+    aside(context, &records::REMEDY, &records::remedies(&remedies))?;
+    if !remedies.waiting_list.is_empty() {
+        let command = format!("cupo booking wait {}", remedies.waiting_list);
+        context.tell([
+            format!("para esperar un lugar en la unidad más cercana: {command}"),
+            format!("to wait for a place at the nearest clinic: {command}"),
+        ]);
+    }
     Ok(if found.candidates.is_empty() { Exit::NoCapacity } else { Exit::Done })
 }
 

@@ -14,8 +14,8 @@ use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
-    BookRequest, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg, Place,
-    TransferBookingRequest, place,
+    BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
+    Place, TransferBookingRequest, place,
 };
 use written::{choices, values};
 
@@ -222,16 +222,16 @@ async fn answered(
     }
 }
 
-/// Prints what was taken. The answer names no time zone, so the first commitment is asked for it;
+/// Prints what was taken. The answer names no time zone, so the commitments are asked for it;
 /// what was granted is told also when nobody says.
 async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, Failure> {
-    let mut zone = String::new();
-    if let Some(first) = answer.grants.first_mut()
-        && let Ok(taken) = context.commitment(&first.name, Some(answer.revision)).await
-    {
-        zone = taken.time_zone;
-        first.place = taken.place;
+    let mut taken = Vec::new();
+    for grant in &mut answer.grants {
+        let Ok(known) = context.commitment(&grant.name, Some(answer.revision)).await else { break };
+        grant.place.clone_from(&known.place);
+        taken.push(known);
     }
+    let zone = taken.first().map(|first| first.time_zone.clone()).unwrap_or_default();
     let row = |grant| records::grant(grant, &answer, &zone);
     let rows: Vec<_> = answer.grants.iter().map(row).collect();
     match rows.as_slice() {
@@ -239,6 +239,14 @@ async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, F
         several => context.records(&records::GRANT, several)?,
     }
     tell_in_the_way(context, &answer.in_the_way).await;
+    if taken.iter().any(|one| one.modality != 0) {
+        for Commitment { name, .. } in taken.iter().filter(|one| one.modality == 0) {
+            context.tell([
+                format!("aviso: {name} no es a la hora de la teleconsulta; revisa la zona horaria"),
+                format!("warning: {name} is not at the teleconsultation's time; check the zones"),
+            ]);
+        }
+    }
     Ok(Exit::Done)
 }
 
@@ -265,7 +273,7 @@ fn legs(taking: &Taking) -> Vec<Leg> {
     std::iter::once(first).chain(further).collect()
 }
 
-fn candidates(places: &[String]) -> Vec<Place> {
+pub(super) fn candidates(places: &[String]) -> Vec<Place> {
     let named = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
     places.iter().map(named).collect()
 }

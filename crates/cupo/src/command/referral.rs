@@ -90,10 +90,10 @@ pub enum Referral {
         ]),
             value_name = "transport-arranged|departed|admitted")]
         to: i32,
-        #[arg(long, value_name = "TIME", value_parser = time::time,
+        #[arg(long, value_name = "TIME", value_parser = time::expected,
             help = say([
-                "Hora prevista de llegada, en la hora de allá: 2027-01-13 9:00, o RFC 3339",
-                "Expected time of arrival, by the clocks there: 2027-01-13 9:00, or RFC 3339",
+                "Hora prevista de llegada, en la hora de allá: 14:30, o 2027-01-13 9:00",
+                "Expected time of arrival, by the clocks there: 14:30, or 2027-01-13 9:00",
             ]))]
         expected: Option<Time>,
     },

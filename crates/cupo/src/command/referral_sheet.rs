@@ -66,7 +66,7 @@ fn accepted(referral: &v1::Referral) -> &str {
 }
 
 /// An establishment by its name; none without one.
-async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
+pub(super) async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
     let Ok(clues) = Clues::parse(records::code(name)) else { return Ok(None) };
     let facility = context.facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };

@@ -1,5 +1,6 @@
 //! `cupo schedule close` and `open`: slots out of use and back into it, by the clinic's own clock.
 
+use super::schedule_calendar::{self, Calendar};
 use super::schedule_hours::{self, Standing};
 use super::{Context, Failure};
 use crate::messages::{Help, Notice};
@@ -19,6 +20,9 @@ pub enum Schedule {
     /// The hours from which slots are made.
     #[command(flatten)]
     Standing(Standing),
+    /// The clocks and holidays by which they are.
+    #[command(flatten)]
+    Calendar(Calendar),
     #[command(about = say([
         "Cierra un día o unas horas, y muestra quién tiene cita ahí",
         "Close a day or some hours, and show who is booked there",
@@ -71,6 +75,7 @@ pub struct Hours {
 pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let (hours, blocked, preview) = match about {
         Schedule::Standing(about) => return schedule_hours::run(context, about).await,
+        Schedule::Calendar(about) => return schedule_calendar::run(context, about).await,
         Schedule::Close { hours, preview } => (hours, true, *preview),
         Schedule::Open(hours) => (hours, false, false),
     };

@@ -1,4 +1,4 @@
-//! `cupo schedule publish`, `show`, `except` and `recompute`: a clinic says its hours once.
+//! `cupo schedule publish`, `show` and `except`: a clinic says its hours once.
 
 use super::schedule_quotas::Quotas;
 use super::{Context, Failure, files};
@@ -10,8 +10,7 @@ use client::records::{self, schedules};
 use ledger::words::Clues;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use terminal::language::Texts;
-use terminal::{Exit, say, tell};
+use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
@@ -51,31 +50,19 @@ pub enum Standing {
         "Enter a closure or an extra session, even months ahead",
     ]))]
     Except(Except),
-    #[command(about = say([
-        "Recalcula las citas tras un cambio de zona horaria, y muestra a quién avisar",
-        "Compute slots again after a change of time zone, and show who must be told",
-    ]))]
-    Recompute {
-        /// Whose.
-        #[command(flatten)]
-        of: Services,
-        /// How.
-        #[command(flatten)]
-        care: Care,
-    },
 }
 
 /// One service of a facility, or all that have hours.
 #[derive(Debug, Args)]
 pub struct Services {
     #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
-    clues: Clues,
+    pub(super) clues: Clues,
     #[arg(value_name = "CODE",
         help = say([
             "Clave del servicio [si falta: todos los que tienen horario]",
             "The service's code [default: all that have hours]",
         ]))]
-    service: Option<String>,
+    pub(super) service: Option<String>,
 }
 
 /// What is to happen to those who are booked.
@@ -86,13 +73,13 @@ pub struct Care {
             "No cambia nada: solo muestra qué pasaría",
             "Change nothing: only show what would happen",
         ]))]
-    preview: bool,
+    pub(super) preview: bool,
     #[arg(long,
         help = say([
             "Acepta que haya citas que pierdan su hora; quedan por mover",
             "Agree that appointments lose their hour; they remain to be moved",
         ]))]
-    strand: bool,
+    pub(super) strand: bool,
 }
 
 /// One shift, or a table of them.
@@ -106,7 +93,7 @@ pub struct Publish {
     #[arg(long, value_name = "FILE",
         conflicts_with_all = [
             "service", "days", "from", "to", "minutes", "buffer", "capacity", "every_weeks",
-            "month_weeks", "first_date", "last_date", "on_holidays",
+            "month_weeks", "first_date", "last_date", "on_holidays", "practitioner",
         ],
         help = say([
             "Tabla con un turno por fila: servicio, días, desde, hasta, minutos; - es stdin",
@@ -159,6 +146,9 @@ pub struct Publish {
     #[arg(long,
         help = say(["También en días festivos oficiales", "On official holidays too"]))]
     on_holidays: bool,
+    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+        help = say(["Matrícula de quien atiende el turno", "The staff number of who holds it"]))]
+    practitioner: Option<u32>,
     #[command(flatten)]
     quotas: Quotas,
     #[arg(long, value_name = "N",
@@ -222,6 +212,12 @@ pub struct Except {
     #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
         help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
     capacity: Option<u32>,
+    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+        help = say([
+            "Matrícula de quien falta, o de quien da la jornada extra",
+            "The staff number of who is absent, or holds the extra session",
+        ]))]
+    practitioner: Option<u32>,
     #[arg(long, conflicts_with = "minutes",
         help = say([
             "Quita la excepción de esos días y horas",
@@ -264,6 +260,16 @@ macro_rules! each {
     }};
 }
 
+/// Computes the slots of these services again.
+pub(super) async fn recompute(
+    context: &Context,
+    services: Vec<String>,
+    care: Care,
+) -> Result<Vec<v1::ScheduleResponse>, Failure> {
+    let request = |service| v1::RecomputeScheduleRequest { service, ..Default::default() };
+    Ok(each!(context, recompute_schedule, care, services.into_iter().map(request)))
+}
+
 /// Shows or changes hours.
 ///
 /// # Errors
@@ -297,28 +303,17 @@ pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
             )?;
         }
         Standing::Except(said) => {
-            let requests = said.of.names(context).await?.into_iter().map(|service| {
-                let (exception, remove) = (Some(said.exception()), said.remove);
-                v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
-            });
+            let requests =
+                said.of.names(context, said.practitioner).await?.into_iter().map(|service| {
+                    let (exception, remove) = (Some(said.exception()), said.remove);
+                    v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
+                });
             let answers = each!(context, except_schedule, said.care, requests);
             changed(context, &answers, said.care.preview)?;
             if answers.is_empty() {
                 Notice::NothingFound.tell(context.language);
                 return Ok(Exit::NotFound);
             }
-        }
-        Standing::Recompute { of, care } => {
-            let request = |service| v1::RecomputeScheduleRequest { service, ..Default::default() };
-            let requests = of.names(context).await?.into_iter().map(request);
-            let answers = each!(context, recompute_schedule, *care, requests);
-            let affected = answers.iter().flat_map(|answer| &answer.affected);
-            let rows: Vec<_> = affected.map(schedules::affected).collect();
-            context.records(&schedules::AFFECTED, &rows)?;
-            let count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
-            let es = format!("Servicios: {}. Citas por avisar: {count}.", answers.len());
-            let en = format!("Services: {}. Appointments to be told: {count}.", answers.len());
-            tell(&Texts { es, en }.into_language(context.language));
         }
     }
     Ok(Exit::Done)
@@ -367,9 +362,10 @@ fn stopped(
     done: &[v1::ScheduleResponse],
 ) -> Result<(), Failure> {
     if all > 1 {
-        let es = format!("Se detuvo en {service}. Servicios cambiados: {} de {all}.", done.len());
-        let en = format!("Stopped at {service}. Services changed: {} of {all}.", done.len());
-        tell(&Texts { es, en }.into_language(context.language));
+        context.tell([
+            format!("Se detuvo en {service}. Servicios cambiados: {} de {all}.", done.len()),
+            format!("Stopped at {service}. Services changed: {} of {all}.", done.len()),
+        ]);
     }
     if done.is_empty() { Ok(()) } else { changed(context, done, false) }
 }
@@ -390,11 +386,20 @@ impl Services {
         Ok(found)
     }
 
-    async fn names(&self, context: &Context) -> Result<Vec<String>, Failure> {
-        Ok(match &self.service {
-            Some(code) => vec![format!("facilities/{}/services/{code}", self.clues)],
-            None => self.hours(context).await?.into_iter().map(|one| one.service).collect(),
-        })
+    /// The one that is named; else all that have hours, or shifts of this practitioner.
+    pub(super) async fn names(
+        &self,
+        context: &Context,
+        practitioner: Option<u32>,
+    ) -> Result<Vec<String>, Failure> {
+        if let Some(code) = &self.service {
+            return Ok(vec![format!("facilities/{}/services/{code}", self.clues)]);
+        }
+        let mut all = self.hours(context).await?;
+        if let Some(number) = practitioner {
+            all.retain(|one| one.shifts.iter().any(|shift| shift.practitioner == number));
+        }
+        Ok(all.into_iter().map(|one| one.service).collect())
     }
 }
 
@@ -415,6 +420,7 @@ impl Publish {
             first_date: date(self.first_date),
             last_date: date(self.last_date),
             on_holidays: self.on_holidays,
+            practitioner: self.practitioner.unwrap_or_default(),
             quotas: Some(self.quotas.message()),
         };
         let named = self.clues.zip(self.service.as_ref());
@@ -432,6 +438,7 @@ impl Except {
             until_minute: self.to.unwrap_or_default(),
             slot_minutes: self.minutes.unwrap_or_default(),
             capacity: self.capacity.unwrap_or_default(),
+            practitioner: self.practitioner.unwrap_or_default(),
         }
     }
 }

@@ -7,15 +7,17 @@ use clap::{Args, Subcommand};
 use client::limits::COUNTS_MAX;
 use client::records;
 use ledger::words::{Clues, Moment};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use terminal::Explain;
 use terminal::language::Texts;
 use terminal::output::{Cell, Format};
 use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{
-    BedCount, Capacity, CountedWard, ErrorReason, Outcome, ReportCapacityRequest, WardCount,
+    BedCount, Capacity, CountedWard, ErrorReason, Facility, Outcome, ReportCapacityRequest,
+    WardCount,
 };
 use wire::{capacity, reason};
 use written::counts::{self, Count, Numbers, is_as_before};
@@ -183,7 +185,7 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
 /// Reads everything, and then sends it.
 async fn report(context: &Context, wanted: &WardReport) -> Result<Exit, Failure> {
     let counts = match &wanted.table {
-        Some(file) => table(file, wanted.clues)?,
+        Some(file) => table(context, file, wanted.clues).await?,
         None => vec![one(wanted).map_err(PeopleError::impossible)?],
     };
     let mut zones = BTreeMap::new();
@@ -217,12 +219,28 @@ async fn send(
     Ok(asked!(context, ask, CapacityServiceClient::report_capacity, request)?.wards)
 }
 
-fn table(file: &Path, facility: Option<Clues>) -> Result<Vec<Count>, Failure> {
+async fn table(
+    context: &Context,
+    file: &Path,
+    facility: Option<Clues>,
+) -> Result<Vec<Count>, Failure> {
     let bytes = files::table(file).map_err(|error| match error {
         written::table::TableError::Unreadable(error) => files::unreadable(file, error).into(),
         error => Failure::from(error),
     })?;
-    Ok(counts::read_counts(&bytes, facility)?)
+    let counts = counts::read_counts(&bytes, facility)?;
+    let mut wards = BTreeMap::new();
+    for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
+        // The table may name a facility by a former code.
+        let named = Facility { name: format!("facilities/{clues}"), ..Default::default() };
+        let beds = match facility_get::beds(context, &named).await {
+            Err(Failure::Client(error)) if error.explain().exit == Exit::NotFound => Vec::new(),
+            beds => beds?,
+        };
+        let name = |one: &Capacity| format!("{}/services/{}", named.name, records::code(&one.name));
+        wards.extend(beds.into_iter().map(|one| (name(&one), one)));
+    }
+    Ok(counts::known(counts, &wards)?)
 }
 
 /// What the options say of one ward, or of a whole hospital.
@@ -252,7 +270,7 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
         true => WardCount { name, as_before: true, ..Default::default() },
         false => counts::count(name, numbers)?,
     };
-    Ok(Count { line: 0, clues, said, counted })
+    Ok(Count { line: 0, clues, said, counted, is_saved: false })
 }
 
 const ACCEPTED: Cell =

@@ -1,12 +1,14 @@
 //! What is printed, on letter paper.
 //!
-//! Enter at [`Regional`], the beds of a region as a page for a browser, and at [`transfer::pages`],
-//! a referral's sheet, into which a physician writes a [`note`].
+//! Enter at [`Regional`], the beds of a region as a page for a browser; at [`slip::pages`], an
+//! appointment's slip; and at [`transfer::pages`], a referral's sheet, into which a physician
+//! writes a [`note`].
 
 mod browser;
 pub mod note;
 mod page;
 mod regional;
+pub mod slip;
 pub mod transfer;
 #[cfg(test)]
 mod transfer_test;

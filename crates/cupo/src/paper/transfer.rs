@@ -62,17 +62,17 @@ pub fn pages(sheet: &Transfer) -> Vec<Drawing> {
     paper.finish(&format!("Referencia {number} · impresa {printed}"))
 }
 
-fn field<'a>(label: &'a str, value: &'a str, parts: u32) -> Field<'a> {
+pub(super) fn field<'a>(label: &'a str, value: &'a str, parts: u32) -> Field<'a> {
     Field { label, value, parts }
 }
 
 /// What people read of a cell; nothing where nothing is known.
-fn read(cell: &Cell) -> String {
+pub(super) fn read(cell: &Cell) -> String {
     if *cell == Cell::Nothing { String::new() } else { cell.human(Language::Es) }
 }
 
 /// A time as the clocks of a place show it, with its zone.
-fn local(time: Option<&Timestamp>, zone: &str) -> String {
+pub(super) fn local(time: Option<&Timestamp>, zone: &str) -> String {
     read(&records::time(time, zone))
 }
 
@@ -118,6 +118,9 @@ fn party(paper: &mut Paper, title: &str, party: Option<&Party>, unnamed: &str) {
         if facility.level == 0 { String::new() } else { read(&records::level(facility.level)) };
     paper.row(&[field("Nombre", &facility.display_name, 9), field("CLUES", clues, 3)]);
     paper.row(&[field("Institución", institution, 9), field("Nivel de atención", &level, 3)]);
+    if !facility.address.is_empty() {
+        paper.text("Domicilio", &facility.address, 0);
+    }
 }
 
 fn place(paper: &mut Paper, sheet: &Transfer) {

@@ -38,7 +38,9 @@ impl Payer {
     pub fn of(proof: &Proof, origin: &Origin) -> Self {
         match proof.caller() {
             Some(caller) => {
-                Self { who: Counted::Caller(caller.author), institution: caller.institution }
+                let by_code = || InstitutionCode::parse(caller.facility?.institution());
+                let institution = caller.institution.or_else(by_code);
+                Self { who: Counted::Caller(caller.author), institution }
             }
             None => Self { who: Counted::Address(origin.network()), institution: None },
         }

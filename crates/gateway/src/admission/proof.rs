@@ -133,7 +133,9 @@ fn agreed(token: Caller, certified: Option<Caller>) -> Result<Caller, Complaint>
     if contradicts {
         return Err(unproven(OTHER_CALLER));
     }
-    Ok(token)
+    // A facility's own token that names no place is of the place that its certificate names.
+    let is_placeless = token.author.role == Role::Facility && token.institution.is_none();
+    Ok(Caller { facility: token.facility.or(certified.facility.filter(|_| is_placeless)), ..token })
 }
 
 /// A login that proves nothing, by the word for why.

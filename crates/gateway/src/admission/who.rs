@@ -12,7 +12,7 @@ use ledger::{Refusal, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::num::NonZeroU128;
-use tonic::Request;
+use tonic::Extensions;
 use tonic::metadata::MetadataMap;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, request, v1};
@@ -40,8 +40,7 @@ pub(crate) struct Who {
 
 impl Who {
     /// Reads it, and judges whether the method is theirs to call.
-    pub fn read<T>(request: &Request<T>) -> Result<Self, Complaint> {
-        let (metadata, extensions) = (request.metadata(), request.extensions());
+    pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, Complaint> {
         let said = Self::said(metadata)?;
         let proof = extensions.get::<Proof>().copied().unwrap_or_default();
         let right = extensions.get::<Right>().ok_or(Refusal::RoleMissing)?;
@@ -113,11 +112,20 @@ impl Who {
     ///
     /// # Errors
     /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Refusal::OnlyThePerson`]
-    /// where it does not reach to the person whom they name.
+    /// where it does not reach to the person whom they name; [`ErrorReason::NotYourFacility`] where
+    /// it names a facility of another institution than its own.
     pub fn holds(&self, view: &View, now: Moment) -> Result<(), Complaint> {
         let Some(caller) = self.proof.caller() else { return Ok(()) };
         if Moment::from_seconds(caller.until) <= now {
             return Err(Unproven::Expired.into());
+        }
+        // An institution's provider does not speak for the hospitals of another.
+        if let Some((clues, own)) = caller.facility.zip(caller.institution)
+            && let Some(known) = view.resolve(&clues).and_then(|id| view.facility(id))
+            && known.profile.institution != own
+        {
+            let facts: [(&str, &dyn Display); 2] = [("login", &own), ("asked", &clues)];
+            return Err(Complaint::with(ErrorReason::NotYourFacility, &facts));
         }
         if let Some((person, representative)) = self.person.zip(self.representative) {
             let none = || Complaint::with(ErrorReason::NotYourself, &[("login", &caller.author)]);

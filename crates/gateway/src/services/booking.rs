@@ -4,6 +4,7 @@ use super::{appointments, bookings_list, envelopes, history, stranded, teleconsu
 use crate::admission::Call;
 use crate::complaint::Complaint;
 use crate::edge::{Changed, Edge};
+use crate::relation::{Care, Touched};
 use crate::streams;
 use crate::streams::bookings::{self, Answers};
 use ledger::acts::{
@@ -11,7 +12,7 @@ use ledger::acts::{
     ShredEnvelope,
 };
 use ledger::words::{CommitmentId, Moment, Place, RequestId, Revision, Status as Stands};
-use ledger::{Act, Done, Granted, Refusal, View};
+use ledger::{Act, Done, Granted, Outcome, Refusal, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
@@ -289,10 +290,14 @@ impl BookingService for Booking {
             let act = |view: &View, asked: &_| booking::transfer(view, asked).map(Act::Transfer);
             let changed = self.0.change(&call, &asked, act).await?;
             let candidate = |_: usize, choice: usize| asked.candidates.get(choice);
-            let told = self
+            let mut told = self
                 .0
                 .replica
                 .look_up(|view| granted(view, &changed, Stands::Booked, candidate))?;
+            if told.grants.len() > 1 {
+                let view = self.0.at_least(&call, changed.revision).await;
+                told.grants.iter_mut().for_each(|side| followed(view.as_deref(), side));
+            }
             let in_the_way = self.0.in_the_way(&call, &changed, taken(&changed)).await;
             Ok(v1::GrantResponse { in_the_way, ..told })
         };
@@ -413,6 +418,13 @@ fn granted<'a>(
     })
 }
 
+/// Says where a side of a moved teleconsultation went, or nothing while this node does not know.
+fn followed(view: Option<&View>, side: &mut v1::Grant) {
+    let found = view.and_then(|view| Some((view, view.commitment(CommitmentId(side.id))?.place)));
+    let told = found.map(|(view, at)| (names::place_name(view, at), place::number(at)));
+    (side.place, side.place_number) = told.unwrap_or_default();
+}
+
 fn grant(changed: &Changed) -> Result<&Granted, Complaint> {
     match &changed.done {
         Done::Granted(granted) => Ok(granted),
@@ -455,6 +467,12 @@ async fn look_up(
     };
     let view = edge.replica.read(replica::Consistency::Linearizable, call.until).await?;
     let receipt = view.receipt(&id).ok_or(ErrorReason::UnknownRequest)?;
+    if let Outcome::Done(Done::Granted(granted)) = &receipt.outcome
+        && let Some(known) = view.commitment(granted.first)
+    {
+        // The answer has its fencing number.
+        edge.own(call, &view, &Touched::Care(Care::booking(&view, known)))?;
+    }
     let applied = ledger::Applied { revision: receipt.revision, outcome: receipt.outcome.clone() };
     let outcome = Some(outcome::message(asked.sequence, &applied));
     Ok(v1::LookUpRequestResponse { outcome, revision: view.revision().0 })

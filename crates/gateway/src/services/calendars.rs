@@ -88,7 +88,10 @@ pub(super) async fn read(
             if edge.reads.is_new(calendar, Instant::now()) {
                 edge.told(&reader, [person], None, Purpose::Booking);
             }
-            view.owned_by(person).filter_map(|id| entry(&view, id, Moment::MAX)).collect()
+            // All sides of a teleconsultation are one visit.
+            let visits =
+                view.owned_by(person).filter(|id| view.sides(*id).all(|side| side.0 >= *id));
+            visits.filter_map(|id| entry(&view, id, Moment::MAX)).collect()
         }
     };
     entries.sort_by_key(|one| (one.start_time.map(|time| time.seconds), one.id));
@@ -107,6 +110,6 @@ fn entry(view: &View, id: CommitmentId, until: Moment) -> Option<v1::CalendarEnt
         grant_time: time::timestamp(found.granted),
         start_time: time::timestamp(start),
         end_time: time::timestamp(shape.slot_end(slot.index)),
-        stranded: view.is_stranded(found),
+        stranded: view.is_stranded(id),
     })
 }

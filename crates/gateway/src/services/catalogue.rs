@@ -12,7 +12,7 @@ use ledger::acts::{
     ReopenService,
 };
 use ledger::words::{
-    Facility, FacilityId, FacilityStatus, InstitutionCode, RequestId, ServiceKind,
+    Facility, FacilityId, FacilityStatus, FeatureLevel, InstitutionCode, RequestId, ServiceKind,
 };
 use ledger::{Act, Command, View};
 use replica::Consistency;
@@ -172,11 +172,14 @@ async fn import(
     let batch = request::uuid("request_id", asked.request_id())?;
     let (author, presence) = (call.who.author(asked.author())?, edge.presence(call)?);
     let policy = request::policy(Changing::policy_version(asked));
+    let level = edge.replica.view().level();
     let (mut outcomes, mut commands, mut asked_of) = (Vec::new(), Vec::new(), Vec::new());
     for (row, sequence) in asked.facilities.iter().zip(1_u32..) {
         match read_row(row) {
             Err(error) => outcomes.push(outcome::unfit(sequence.into(), &error.into())),
-            Ok(put) => {
+            Ok(mut put) => {
+                // A catalogue that was imported before an upgrade is imported during it too.
+                put.profile.address.0.take_if(|_| level < FeatureLevel::MOVING);
                 asked_of.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
                 let request = RequestId::Unique(request::row_uuid(batch, sequence));

@@ -299,6 +299,12 @@ fn status(edge: &Edge) -> v1::GetStatusResponse {
         leader_address: leader.map_or_else(String::new, |leader| leader.address.clone()),
         term: status.term,
         members: status.members.iter().map(member).collect(),
+        silent_member_ids: status
+            .members
+            .iter()
+            .filter(|one| one.silent)
+            .map(|one| one.member.id.0)
+            .collect(),
         revision: status.revision.0,
         moment: time::timestamp(status.moment),
         digest: hexadecimal(status.digest),
@@ -339,6 +345,7 @@ mod tests {
         let known = |id: &u64| MemberStatus {
             member: member(*id),
             votes: *id != learner,
+            silent: false,
             revision: None,
             level: None,
             holds: None,

@@ -151,6 +151,22 @@ async fn list(
     let consents = view.consents_of(id);
     let requests = view.consent_requests_of(id);
     let told = |id| view.commitment(id).map(|found| commitment::message(&view, id, found));
+    if call.who.is_unverified() {
+        let theirs = |id: &_| view.commitment(*id).is_some_and(|one| call.who.has(one.author));
+        let commitments = view.owned_by(id).filter(theirs).filter_map(told).take(PAGE_SIZE_MAX);
+        let waits = |service: &_| {
+            view.service(*service)
+                .and_then(|at| view.waiter(at, id))
+                .is_some_and(|one| call.who.has(Some(one.author)))
+        };
+        let waiting = view.waited_for(id).filter(waits).take(PAGE_SIZE_MAX);
+        return Ok(v1::GetPermissionsResponse {
+            commitments: commitments.collect(),
+            waiting_services: waiting.map(|id| names::service_name(&view, id)).collect(),
+            revision: view.revision().0,
+            ..Default::default()
+        });
+    }
     Ok(v1::GetPermissionsResponse {
         consents: consents.map(|(id, found)| person::consent_message(&view, id, found)).collect(),
         requests: requests

@@ -100,6 +100,7 @@ fn history(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
     v1::BookingHistory {
         name: names::booking_name(entry.commitment),
         id: entry.commitment.0,
+        stranded: view.is_stranded(entry.commitment),
         events: entry.events.iter().map(|happened| event::message(view, happened)).collect(),
     }
 }

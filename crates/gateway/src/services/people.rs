@@ -233,11 +233,11 @@ impl PeopleService for People {
 impl Edge {
     /// Carries out a change of the register, for which somebody answers: whom it is about can see
     /// who it was.
-    async fn enter<T: Changing>(
+    async fn enter<T: Changing + Sync>(
         &self,
         call: &Call,
         asked: &T,
-        act: impl Fn(&View, &T) -> Result<Act, InputError>,
+        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
     ) -> Result<Changed, Complaint> {
         call.who.author(asked.author())?.ok_or(Refusal::RoleMissing)?;
         self.change(call, asked, act).await

@@ -201,10 +201,10 @@ impl Referrals {
     }
 
     /// A change of a referral, answered with how it stands.
-    async fn change<T: Changing>(
+    async fn change<T: Changing + Sync>(
         &self,
         request: Request<T>,
-        act: impl Fn(&View, &T) -> Result<Act, InputError>,
+        act: impl Fn(&View, &T) -> Result<Act, InputError> + Sync,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let (call, asked) = self.0.begin(request)?;
         let changed = self.0.change(&call, &asked, act).await;

@@ -6,12 +6,12 @@ use crate::edge::Edge;
 use crate::limits::AFFECTED_MAX;
 use crate::relation::Touched;
 use crate::slots::zone_of;
-use calendar::schedule::{lay_out, overlap, sessions};
+use calendar::schedule::{Calendar, lay_out, overlap, sessions};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
 use ledger::acts::PutSchedule;
 use ledger::words::{
-    Added, CommitmentId, Day, Moment, RequestId, Revision, Schedule, ServiceId, ServiceKind, Shift,
-    SlotId, Text, Timetable,
+    Added, Closure, CommitmentId, Day, Moment, RequestId, Revision, Schedule, ServiceId,
+    ServiceKind, Shift, SlotId, Text, Timetable,
 };
 use ledger::{Act, Refusal, View};
 use replica::Consistency;
@@ -73,7 +73,19 @@ pub(super) async fn except(
         hours.closures.retain(|closure| *closure != when);
         hours.extras.retain(|extra| schedule::when(extra) != when);
         match (asked.remove, extra) {
+            (false, Some(_)) if hours.closures.iter().any(|closed| covers(closed, &when)) => {
+                let es = "cae en un cierre y no tendría citas; quita antes el cierre".into();
+                let en = "lies in a closure and would have no slots; remove that first".into();
+                return Err(wrong(Problem::Unfit { es, en }).into());
+            }
             (false, Some(extra)) => hours.extras.push(extra),
+            (false, None)
+                if !hours.shifts.iter().chain(&hours.extras).any(|one| is_of(&when, one)) =>
+            {
+                let es = "nombra a alguien que no tiene turnos aquí; revisa su número".into();
+                let en = "names somebody who has no shift here; check their number".into();
+                return Err(wrong(Problem::Unfit { es, en }).into());
+            }
             (false, None) => hours.closures.push(when),
             (true, _) if hours == known && !before.repeated => {
                 let es = "no existe; indica sus días y horas como los muestra el horario".into();
@@ -86,6 +98,19 @@ pub(super) async fn except(
         Ok(hours)
     };
     change(edge, call, asked, terms, edit).await
+}
+
+/// Whether a closure is about a shift.
+fn is_of(closure: &Closure, shift: &Shift) -> bool {
+    closure.practitioner.0.is_none() || closure.practitioner == shift.practitioner
+}
+
+/// Whether a closure of whole days leaves nothing of an extra session.
+fn covers(closed: &Closure, extra: &Closure) -> bool {
+    (closed.from_minute, closed.until_minute, closed.practitioner.0) == (0, 0, None)
+        && closed.first <= extra.first
+        && extra.last <= closed.last
+        && extra.from_minute < extra.until_minute
 }
 
 /// Computes the slots ahead again, from the same hours.
@@ -142,7 +167,7 @@ fn apart(field: &str, shifts: &[Shift], today: Day) -> Result<(), FieldError> {
 async fn change(
     edge: &Edge,
     call: &Call,
-    asked: &impl Changing,
+    asked: &(impl Changing + Sync),
     terms: Terms<'_>,
     edit: impl FnOnce(Before) -> Result<Schedule, Complaint>,
 ) -> Result<v1::ScheduleResponse, Complaint> {
@@ -199,11 +224,13 @@ fn act(
     zone: Zone,
     now: Moment,
 ) -> Option<PutSchedule> {
-    let known = view.service(id)?.timetable.0.as_ref();
+    let service = view.service(id)?;
+    let known = service.timetable.0.as_ref();
+    let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
     let open = known.map_or(Moment::ZERO, |known| known.horizon.until);
     let version = known.map_or(Revision::ZERO, |known| known.version);
-    let (horizon, shapes) = lay_out(&schedule, zone, now, open).ok()?;
-    let sessions = Added(sessions(&schedule, zone, now, horizon.until).ok()?);
+    let (horizon, shapes) = lay_out(&schedule, calendar, now, open).ok()?;
+    let sessions = Added(sessions(&schedule, calendar, now, horizon.until).ok()?);
     let (zone, zone_data) = (Text::new(zone.name()).ok()?, Text::new(TZ_DATA_VERSION).ok()?);
     let timetable = Arc::new(Timetable { schedule, zone, zone_data, horizon, version });
     Some(PutSchedule { service: id, timetable, shapes, sessions, strands: true })
@@ -254,7 +281,7 @@ fn affected(
 ) -> (Vec<v1::AffectedBooking>, usize) {
     let live = view.service(id).into_iter().flat_map(|service| view.live_of(service));
     let mut found: Vec<_> = live.filter_map(|id| Some((id, view.commitment(id)?))).collect();
-    found.retain(|(id, known)| moved.contains_key(id) || view.is_stranded(known));
+    found.retain(|(id, _)| moved.contains_key(id) || view.is_stranded(*id));
     found.sort_by_key(|(id, known)| (view.start_of(known.place), *id));
     let total = found.len();
     found.truncate(AFFECTED_MAX);
@@ -274,7 +301,10 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let [today, last] = [now, noon].map(|moment| zone.local(moment).date);
     let holidays = (today.day().0..=last.day().0).filter_map(|day| {
         let date = LocalDate::of(Day(day));
-        let found = holiday(date)?;
+        let Some(found) = holiday(date) else {
+            let own = view.holidays_at(service.facility).iter().find(|one| one.day.0 == day);
+            return own.map(schedule::holiday_message);
+        };
         Some(v1::Holiday {
             date: date.to_string(),
             display_name: found.name.to_owned(),

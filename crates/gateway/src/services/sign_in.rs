@@ -6,7 +6,8 @@ use crate::admission::{Call, Proof, Who, unproven};
 use crate::complaint::Complaint;
 use crate::edge::Edge;
 use crate::identify::{Identified, Named, named};
-use access::{Account, Binding, Caller, Citizens, IssuerError, NotSignedIn};
+use access::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
+use identity::{Presented, SignedCredential};
 use ledger::acts::RegisterPerson;
 use ledger::words::{Day, Moment, PersonId, Purpose, Role};
 use ledger::{Act, Done, Refusal, View};
@@ -50,10 +51,10 @@ pub(super) async fn sign_in(
     match &asked.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),
         Some(Shown::LlaveMxCode(code)) => {
-            let Account { curp, verified, .. } = citizens.account(code.clone()).await?;
-            let person = registered(edge, call, asked, curp.as_str(), verified).await?;
-            let token = citizens.token(person, verified, key)?;
-            Ok(signed_in(edge, token, person, verified))
+            let account = citizens.account(code.clone()).await?;
+            let (curp, verified) = (account.curp.as_str(), account.verified);
+            let person = registered(edge, call, asked, curp, verified).await?;
+            Ok(signed_in(edge, citizens.token(person, &account, key)?, person, verified))
         }
         Some(Shown::Credential(shown)) => {
             let person = at_counter(edge, call, asked, shown).await?;
@@ -128,19 +129,36 @@ async fn at_counter(
 ) -> Result<PersonId, Complaint> {
     let call = call.by(asked.author.as_ref())?;
     let is_staff = |role| matches!(role, Role::Desk | Role::Facility | Role::Operator);
-    if !call.who.author.is_some_and(|author| is_staff(author.role)) {
-        return Err(ErrorReason::LoginMissing.into());
-    }
-    let keys = edge.settings.identity_keys.as_deref();
-    let whom = named(keys, "credential.person", shown.person.as_ref())?;
+    let staff = call.who.author.filter(|author| is_staff(author.role));
+    let staff = staff.ok_or(ErrorReason::LoginMissing)?;
     let view = edge.read(&call, None).await?;
-    let (person, known) = view.person(whom.find("credential.person", &view)?)?;
-    let generation = u16::try_from(shown.generation).unwrap_or_default();
+    let (person, generation) = if shown.code.is_empty() {
+        let keys = edge.settings.identity_keys.as_deref();
+        let whom = named(keys, "credential.person", shown.person.as_ref())?;
+        let person = whom.find("credential.person", &view)?;
+        if call.who.proven().is_some() && staff.role != Role::Operator {
+            call.who.covers(&view, staff, person)?;
+        }
+        (person, u16::try_from(shown.generation).unwrap_or_default())
+    } else {
+        signed(edge, &shown.code, edge.now(&view))?
+    };
+    let (person, known) = view.person(person)?;
     if !known.credential_holds(generation, Day::of(edge.now(&view))) {
         return Err(unproven("credential"));
     }
     edge.told(&call, [person], None, Purpose::Booking);
     Ok(person)
+}
+
+/// Whose a scanned credential is, and which of theirs, if its signature holds.
+fn signed(edge: &Edge, code: &str, now: Moment) -> Result<(PersonId, u16), Complaint> {
+    let verifier = edge.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;
+    let presented =
+        Presented { day: identity::Day(Day::of(now).0.into()), at_seconds: now.seconds() };
+    let card = SignedCredential::from_text(code).map_err(|_| unproven("credential"))?;
+    let said = verifier.verify(&card, presented).map_err(|_| unproven("credential"))?.credential;
+    Ok((said.person, said.generation))
 }
 
 impl From<NotSignedIn> for Complaint {

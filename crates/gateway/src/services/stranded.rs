@@ -5,13 +5,14 @@ use super::capacity::Window;
 use crate::admission::Call;
 use crate::complaint::Complaint;
 use crate::edge::Edge;
-use crate::limits::{NEXT_PLACES, PAGE_SIZE_MAX, STRANDED_MAX};
+use crate::limits::{NEXT_PLACES, NEXT_SLOTS_TRIED, PAGE_SIZE_MAX, STRANDED_MAX};
 use crate::live::live_of;
 use crate::relation::{Care, Touched};
 use crate::touched;
 use ledger::acts::BlockSlots;
 use ledger::words::{
-    Booker, Commitment, CommitmentId, Moment, Place, Quota, RequestId, ServiceKind, SlotId, Status,
+    Booker, Commitment, CommitmentId, Moment, Place, Quota, RequestId, ServiceId, ServiceKind,
+    SlotId, Status,
 };
 use ledger::{Act, Command, Outcome, Refusal, View};
 use replica::Consistency;
@@ -128,10 +129,13 @@ pub(super) async fn list(
     let caller = crate::slots::booker(&view, call, call.who.author);
     for (start, id) in found.into_iter().take(STRANDED_MAX) {
         let Some(known) = view.commitment(id) else { continue };
-        let mut places = same_service(&view, known, (caller, edge.now(&view)), &given);
+        let moving = Moving { view: &view, id, known, caller, now: edge.now(&view), given: &given };
+        let own = view.service_of(known.place).map(|(service, _)| service);
+        let mut places: Vec<_> = own.into_iter().flat_map(|own| moving.at(own)).collect();
         if places.len() < NEXT_PLACES {
-            places.extend(elsewhere(edge, &view, known, caller, start, &given).await);
-            places.truncate(NEXT_PLACES);
+            let others = elsewhere(edge, &view, known, caller, start).await.into_iter();
+            let firsts = others.filter_map(|other| moving.at(other).into_iter().next());
+            places.extend(firsts.take(NEXT_PLACES - places.len()));
         }
         given.extend(places.first());
         let slot = |slot: &SlotId| {
@@ -166,31 +170,44 @@ fn wanted(
     edge.own(call, view, &Touched::Facility(facility))?;
     let live = live_of(view, facility);
     let stranded = live.into_iter().filter_map(|id| {
-        let known = view.commitment(id).filter(|known| view.is_stranded(known))?;
+        let known = view.commitment(id).filter(|_| view.is_stranded(id))?;
         Some((view.start_of(known.place), id))
     });
     Ok(stranded.collect())
 }
 
-/// The next free slots of the same service, apart from those that were `given` to others.
-fn same_service(
-    view: &View,
-    known: &Commitment,
-    (caller, now): (Booker, Moment),
-    given: &[SlotId],
-) -> Vec<SlotId> {
-    let Place::Slot(own) = known.place else { return Vec::new() };
-    let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
-    let (hours, latest, show_full) = (None, Moment::MAX, false);
-    // A follow-up visit stays one, and nobody is sent to what is kept for the counter.
-    let follows =
-        caller.counter == Some(agenda.facility) && agenda.quota(own.index) == Some(Quota::FollowUp);
-    let booker = Booker { counter: None, follows, ..caller };
-    let earliest = view.start_of(known.place).max(now);
-    let window = Window { hours, earliest, latest, from: [0; 2], show_full, booker, now };
-    let free = window.slots(view, agenda.service, NEXT_PLACES + 1 + given.len());
-    let free = free.into_iter().map(|(_, slot)| slot).filter(|slot| *slot != own);
-    free.filter(|slot| has_more(view, *slot, given)).take(NEXT_PLACES).collect()
+/// An appointment that looks for another slot.
+struct Moving<'a> {
+    view: &'a View,
+    id: CommitmentId,
+    known: &'a Commitment,
+    caller: Booker,
+    now: Moment,
+    /// The slots that others were sent to.
+    given: &'a [SlotId],
+}
+
+impl Moving<'_> {
+    /// The next slots of a service that would do.
+    fn at(&self, service: ServiceId) -> Vec<SlotId> {
+        let Self { view, id, known, caller, now, given } = *self;
+        let Place::Slot(own) = known.place else { return Vec::new() };
+        let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
+        let (hours, latest, show_full) = (None, Moment::MAX, false);
+        // A follow-up visit stays one, and nobody is sent to what is kept for the counter.
+        let follows = service == agenda.service
+            && caller.counter == Some(agenda.facility)
+            && agenda.quota(own.index) == Some(Quota::FollowUp);
+        let booker = Booker { counter: None, follows, ..caller };
+        let earliest = view.start_of(known.place).max(now);
+        let window = Window { hours, earliest, latest, from: [0; 2], show_full, booker, now };
+        let free = window.slots(view, service, NEXT_SLOTS_TRIED + given.len());
+        let free = free.into_iter().map(|(_, slot)| slot).filter(|slot| *slot != own);
+        let open = free.filter(|slot| has_more(view, *slot, given));
+        open.filter(|slot| view.fits(id, Place::Slot(*slot), caller, now))
+            .take(NEXT_PLACES)
+            .collect()
+    }
 }
 
 /// Whether a slot has room beside those who were sent there.
@@ -199,15 +216,14 @@ fn has_more(view: &View, slot: SlotId, given: &[SlotId]) -> bool {
     view.agenda(slot.agenda).is_some_and(|agenda| usize::from(agenda.available(slot.index)) > sent)
 }
 
-/// The nearest free slots of the same kind at other places that the person may use.
+/// The nearest other services of the same kind that have room, and that the person may use.
 async fn elsewhere(
     edge: &Edge,
     view: &Arc<View>,
     known: &Commitment,
     caller: Booker,
     from: Moment,
-    given: &[SlotId],
-) -> Vec<SlotId> {
+) -> Vec<ServiceId> {
     let Some((own, found)) = view.service_of(known.place) else { return Vec::new() };
     let need = |specialty: i32| v1::SlotNeed {
         specialty,
@@ -230,12 +246,7 @@ async fn elsewhere(
     let booker = Booker { counter: None, ..caller };
     // Where nobody can be found a place for, the booking is listed all the same.
     let Ok(answer) = edge.search(view, &asked, booker).await else { return Vec::new() };
-    let own = names::service_name(view, own);
-    let others = answer.candidates.into_iter().filter(|candidate| candidate.service != own);
-    let slots =
-        others.filter_map(|candidate| match place::from_number("place", candidate.place_number) {
-            Ok(Place::Slot(slot)) => Some(slot),
-            _ => None,
-        });
-    slots.filter(|slot| has_more(view, *slot, given)).collect()
+    let found = answer.candidates.into_iter();
+    let services = found.filter_map(|one| names::service(view, "service", &one.service).ok());
+    services.filter(|service| *service != own).collect()
 }

@@ -41,7 +41,7 @@ pub(super) fn message(
     let is_open = (opens..closes).contains(&now)
         && matches!(booking.status, Status::Booked | Status::Arrived)
         && booking.rare.as_ref().is_none_or(|rare| rare.undecided.is_none())
-        && !view.is_stranded(booking)
+        && !view.is_stranded(specialist)
         && call.who.author.is_none_or(|author| author.role != Role::Auditor);
     let contact = contact.filter(|contact| match modality {
         Modality::Video => true,
@@ -50,13 +50,15 @@ pub(super) fn message(
     });
     let told = contact.filter(|_| is_open);
     let video = told.filter(|_| modality == Modality::Video);
-    let others = view.sides(id).filter(|(one, _)| *one != specialist).map(|(_, one)| one);
-    let sides = [booking].into_iter().chain(others).filter_map(|one| {
+    let others = view.sides(id).filter(|(one, _)| *one != specialist);
+    let all: Vec<_> = [(specialist, booking)].into_iter().chain(others).collect();
+    let sides = all.iter().filter_map(|(_, one)| {
         let Place::Slot(slot) = one.place else { return None };
         Some(agenda::slot_message(view, slot.agenda, view.agenda(slot.agenda)?, slot.index))
     });
     Some(v1::Teleconsultation {
         sides: sides.collect(),
+        bookings: all.iter().map(|(id, _)| names::booking_name(*id)).collect(),
         open_time: time::timestamp(opens),
         close_time: time::timestamp(closes),
         video_link: video.map(|contact| link(contact, specialist)).unwrap_or_default(),

@@ -63,6 +63,11 @@ async fn a_citizen_signs_in_and_permits_only_with_a_verified_account() {
         let grant = v1::GrantConsentRequest { request_id: request_id(), ..Default::default() };
         let refused = consents.grant_consent(grant).await.expect_err("it names no purpose");
         assert_eq!(reason(&refused) == "ACCOUNT_UNVERIFIED", refusal.is_some(), "{refused:?}");
+
+        let mut people = PeopleServiceClient::new(served.bearing(&first.token));
+        let person = by_curp(&curp("XEXA400413MOCXXXA"));
+        let record = people.get_person(v1::GetPersonRequest { person, ..Default::default() }).await;
+        assert_eq!(record.err().map(|refused| reason(&refused)).as_deref(), refusal);
     }
 }
 
@@ -76,7 +81,8 @@ async fn only_staff_sign_somebody_in_by_a_credential_that_holds() {
     register_people.register_person(asked).await.expect("they are new");
 
     let shown = || {
-        sign_in(Proof::Credential(v1::ShownCredential { person: person.clone(), generation: 1 }))
+        let (person, generation, code) = (person.clone(), 1, String::new());
+        sign_in(Proof::Credential(v1::ShownCredential { person, generation, code }))
     };
     let mut anybody = AccessServiceClient::new(served.nobody());
     let refused = anybody.sign_in(shown()).await.expect_err("nobody compares a face");

@@ -62,7 +62,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
     let code = InstitutionCode::parse("IMS").expect("three letters");
     for number in from..from + count {
         let name = Text::new(&format!("number {number}")).expect("it is short");
-        let institution = Institution { name };
+        let institution = Institution::named(name);
         ask(replica, None, Act::PutInstitution(PutInstitution { code, institution })).await;
     }
 }

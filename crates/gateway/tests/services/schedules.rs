@@ -169,3 +169,39 @@ async fn the_leader_opens_the_days_that_are_due() {
     let after = soon(async || Some(slots(&world).await.len()).filter(|now| *now > before)).await;
     assert_eq!(after, before + 2 * 20);
 }
+
+#[tokio::test]
+async fn an_institutions_holiday_and_a_practitioners_absence_take_their_slots() {
+    let (world, mut hours) = clinic("America/Mexico_City", 20).await;
+    hours.shifts[0] = v1::Shift { practitioner: 7, on_holidays: false, ..hours.shifts[0].clone() };
+    hours.request_id = request_id();
+    world.capacity().await.publish_schedule(hours).await.expect("they are hours");
+    let open = slots(&world).await;
+    let day = |nth: usize| {
+        let start = wire::time::moment("", &open[nth].start_time.expect("it begins"));
+        Zone::CAPITAL.local(start.expect("a moment")).date.to_string()
+    };
+    for (practitioner, removed) in [(8, 0), (7, 2)] {
+        let exception =
+            Some(v1::ScheduleException { first_date: day(0), practitioner, ..Default::default() });
+        let (service, request_id) = (ROOM.to_owned(), request_id());
+        let asked =
+            v1::ExceptScheduleRequest { service, exception, request_id, ..Default::default() };
+        let told = world.capacity().await.except_schedule(asked).await;
+        assert_eq!(told.map_or(0, |told| told.into_inner().removed), removed);
+    }
+    let (display_name, source) = ("Aniversario".to_owned(), "Circular 1".to_owned());
+    let days = vec![v1::Holiday { date: day(2), display_name, source }];
+    let institution = Some(v1::Institution {
+        name: "institutions/IMB".to_owned(),
+        display_name: "IMB".to_owned(),
+        holidays: Some(v1::Holidays { days }),
+    });
+    let asked =
+        v1::PutInstitutionRequest { institution, request_id: request_id(), ..Default::default() };
+    world.catalogue().await.put_institution(asked).await.expect("it is a day");
+    let (service, request_id) = (ROOM.to_owned(), request_id());
+    let asked = v1::RecomputeScheduleRequest { service, request_id, ..Default::default() };
+    world.capacity().await.recompute_schedule(asked).await.expect("nobody is booked");
+    assert_eq!(slots(&world).await.len(), open.len() - 4);
+}

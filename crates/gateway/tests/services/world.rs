@@ -148,6 +148,7 @@ impl World {
 
     pub async fn put_institution(&self, code: &str) {
         let institution = v1::Institution {
+            holidays: None,
             name: format!("institutions/{code}"),
             display_name: format!("Institución {code}"),
         };

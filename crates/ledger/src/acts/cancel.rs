@@ -3,8 +3,7 @@
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
-use crate::words::CommitmentId;
-use crate::words::{Ending, Status};
+use crate::words::{Commitment, CommitmentId, Ending, Status};
 
 /// Cancels a booking before its patient has arrived, and those granted with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -27,8 +26,11 @@ impl Cancel {
 
         for one in booking.joined(self.commitment) {
             // One of them may have ended already: a patient who did not come to the first visit.
-            if step.state.known(one).is_ok_and(|c| c.status.is_live()) {
+            if let Ok(&Commitment { place, status, .. }) = step.state.known(one)
+                && status.is_live()
+            {
                 step.end(one, Ending::Cancelled);
+                step.pass_on(place);
             }
         }
         Ok(Done::Plain)

@@ -115,7 +115,7 @@ impl Step<'_> {
 
     /// By what right a patient may go on to this place. What they permitted for the one where they
     /// are says nothing of another; an emergency goes on.
-    fn right_elsewhere(
+    pub(super) fn right_elsewhere(
         &self,
         booking: &Commitment,
         place: Place,

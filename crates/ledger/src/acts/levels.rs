@@ -18,6 +18,11 @@ impl Act {
             Self::RaiseLevel(act) => act.to,
             Self::Report(act) if act.counted.0.is_some() => FeatureLevel::COUNTING,
             Self::Hold(act) if act.another.0.is_some() => FeatureLevel::MINDING,
+            Self::PutInstitution(act) if act.institution.holidays.0.is_some() => {
+                FeatureLevel::MOVING
+            }
+            Self::PutFacility(act) if act.profile.address.0.is_some() => FeatureLevel::MOVING,
+            Self::PutSchedule(act) if names_a_practitioner(act) => FeatureLevel::MOVING,
             Self::PutSchedule(act) if says_more_than_hours(act) => FeatureLevel::QUOTAS,
             Self::RollSchedule(act) if act.sessions.0.is_some() => FeatureLevel::QUOTAS,
             _ => self.listed().1,
@@ -31,4 +36,10 @@ fn says_more_than_hours(act: &PutSchedule) -> bool {
         || said.overbooking.0.is_some()
         || said.contact.0.is_some()
         || said.shifts.iter().chain(&said.extras).any(|shift| shift.quotas.0.is_some())
+}
+
+fn names_a_practitioner(act: &PutSchedule) -> bool {
+    let said = &act.timetable.schedule;
+    said.shifts.iter().chain(&said.extras).any(|shift| shift.practitioner.0.is_some())
+        || said.closures.iter().any(|closure| closure.practitioner.0.is_some())
 }

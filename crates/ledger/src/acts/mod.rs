@@ -44,6 +44,7 @@ mod link_person;
 mod make_offers;
 mod merge_facility;
 mod merge_persons;
+mod move_sides;
 mod no_show;
 mod offer_place;
 mod offering;

@@ -66,6 +66,7 @@ impl PutFacility {
             municipality: 20_067,
             zone: Text::new("America/Mexico_City").expect(text),
             telephone: Added(None),
+            address: Added(None),
         };
         Self { clues, aliases: Vec::new(), profile, services }
     }

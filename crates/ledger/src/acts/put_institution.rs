@@ -2,13 +2,13 @@
 
 use crate::bound::Bound;
 use crate::event::Happening;
-use crate::limits::INSTITUTIONS_MAX;
+use crate::limits::{HOLIDAYS_MAX, INSTITUTIONS_MAX};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 use crate::words::{Institution, InstitutionCode};
 
-/// Registers an institution, or renames the one that has this code.
+/// Registers an institution, or changes the one that has this code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PutInstitution {
     /// Its code.
@@ -18,19 +18,25 @@ pub struct PutInstitution {
 }
 
 impl PutInstitution {
-    /// Refusals, in order: [`Refusal::CatalogueFull`].
+    /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
-        let known = step.state.institutions.get(&self.code);
-        if known == Some(&self.institution) {
+        let (code, mut institution) = (self.code, self.institution.clone());
+        if institution.holidays().len() > HOLIDAYS_MAX {
+            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+        }
+        let known = step.state.institutions.get(&code);
+        if let Some(known) = known {
+            institution.holidays = institution.holidays.or(&known.holidays);
+        }
+        if known == Some(&institution) {
             return Ok(Done::Plain);
         }
         if known.is_none() && step.state.institutions.len() >= INSTITUTIONS_MAX {
             return Err(Refusal::CatalogueFull { bound: Bound::Institutions });
         }
 
-        step.state.institutions.insert(self.code, self.institution.clone());
+        step.state.institutions.insert(code, institution.clone());
         step.state.catalogue_revision = step.revision;
-        let (code, institution) = (self.code, self.institution.clone());
         step.happened(None, Happening::InstitutionPut { code, institution });
         Ok(Done::Plain)
     }

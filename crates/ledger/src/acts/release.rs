@@ -21,6 +21,7 @@ impl Release {
         let hold = step.hold(self.commitment, self.fencing)?;
 
         hold.joined(self.commitment).for_each(|one| step.end(one, Ending::Released));
+        step.pass_on(hold.place);
         Ok(Done::Plain)
     }
 }

@@ -27,8 +27,8 @@ pub struct Transfer {
 
 impl Transfer {
     /// Refusals: [`Refusal::OutOfBounds`], then those of a [booking](Step::booking) in its order,
-    /// [`Refusal::GrantedTogether`] while others granted with it stand and their patient has come
-    /// to none of them, then those of a [`Hold`](super::Hold)'s candidates,
+    /// those of [moving all sides](Step::move_sides) while others granted with it stand and their
+    /// patient has come to none of them, else those of a [`Hold`](super::Hold)'s candidates,
     /// [`Refusal::RoleMissing`] for a crossing of institutions by nobody in particular, and
     /// [`Refusal::OutOfBounds`] for too many on one right.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -47,7 +47,7 @@ impl Transfer {
         let known = joined.filter_map(|one| Some(step.state.known(one).ok()?.status));
         let standing: Vec<Status> = known.filter(|status| status.is_live()).collect();
         if standing.len() > 1 && !standing.contains(&Status::Arrived) {
-            return Err(Refusal::GrantedTogether);
+            return step.move_sides(self.commitment, &self.candidates);
         }
         // What a person permitted for one place says nothing of another; an emergency goes on.
         let emergency = |basis: &&Basis| basis.kind == BasisKind::Emergency;
@@ -96,6 +96,7 @@ impl Transfer {
         if booking.status == Status::Arrived {
             step.bedded(first);
         }
+        step.pass_on(booking.place);
         let mut choices = [0; LEGS_MAX];
         choices[0] = choice;
         Ok(Done::Granted(Granted { first, fencing: step.revision, legs: 1, choices }))

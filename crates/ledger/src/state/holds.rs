@@ -66,7 +66,7 @@ impl State {
     }
 
     /// Whether nobody can use both places: two beds, or two visits at one time.
-    fn is_in_the_way(&self, one: Place, other: Place) -> bool {
+    pub(super) fn is_in_the_way(&self, one: Place, other: Place) -> bool {
         let hours = |slot: SlotId| {
             let shape = &self.agenda_of(slot).ok()?.shape;
             let start = shape.slot_start(slot.index);
@@ -98,22 +98,6 @@ impl State {
         let mut others: Vec<CommitmentId> = others.take(NAMED_COMMITMENTS_MAX).collect();
         others.sort_unstable();
         others
-    }
-
-    /// What was granted with a commitment and is at its time, itself included.
-    pub fn sides(&self, id: CommitmentId) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
-        self.commitments.get(id.0).into_iter().flat_map(move |own| {
-            let all = own.joined(id).filter_map(|one| Some((one, self.commitments.get(one.0)?)));
-            all.filter(|(_, one)| self.is_in_the_way(one.place, own.place))
-        })
-    }
-
-    /// The first of these sides that is a teleconsultation.
-    pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
-        self.sides(id).find_map(|(id, one)| {
-            let class = self.service_of(one.place).ok()?.1.profile.kind.class();
-            matches!(class, ServiceClass::Teleconsultation(_)).then_some(id)
-        })
     }
 
     /// Files a commitment, which has just been granted or is no longer what it was, by whom it is

@@ -27,6 +27,7 @@ mod resting;
 mod restore;
 mod scheduling;
 mod sessions;
+mod sides;
 mod vacancies;
 mod waiting;
 

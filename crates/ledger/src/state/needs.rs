@@ -50,7 +50,7 @@ impl Step<'_> {
         self.nothing_sought(person, CloseReason::TakenElsewhere, met, holds);
     }
 
-    /// Somebody has died: nothing is sought for them any more, and no place is taken.
+    /// Somebody has died: nothing is sought for them any more, no place is taken, and none waits.
     pub fn died(&mut self, person: PersonId) {
         let known = self.state.people.person(person).ok();
         let living = known.filter(|(_, known)| !known.has_died()).map(|(id, _)| id);
@@ -62,6 +62,19 @@ impl Step<'_> {
         let kept = self.state.kept_for(person, self.moment).into_iter();
         let holds = kept.filter_map(|(_, hold)| hold).collect();
         self.nothing_sought(person, CloseReason::Died, |_, _, _| true, holds);
+        if self.state.level < FeatureLevel::MOVING {
+            return;
+        }
+        // A visit whose hour has come may have taken place.
+        let ahead = self.state.owned_by(person).filter_map(|id| {
+            let known = self.state.commitments.get(id.0)?;
+            let is_ahead = self.slot_start(known.place).is_none_or(|start| start > self.moment);
+            (known.status == Status::Booked && is_ahead).then_some((id, known.place))
+        });
+        let mut ahead: Vec<_> = ahead.collect();
+        ahead.sort_unstable();
+        ahead.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
+        ahead.iter().for_each(|(_, place)| self.pass_on(*place));
     }
 
     /// Closes those of a person's open referrals that are `over`, and gives these holds back with

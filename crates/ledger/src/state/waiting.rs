@@ -2,7 +2,7 @@
 
 use super::{State, Step};
 use crate::words::{
-    CommitmentId, Deed, FeatureLevel, Moment, PersonId, Place, Role, Service, ServiceId,
+    CommitmentId, Deed, Ending, FeatureLevel, Moment, PersonId, Place, Role, Service, ServiceId,
     ServiceStatus, Status, Waiter,
 };
 use crate::{Refusal, Scheduled};
@@ -22,6 +22,12 @@ impl State {
     pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
         let hold = self.commitments.get(waiter.hold?.0)?;
         waiter.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
+    }
+
+    /// Whether somebody neither took their last offer nor gave it back.
+    pub fn was_silent(&self, waiter: &Waiter) -> bool {
+        let status = |hold: CommitmentId| self.commitments.get(hold.0).map(|known| known.status);
+        waiter.hold.is_some_and(|hold| status(hold) != Some(Status::Ended(Ending::Released)))
     }
 
     /// Nobody waits for what they could not be given.

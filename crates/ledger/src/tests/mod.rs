@@ -34,6 +34,7 @@ mod restoring;
 mod rights;
 mod schedules;
 mod script;
+mod sides;
 mod slots;
 mod urgency;
 mod ward;

@@ -94,7 +94,7 @@ impl Story {
             events: Vec::new(),
         };
         let code = InstitutionCode::parse("IMB").unwrap();
-        let institution = Institution { name: Text::new("IMSS-Bienestar").unwrap() };
+        let institution = Institution::named(Text::new("IMSS-Bienestar").unwrap());
         story.apply(Act::PutInstitution(PutInstitution { code, institution }));
         let bed =
             BedType { ventilator: true, censable: false, ..BedType::usual(BedArea::Intensive) };

@@ -9,7 +9,7 @@ use super::moment::Moment;
 use super::numbered::numbered;
 use super::service::ServiceCode;
 use super::text::Text;
-use crate::limits::{NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
+use crate::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
 use alloc::vec::Vec;
 
 /// What a facility's record says of it: the part that a catalogue import replaces.
@@ -31,13 +31,19 @@ pub struct FacilityProfile {
     /// The number of its switchboard, for the hour without a network. A catalogue that gives none
     /// leaves the one that is known.
     pub telephone: Added<Text<TELEPHONE_BYTES_MAX>>,
+    /// Its street address, for a patient's slip. A catalogue that gives none leaves the known one.
+    pub address: Added<Text<ADDRESS_BYTES_MAX>>,
 }
 
 impl FacilityProfile {
     /// What is known once an import has said this: what it leaves out stays.
     #[must_use]
     pub fn updated(&self, said: &Self) -> Self {
-        Self { telephone: said.telephone.clone().or(&self.telephone), ..said.clone() }
+        Self {
+            telephone: said.telephone.clone().or(&self.telephone),
+            address: said.address.clone().or(&self.address),
+            ..said.clone()
+        }
     }
 }
 

@@ -38,9 +38,13 @@ impl FeatureLevel {
     pub const QUOTAS: Self = Self(6);
     /// The one from which calendars are shared, and reads of a facility's lists are journalled.
     pub const SHOWING: Self = Self(6);
+    /// The one from which a teleconsultation moves with all its sides, a freed slot goes to who
+    /// waits in the same commit, a death cancels what lies ahead, hours know of practitioners and
+    /// of institutions' holidays, and facilities have addresses.
+    pub const MOVING: Self = Self(7);
     /// The highest one that this program knows. It grows by one with the first act, field or rule
     /// that comes after a release.
-    pub const NEWEST: Self = Self(6);
+    pub const NEWEST: Self = Self(7);
 }
 
 impl Default for FeatureLevel {

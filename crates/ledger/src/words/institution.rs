@@ -1,7 +1,9 @@
 //! The institutions of the health sector.
 
-use super::text::Text;
+use super::{Added, Day, Text};
 use crate::limits::NAME_BYTES_MAX;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
 use core::fmt;
 
 /// An institution's three letters as they stand in a CLUES: `IMS` (IMSS), `IST` (ISSSTE),
@@ -42,4 +44,38 @@ impl fmt::Display for InstitutionCode {
 pub struct Institution {
     /// What people call it, e.g. "IMSS-Bienestar".
     pub name: Text<NAME_BYTES_MAX>,
+    /// Its own days of rest. Who registers it without them leaves those that are known.
+    pub holidays: Added<Arc<Holidays>>,
+}
+
+impl Institution {
+    /// One of which only the name is said.
+    #[must_use]
+    pub const fn named(name: Text<NAME_BYTES_MAX>) -> Self {
+        Self { name, holidays: Added(None) }
+    }
+
+    /// Its own days of rest.
+    #[must_use]
+    pub fn holidays(&self) -> &[Holiday] {
+        self.holidays.0.as_ref().map_or(&[], |all| &all.days)
+    }
+}
+
+/// The days on which an institution's clinics rest, beside those of the law.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Holidays {
+    /// In the order of time.
+    pub days: Vec<Holiday>,
+}
+
+/// A day of rest.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Holiday {
+    /// The date, on each clinic's own calendar.
+    pub day: Day,
+    /// What people call it.
+    pub name: Text<NAME_BYTES_MAX>,
+    /// The contract or circular that says so.
+    pub source: Text<NAME_BYTES_MAX>,
 }

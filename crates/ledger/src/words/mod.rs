@@ -61,7 +61,7 @@ pub use ids::{
     AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
     PolicyVersion, ReferralId, ServiceId, SlotId,
 };
-pub use institution::{Institution, InstitutionCode};
+pub use institution::{Holiday, Holidays, Institution, InstitutionCode};
 pub use moment::{Moment, Revision};
 pub use need::{Need, NeedKind};
 pub use offer::{Offer, OfferAnswer, OfferKind, RefusalReason};

@@ -35,6 +35,8 @@ pub struct Shift {
     pub on_holidays: bool,
     /// For whom its slots are kept.
     pub quotas: Added<Quotas>,
+    /// Who holds it, by their number on the facility's staff.
+    pub practitioner: Added<u32>,
 }
 
 /// Days without slots, or the same hours of each of them.
@@ -48,6 +50,8 @@ pub struct Closure {
     pub from_minute: u16,
     /// Until this minute; the next day's, unless it is later than the first.
     pub until_minute: u16,
+    /// Who is absent: only their shifts lose slots.
+    pub practitioner: Added<u32>,
 }
 
 /// What a clinic says of the hours of a service.

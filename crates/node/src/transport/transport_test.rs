@@ -59,7 +59,7 @@ async fn three_nodes_agree_through_sockets() {
     nodes[0].0.initialize(members).await.expect("all three are there");
     let act = Act::PutInstitution(PutInstitution {
         code: InstitutionCode::parse("IMB").expect("three letters"),
-        institution: Institution { name: Text::new("IMSS-Bienestar").expect("it is short") },
+        institution: Institution::named(Text::new("IMSS-Bienestar").expect("it is short")),
     });
     for (replica, member) in &nodes {
         let command = Command::natural(act.clone());

@@ -41,7 +41,8 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let remote = remote::shown(visit, &booking).await?;
     let body = html! {
         @if it.undecided_time.is_some() {
-            @let due = visit.when(it.undecided_time, &it.time_zone);
+            @let times = [it.undecided_time, it.slot_start_time].into_iter().flatten();
+            @let due = visit.when(times.min_by_key(|time| time.seconds), &it.time_zone);
             (forms::alarm(&visit.fill(Text::Undecided, &[&due])))
             div.actions {
                 (forms::main_button("decide", id.clone().with("keep", 1), visit.say(Text::Keep)))

@@ -35,6 +35,9 @@ catalogue! {
         MoreDays: "Más días aquí" | "More days here";
         Nothing: "No hay lugar para esto en los próximos seis meses."
             | "There is no place for this in the next six months.";
+        OtherHour: "A esa hora no hay lugar. A otras horas sí:"
+            | "There is no place at that time. At other times there is:";
+        Call: "La unidad más cercana que lo ofrece:" | "The nearest facility that offers it:";
         Otherwise: "¿Nada te sirve?" | "Nothing suits you?";
         AnyTime: "Buscar a cualquier hora" | "Look at any time";
         Elsewhere: "Buscar cerca de otra ciudad" | "Look near another town";
@@ -158,21 +161,34 @@ pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
 async fn place(visit: &Visit<'_>) -> Answer {
     let (need, moves) = (Some(need(visit)?), visit.fields.has("move"));
     let (wanted, also) = (visit.need(need.as_ref()), visit.fields.parsed::<i32>("also"));
-    let found = ask!(
-        visit,
-        Bookings.search_places(SearchPlacesRequest {
-            need,
-            hours: hours::suiting(visit),
-            // Nobody can be asked within a move, or between two bookings.
-            ask: visit.caller.verified && !moves && also.is_none(),
-            same_day: also.into_iter().collect(),
-            limit: PLACES_SHOWN,
-            days: 3,
-        })
-    )?;
+    let search = async |hours| {
+        ask!(
+            visit,
+            Bookings.search_places(SearchPlacesRequest {
+                need: need.clone(),
+                hours,
+                // Nobody can be asked within a move, or between two bookings.
+                ask: visit.caller.verified && !moves && also.is_none(),
+                same_day: also.into_iter().collect(),
+                limit: PLACES_SHOWN,
+                days: 3,
+            })
+        )
+    };
+    let mut found = search(hours::suiting(visit)).await?;
+    let is_other_hour = found.candidates.is_empty() && hours::suiting(visit).is_some();
+    if is_other_hour {
+        found = search(None).await?;
+    }
+    let remedies = found.remedies.unwrap_or_default();
+    let nearest = match remedies.waiting_list.as_str() {
+        "" => None,
+        service => Some(visit.facility(service).await?),
+    };
     let mut ways = vec![(visit.say(Text::Elsewhere), next(visit, "near", ""))];
-    ways.extend(hours::suiting(visit).map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
-    ways.push((visit.say(Text::Wait), answers(visit).to("wait")));
+    let suiting = hours::suiting(visit).filter(|_| !is_other_hour);
+    ways.extend(suiting.map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
+    ways.extend((!remedies.nowhere).then(|| (visit.say(Text::Wait), answers(visit).to("wait"))));
     if also.is_some() {
         ways.push((visit.say(Text::OnlyOne), next(visit, "also", "")));
     } else if !moves {
@@ -181,13 +197,19 @@ async fn place(visit: &Visit<'_>) -> Answer {
         ways.extend(in_person.then(|| (visit.say(Text::Also), next(visit, "more", 1))));
     }
     let sooner = visit.fields.has("before");
-    let later = found.remedies.and_then(|all| all.later).filter(|_| !sooner && also.is_none());
+    let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
         p { (wanted) @if let Some(also) = also { " + " (visit.title(words::specialty(also))) } }
-        @for one in &found.candidates { (offer(visit, one)) }
+        @if is_other_hour && !found.candidates.is_empty() {
+            p { strong { (visit.say(Text::OtherHour)) } }
+        }
+        @for one in &found.candidates { (offer(visit, one, !is_other_hour)) }
         @if found.candidates.is_empty() {
             p { strong { (visit.say(if sooner { Text::NotSooner } else { Text::Nothing })) } }
-            @if let Some(later) = later { (offer(visit, &later)) }
+            @if let Some(later) = later { (offer(visit, &later, false)) }
+            @if let Some(nearest) = nearest {
+                p { (visit.say(Text::Call)) " " (places::named(&nearest)) }
+            }
         } @else {
             h2 { (visit.say(Text::Otherwise)) }
         }
@@ -196,9 +218,10 @@ async fn place(visit: &Visit<'_>) -> Answer {
     visit.page(visit.say(Text::Place), body)
 }
 
-fn offer(visit: &Visit<'_>, place: &v1::Candidate) -> Markup {
+fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
     let asks = place.basis() == BasisKind::ConsentRequest;
-    let asked = visit.fields.only(&["part", "move"]).with("service", &place.service);
+    let asked = visit.fields.only(if suits { &["part", "move"] } else { &["move"] });
+    let asked = asked.with("service", &place.service);
     let asked = if asks { asked.with("ask", 1) } else { asked };
     let slot = |one: &v1::Candidate| {
         with("service", &one.service).with("start", when::moment(one.start_time).micros())

@@ -39,6 +39,9 @@ const OWN: [&str; 6] = ["credential", "code.png", "subscription", "family", "dis
 
 /// Pages about permissions and the past.
 const NO_HELPERS: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
+/// Pages that an account shows once it is verified.
+const RECORDS: [&str; 6] =
+    ["subscription", "credential", "family", "permissions", "seen", "receipt"];
 
 /// Makes a visit one for whom its path names; says whether its page can be for another.
 pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
@@ -58,8 +61,10 @@ pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
 
 /// Whether a page is of use to the visitor, who may act for another.
 pub fn is_offered(visit: &Visit<'_>, page: &str) -> bool {
-    visit.acting.is_none()
-        || !OWN.contains(&page) && (visit.caller.verified || !NO_HELPERS.contains(&page))
+    match visit.acting {
+        None => visit.caller.verified || !RECORDS.contains(&page),
+        Some(_) => !OWN.contains(&page) && (visit.caller.verified || !NO_HELPERS.contains(&page)),
+    }
 }
 
 /// A link to a page of each one for whom they act.

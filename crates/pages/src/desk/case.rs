@@ -32,6 +32,7 @@ catalogue! {
             | "This computer no longer remembers that person. Scan their card again.";
         Made: "Ya se pidió un lugar para esta persona: verlo"
             | "A place was requested for this person already: see it";
+        HasBed: "Ya tiene cama, folio {}: verla" | "They have a bed already, number {}: see it";
         Need: "¿Qué necesita?" | "What do they need?";
         NeedHint: "Por ejemplo: UCI adulto con ventilador rojo · cama niño amarillo · cardiología"
             | "For example: ICU adult with ventilator red · bed child yellow · cardiology";
@@ -61,6 +62,10 @@ catalogue! {
 
 /// Takes a card. Whoever is not in the register is entered.
 pub async fn open(visit: &Visit<'_>) -> Answer {
+    let typed = visit.fields.text("card").trim();
+    if let Some(id) = typed.parse::<u64>().ok().filter(|_| !visit.fields.has("unknown")) {
+        return frame::see(&with("id", id).to("referral"));
+    }
     match identify(visit).await {
         Ok(case) => {
             let need = visit.fields.text("need");
@@ -179,6 +184,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let (value, button) = (visit.fields.text("need"), visit.say(Text::Search));
     let line = Line { name: "need", label, hint, value, wrong: wrong.as_deref(), button };
     let own = places::institution(&visit.caller.institution_code);
+    let beds = if found.is_none() { beds(visit, &case).await? } else { Vec::new() };
     let body = html! {
         p { @match case.0.text("covered") {
             "" => (visit.fill(Text::Foreign, &[&own])),
@@ -192,6 +198,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         } }
         @if case.0.text("card") == "void" { (forms::alarm(visit.say(Text::Void))) }
         @if case.0.text("card") == "unchecked" { p { (visit.say(Text::Unchecked)) } }
+        @for id in beds {
+            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::booking::address(id));
+            p.done { a href=(to) { (visit.fill(Text::HasBed, &[&id])) } }
+        }
         @if let Some(to) = made(&case) {
             p.done { a href=(to) autofocus { (visit.say(Text::Made)) } }
         }
@@ -199,6 +209,21 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         @if let Some(found) = found { (found) }
     };
     visit.page(&visit.fill(Text::Title, &[&case.0.text("mark")]), body)
+}
+
+/// The beds that wait for somebody whom this institution covers, unless this computer took them.
+async fn beds(visit: &Visit<'_>, case: &Case) -> Result<Vec<u64>, Failure> {
+    if !case.0.has("covered") || made(case).is_some() {
+        return Ok(Vec::new());
+    }
+    let person = numbered(&case.person());
+    let all = match ask!(visit, Consents.get_permissions(GetPermissionsRequest { person })) {
+        Err(failure) if failure.reason() == Some(ErrorReason::NotYourInstitution) => {
+            return Ok(Vec::new());
+        }
+        all => all?.commitments,
+    };
+    Ok(all.iter().filter(|one| one.slot_start_time.is_none()).map(|one| one.id).collect())
 }
 
 async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {

@@ -4,7 +4,7 @@ use crate::booking::{self, Booking};
 use crate::calls::{numbered, only};
 use crate::cases::Case;
 use crate::failure::{Answer, Failure};
-use crate::fields::with;
+use crate::fields::{Fields, with};
 use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{consent, forms, frame, hours, remote, when};
@@ -18,6 +18,7 @@ catalogue! {
     Text {
         Other: "Esta persona tiene además el folio {}. Cancela lo que no necesite."
             | "This person also has number {}. Cancel what they do not need.";
+        Person: "Persona · {}" | "Person · {}";
         Next: "Siguiente persona" | "Next person";
         Owed: "Folio {}: justificar antes del {}" | "Number {}: justify by {}";
         Overdue: "atrasada" | "overdue";
@@ -42,7 +43,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let referral = records::code(&booking.it.referral);
     let remote = remote::shown(visit, &booking).await?;
     let body = html! {
-        @if let Some(case) = &case { p { strong { (case.0.text("mark")) } } }
+        (whose(visit, &booking.it.person))
         @if let Some(other) = visit.fields.parsed::<u64>("other") {
             p.alarm { a href=(booking::address(other)) { (visit.fill(Text::Other, &[&other])) } }
         }
@@ -60,6 +61,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         }
         (remote)
         (remote::fall_backs(visit, &booking))
+        // The next card may be scanned at once.
+        @if status != Status::Held { div.screen {
+            (forms::form(HOME, Fields::default(), super::card_line(visit, None).shown(false)))
+        } }
         p.screen { @if !referral.is_empty() {
             a href=(with("id", referral).to("referral")) { (visit.say(Text::Referral)) }
         } @else if let Some(case) = case {
@@ -70,6 +75,15 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     // Each look is in the person's record, so only what waits for somebody is looked at again.
     let stream = booking.question().map(|_| stream);
     Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
+}
+
+/// Whom a page is about, as this computer remembers them or else by the end of their number.
+pub fn whose(visit: &Visit<'_>, person: &[u8]) -> Markup {
+    let case = Case::all(visit).into_iter().find(|case| case.person() == person);
+    html! { @if !person.is_empty() { p { strong {
+        @if let Some(case) = case { (case.0.text("mark")) }
+        @else { (visit.fill(Text::Person, &[&crate::card::mark(person)])) }
+    } } } }
 }
 
 /// Moves the appointment `move` to the slot that was chosen.

@@ -23,7 +23,8 @@ use wire::v1::{self, ReferralStage as Stage};
 catalogue! {
     Text {
         Card: "Credencial o CURP" | "Credential or CURP";
-        CardHint: "Escanéala o escríbela, y pulsa Enter." | "Scan or type it, and press Enter.";
+        CardHint: "Escanéala o escríbela, y pulsa Enter. Un número abre esa referencia."
+            | "Scan or type it, and press Enter. A number opens that referral.";
         Open: "Abrir" | "Open";
         Unknown: "Persona sin identificar" | "Unidentified person";
         Recent: "Atendidos en este equipo" | "Seen at this computer";
@@ -97,9 +98,7 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let trial = card::of_trial(visit).await;
     let lists = worklists(visit, &here).await?;
     let need = visit.fields.only(&["need"]);
-    let (label, hint) = (visit.say(Text::Card), visit.say(Text::CardHint));
-    let (value, button) = (visit.fields.text("card"), visit.say(Text::Open));
-    let line = Line { name: "card", label, hint, value, wrong, button };
+    let line = card_line(visit, wrong);
     let cases = Case::all(visit);
     let body = html! { div.columns {
         div {
@@ -116,6 +115,11 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         div id="lists" data-live { (lists) }
     } };
     visit.live_page(&here.display_name, "live", body)
+}
+
+fn card_line<'a>(visit: &'a Visit<'_>, wrong: Option<&'a str>) -> Line<'a> {
+    let [label, hint, button] = [Text::Card, Text::CardHint, Text::Open].map(|it| visit.say(it));
+    Line { name: "card", label, hint, value: visit.fields.text("card"), wrong, button }
 }
 
 fn recent(visit: &Visit<'_>, case: &Case, zone: &str) -> Markup {
@@ -147,9 +151,15 @@ async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fai
         Stage::Accepted | Stage::TransportArranged | Stage::Departed => Text::Going,
         _ => Text::There,
     };
+    // The list names nobody; this computer knows whom it has referred.
+    let cases = Case::all(visit);
     let row = |one: &v1::Referral| {
         let to = with("id", one.id).to("referral");
-        referral::row(visit, one, &directory, Some(&to))
+        let case = cases.iter().find(|case| case.0.text("made") == to);
+        html! {
+            (referral::row(visit, one, &directory, Some(&to)))
+            @if let Some(case) = case { strong { (case.0.text("mark")) } }
+        }
     };
     Ok(html! {
         @for list in [Text::Late, Text::Triage, Text::Searching, Text::Going, Text::There] {

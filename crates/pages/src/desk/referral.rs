@@ -1,6 +1,7 @@
 //! One referral: where it stands, who was asked, and what the desk does next.
 
 use crate::calls::{Directory, newest};
+use crate::cases::Case;
 use crate::failure::{Answer, Failure};
 use crate::fields::with;
 use crate::visit::Visit;
@@ -30,6 +31,12 @@ catalogue! {
             | "the hospital accepts: the person's permission is missing";
         Bed: "Esta persona ya tiene otra cama, folio {}. Si sobra, hay que cancelarla."
             | "This person has another bed already, number {}. Have it cancelled if it is spare.";
+        NoRoom: "Aún no hay un lugar así a su alcance. En cuanto lo haya, se pregunta."
+            | "There is no such place within reach yet. As soon as there is, it is asked for.";
+        Before: "Esperan antes en todo el país: {}." | "Waiting before it in the country: {}.";
+        Instead: "Ver qué hay cerca, y qué quedó fuera" | "See what is near, and what was left out";
+        PassOn: "Para pasarla a un colega, dile su número o mándale la dirección de esta página."
+            | "To pass it on to a colleague, tell them its number or send this page's address.";
         Twice: "No se busca: la referencia {} de esta persona ya tiene un lugar así."
             | "No search is made: this person's referral {} has such a place already.";
     }
@@ -52,7 +59,8 @@ fn asks(offer: &v1::Offer) -> bool {
 
 /// A referral in a list: what, since when, and whose turn it is.
 pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&str>) -> Markup {
-    let what = format!("{} · {}", one.id, visit.need(one.need.as_ref()));
+    let what =
+        format!("{} · {}", visit.fill(Text::Title, &[&one.id]), visit.need(one.need.as_ref()));
     html! { p {
         (visit.triage(one.urgency)) " "
         strong { @if let Some(to) = to { a href=(to) { (what) } } @else { (what) } }
@@ -84,7 +92,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             }
         } }
     });
-    let body = html! { div id="referral" data-live {
+    let body = html! { (super::kept::whose(visit, &it.person)) div id="referral" data-live {
         (row(visit, &it, &directory, None))
         @if !it.waits_for.is_empty() {
             @let other = records::code(&it.waits_for);
@@ -97,11 +105,26 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         @if it.announced_time.is_some() {
             p { (visit.fill(Text::Announced, &[&visit.soon(it.announced_time, &it.time_zone)])) }
         }
+        @if it.stage() == Stage::Searching && it.waits_for.is_empty() { (waits(visit, &it)) }
         (steps(visit, &it))
         (forms::counted(visit.say(Text::Asked), offers))
-    } };
+    } p.hint.screen { (visit.say(Text::PassOn)) } };
     let stream = with("of", "referral").with("id", it.id).to("live");
     visit.live_page(&visit.fill(Text::Title, &[&it.id]), &stream, body)
+}
+
+/// Why nobody is being asked, and what else can be done.
+fn waits(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
+    let case = Case::all(visit).into_iter().find(|case| case.person() == it.person);
+    html! {
+        p {
+            (visit.say(Text::NoRoom))
+            @if let Some(before) = it.queue_position { " " (visit.fill(Text::Before, &[&before])) }
+        }
+        @if let Some(case) = case {
+            p { a href=(case.0.only(&["case", "need"]).to("case")) { (visit.say(Text::Instead)) } }
+        }
+    }
 }
 
 fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {

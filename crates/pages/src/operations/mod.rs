@@ -36,6 +36,9 @@ catalogue! {
         Over: "Reservas sin cama" | "Bookings without a bed";
         Well: "El sistema reserva · dirige el servidor {} de {} · revisión {}"
             | "The system takes bookings · server {} of {} leads · revision {}";
+        Unheard: "El servidor {} no responde. Avisa a sistemas."
+            | "Server {} does not answer. Tell who runs it.";
+        AllLate: "Ver todas" | "See all";
         Unwell: "El servidor {} no puede reservar: esto es lo último que supo. Avisa a sistemas."
             | "Server {} cannot book: this is the last that it knew. Tell who runs it.";
     }
@@ -60,8 +63,8 @@ const MAP: [&str; 6] = [
 const SHORT: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro Hgo Jal Méx Mich Mor Nay \
                      NL Oax Pue Qro QRoo SLP Sin Son Tab Tamps Tlax Ver Yuc Zac";
 
-/// Late referrals that fit on a wall; a state's page has more.
-const LATE_ON_WALL: usize = 4;
+/// Late referrals that fit on a wall; a state's page and the field `all` show more.
+const LATE_ON_WALL: usize = 3;
 
 async fn stream(visit: &Visit<'_>) -> Answer {
     live::always(visit)
@@ -112,7 +115,12 @@ async fn health(visit: &Visit<'_>) -> Result<Markup, Failure> {
     Ok(match status.leader_id.filter(|_| status.ready) {
         None => html! { p.alarm { (visit.fill(Text::Unwell, &[&status.node_id])) } },
         Some(leader) => html! {
-            p { (visit.fill(Text::Well, &[&leader, &status.members.len(), &status.revision])) }
+            p {
+                (visit.fill(Text::Well, &[&leader, &status.members.len(), &status.revision]))
+                @for id in &status.silent_member_ids {
+                    " " span.late { (visit.fill(Text::Unheard, &[id])) }
+                }
+            }
         },
     })
 }
@@ -130,11 +138,18 @@ async fn late(visit: &Visit<'_>, state: &str) -> Result<Markup, Failure> {
             .referrals
     );
     let count = all.len();
-    all.truncate(if state.is_empty() { LATE_ON_WALL } else { crate::limits::ROWS_MAX });
+    let is_wall = state.is_empty() && !visit.fields.has("all");
+    all.truncate(if is_wall { LATE_ON_WALL } else { crate::limits::ROWS_MAX });
     let names = all.iter().flat_map(|one| [&one.origin, &one.owner_facility]).collect();
     let directory = visit.directory(names).await?;
     Ok(html! {
-        h2 { (visit.say(Text::Late)) " " span.count.late[count > 0] { (count) } }
+        h2 {
+            (visit.say(Text::Late)) " " span.count.late[count > 0] { (count) }
+            @if is_wall && count > all.len() {
+                @let to = visit.fields.only(&["area"]).with("all", 1).to(HOME);
+                " " a href=(to) { (visit.say(Text::AllLate)) }
+            }
+        }
         ul.rows { @for one in &all { li { div {
             (referral::row(visit, one, &directory, None))
             @if !one.origin.is_empty() && one.origin != one.owner_facility {

@@ -23,6 +23,9 @@ catalogue! {
         Coming: "Vienen en camino" | "On their way";
         Since: "espera desde hace {}" | "has waited for {}";
         Until: "contesta antes de las {}" | "answer by {}";
+        Referral: "Referencia {}" | "Referral {}";
+        Ward: "Para: {}" | "For: {}";
+        Waiting: "Piden lugar: {}. Ver" | "Asking for a place: {}. See";
         From: "Envía:" | "Sent by:";
         Accept: "Aceptar" | "Accept";
         Refuse: "Rechazar" | "Refuse";
@@ -110,7 +113,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
     let body = html! {
         div.columns {
             div id="offers" data-live {
-                @let rows = offers.iter().map(|one| offer(visit, one, &directory));
+                @let rows = offers.iter().map(|one| offer(visit, one, &here, &directory));
                 (forms::counted(visit.say(Text::Offers), rows))
             }
             div id="coming" data-live {
@@ -123,17 +126,31 @@ async fn home(visit: &Visit<'_>) -> Answer {
             a.button href="day" { (visit.say(patients::Text::Today)) }
             a.button href="services" { (visit.say(schedule::Text::Title)) }
         }
-        div id="beds" data-live { (beds::board(visit, &wards, &all)) }
+        div id="beds" data-live {
+            // Whoever is among the beds sees that an offer has come.
+            div.calling { @if !offers.is_empty() && !wards.is_empty() {
+                a.late href="#offers" { (visit.fill(Text::Waiting, &[&offers.len()])) }
+            } }
+            (beds::board(visit, &wards, &all))
+        }
     };
     visit.live_page(&here.display_name, "live", body)
 }
 
-fn offer(visit: &Visit<'_>, one: &v1::AskedOffer, directory: &Directory) -> Markup {
+fn offer(
+    visit: &Visit<'_>,
+    one: &v1::AskedOffer,
+    here: &v1::Facility,
+    directory: &Directory,
+) -> Markup {
     let (offer, id) = (one.offer.clone().unwrap_or_default(), records::code(&one.referral));
     let named = with("id", id).with("offer", offer.number);
     html! {
         p {
-            (visit.triage(one.urgency)) " " strong { (id) " · " (visit.need(one.need.as_ref())) }
+            (visit.triage(one.urgency)) " " strong {
+                (visit.fill(Text::Referral, &[&id])) " · " (visit.need(one.need.as_ref()))
+            }
+            br; (visit.fill(Text::Ward, &[&visit.kind(places::kind_at(here, &offer.service))]))
             br; (visit.since(visit.say(Text::Since), one.request_time)) " · "
             strong {
                 (visit.fill(Text::Until, &[&when::hour(offer.deadline_time, &offer.time_zone)]))

@@ -21,6 +21,7 @@ catalogue! {
         Since: "reservada hace {}" | "booked {} ago";
         Until: "se le espera hasta: {}" | "expected by {}";
         Overdue: "ya debió llegar" | "should have arrived";
+        Emergency: "Urgencia" | "Emergency";
         Arrive: "Llegó" | "Arrived";
         Absent: "No llegó" | "Did not come";
         Seen: "Atendido" | "Seen";
@@ -57,6 +58,9 @@ pub fn coming(
     html! {
         p {
             @if let Some((urgency, _)) = sent { (visit.triage(urgency)) " " }
+            @else if one.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
+                span.late { (visit.say(Text::Emergency)) } " "
+            }
             (named(visit, one, here)) br;
             (visit.since(visit.say(Text::Since), one.grant_time)) " · "
             @if is_held { (visit.say(Text::Held)) }

@@ -24,6 +24,11 @@ catalogue! {
         From: "Desde (8:00)" | "From (8:00)";
         To: "Hasta (14:00)" | "To (14:00)";
         Minutes: "Minutos por cita" | "Minutes a visit";
+        Who: "Matrícula de quien atiende (opcional)" | "Practitioner's number (optional)";
+        Absent: "Solo falta esta matrícula (opcional)"
+            | "Only this practitioner is away (optional)";
+        Holidays: "Días de descanso" | "Days of rest";
+        Total: "Faltan {} en total." | "{} in all are left.";
         Quotas: "Cuotas: cuántas citas del turno se guardan" | "Quotas: how many slots are kept";
         WalkIn: "Fichas" | "Walk-in";
         Desk: "Mesa" | "Desk";
@@ -111,8 +116,10 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let row = |columns: &[Column], cells: &[Cell], field: &str, key: String| {
         let said = columns.iter().zip(cells).filter(|(of, _)| !OF_SERVICE.contains(&of.key));
         html! {
-            p { @for (column, cell) in said.filter(|(_, cell)| **cell != Cell::Nothing) {
-                (visit.say(column.titles)) ": " strong { (cell.human(visit.language)) } "; "
+            @let said = said.filter(|(_, cell)| **cell != Cell::Nothing);
+            p { @for (nth, (column, cell)) in said.enumerate() {
+                @if nth > 0 { " · " }
+                (visit.say(column.titles)) " " strong { (cell.human(visit.language)) }
             } }
             (forms::button("schedule", named.clone().with(field, key), visit.say(Text::Remove)))
         }
@@ -130,7 +137,11 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
                 (visit.say(*label))
                 @let value = visit.fields.text(name);
                 input type=(kind) name=(name) value=(value) required[*name != "last"];
-            } } }
+            } } label {
+                (visit.say(if button == Text::Add { Text::Who } else { Text::Absent }))
+                @let value = visit.fields.text("practitioner");
+                input name="practitioner" inputmode="numeric" value=(value);
+            } }
             @if button == Text::Add { details {
                 summary { (visit.say(Text::Quotas)) }
                 div.numbers { @for (name, label) in QUOTAS { label {
@@ -153,10 +164,18 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         (form("text", &shift, Text::Add))
         (forms::counted(visit.say(Text::Exceptions), exceptions))
         (form("date", &[("first", Text::First), ("last", Text::Last)], Text::Close))
+        (holidays(visit, &hours))
         @if !hours.shifts.is_empty() { (settings(visit, &hours, &here)) }
         p { a href=(named.to("subscription")) { (visit.say(crate::subscription::Text::Title)) } }
     };
     visit.page(&visit.kind(places::kind_at(&here, &hours.service)), body)
+}
+
+fn holidays(visit: &Visit<'_>, hours: &v1::Schedule) -> Markup {
+    html! { @if !hours.holidays.is_empty() { details {
+        summary { (visit.say(Text::Holidays)) }
+        ul { @for one in &hours.holidays { li { (one.date) ": " (one.display_name) } } }
+    } } }
 }
 
 /// Overbooking, and how teleconsultations are reached: a form for each value.
@@ -208,7 +227,12 @@ async fn stranded(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fail
             }
         }
     });
-    Ok(html! { @if all.total > 0 { (forms::counted(visit.say(Text::Stranded), rows)) } })
+    Ok(html! {
+        @if all.total > 0 { (forms::counted(visit.say(Text::Stranded), rows)) }
+        @if all.total as usize > all.bookings.len() {
+            p { (visit.fill(Text::Total, &[&all.total])) }
+        }
+    })
 }
 
 /// Moves the booking `id` to `place`.
@@ -282,7 +306,16 @@ async fn changed(visit: &Visit<'_>) -> Result<(), Failure> {
 fn closure(visit: &Visit<'_>) -> Result<v1::ScheduleException, ValueError> {
     let day = |name| values::day(visit.fields.text(name)).map(|day| day.to_string());
     let last_date = day(if visit.fields.has("last") { "last" } else { "first" })?;
-    Ok(v1::ScheduleException { first_date: day("first")?, last_date, ..Default::default() })
+    Ok(v1::ScheduleException {
+        first_date: day("first")?,
+        last_date,
+        practitioner: practitioner(visit)?,
+        ..Default::default()
+    })
+}
+
+fn practitioner(visit: &Visit<'_>) -> Result<u32, ValueError> {
+    shifts::number::<0>(visit.fields.text("practitioner"))
 }
 
 fn shift(visit: &Visit<'_>) -> Result<v1::Shift, ValueError> {
@@ -294,6 +327,7 @@ fn shift(visit: &Visit<'_>) -> Result<v1::Shift, ValueError> {
         from_minute: shifts::minute(visit.fields.text("from"))?,
         until_minute: shifts::minute(visit.fields.text("to"))?,
         slot_minutes: visit.fields.parsed("minutes").ok_or(no_minutes)?,
+        practitioner: practitioner(visit)?,
         quotas: Some(v1::Quotas {
             walk_in: kept("walk_in")?,
             desk: kept("desk")?,

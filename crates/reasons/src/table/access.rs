@@ -46,10 +46,10 @@ rows! {
         "espera un momento y vuelve a intentar; si urge, llama por teléfono"
             | "wait a moment and try again; if it is urgent, telephone";
     259 ACCOUNT_UNVERIFIED: PermissionDenied, Denied,
-        "tu cuenta no está verificada, y para dar permiso hace falta"
-            | "your account is not verified, and to permit something it must be",
-        "verifica tu cuenta de Llave MX, o da el permiso en un mostrador"
-            | "verify your Llave MX account, or give the permission at a counter";
+        "tu cuenta no está verificada: reserva, pero no da permisos ni muestra tu expediente"
+            | "your account is not verified: it books, but neither permits nor shows your record",
+        "verifica tu cuenta de Llave MX, o acude a un mostrador"
+            | "verify your Llave MX account, or go to a counter";
     260 TOO_MANY_PLACES: FailedPrecondition, Conflict,
         "como {login} puedes tener {max} lugares a la vez, y serían más"
             | "as {login} you may have {max} places at a time, and these would be more",

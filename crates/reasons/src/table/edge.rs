@@ -134,8 +134,8 @@ rows! {
             | "the snapshot could not be written ({problem}); repeat",
         "revisa el disco del servidor y repite" | "check the server's disk and repeat";
     221 DIVERGED: Unavailable, Other,
-        "los nodos no concuerdan y no se conoce una mayoría"
-            | "the nodes disagree and no majority is known",
+        "los nodos no concuerdan en sus datos o llaves de identidad, y no se conoce una mayoría"
+            | "the nodes disagree on their data or identity keys, and no majority is known",
         "avisa a quien opera el clúster antes de seguir"
             | "tell those who run the cluster before going on";
     222 BATCH_TOO_LARGE: InvalidArgument, Usage,

@@ -170,8 +170,8 @@ rows! {
         "cupo booking list --facility CLUES --day DATE";
     82 NOT_YOURS: PermissionDenied, Denied,
         "lo tiene otra persona" | "it is somebody else's",
-        "pídelo a quien lo apartó, al establecimiento o a quien opera: solo ellos pueden cambiarlo"
-            | "ask whoever took it, the facility or an operator: only they may change it";
+        "pídelo a quien lo apartó, al establecimiento o a quien opera: solo ellos lo ven y cambian"
+            | "ask whoever took it, the facility or an operator: only they see and change it";
     83 FENCING_MISMATCH: FailedPrecondition, Conflict,
         "el número de resguardo no es el vigente: el apartado se prolongó o ya no es tuyo"
             | "the fencing number is not the present one: the hold was extended or is no longer \
@@ -253,7 +253,7 @@ rows! {
         "cancela la que sobre; si se quieren las dos (traslado, acompañante), indícalo (another)"
             | "cancel the one that is not wanted; if both are (a transfer, a companion), say so \
                (another)",
-        "cupo booking cancel {booking}, cupo booking create --another";
+        "cupo booking cancel BOOKING, cupo booking create --another";
     101 SAME_WARD: FailedPrecondition, Conflict,
         "los dos pacientes están en el mismo servicio" | "both patients lie in the same ward",
         "las camas de un servicio las reparte el servicio mismo: aquí no hay nada que cambiar"

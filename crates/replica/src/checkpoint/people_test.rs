@@ -24,7 +24,7 @@ fn nation() -> Nation {
     let until = Moment::from_seconds(nation.seconds + 900_000);
     let scope =
         |institutions| Scope { purposes: Purposes::ALL, institutions, from: Moment::ZERO, until };
-    let institution = Institution { name: text("IMSS") };
+    let institution = Institution::named(text("IMSS"));
     let line = |n| AffiliationLine {
         person: person(n),
         link: Some(link(n)),

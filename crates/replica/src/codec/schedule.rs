@@ -16,9 +16,9 @@ messages! {
     Shift {
         1 one weekdays, 2 one from_minute, 3 one until_minute, 4 one slot_minutes,
         5 one buffer_minutes, 6 one capacity, 7 one every_weeks, 8 one month_weeks, 9 one first,
-        10 one last, 11 one on_holidays, 12 added quotas
+        10 one last, 11 one on_holidays, 12 added quotas, 13 added practitioner
     }
-    Closure { 1 one first, 2 one last, 3 one from_minute, 4 one until_minute }
+    Closure { 1 one first, 2 one last, 3 one from_minute, 4 one until_minute, 5 added practitioner }
     Schedule {
         1 many shifts, 2 many extras, 3 many closures, 4 one horizon_days, 5 one release_minute,
         6 added overbooking, 7 added contact

@@ -6,8 +6,9 @@ use super::value::{Value, listed, numbered};
 use super::wire::{Input, read_varint, write_varint};
 use ledger::words::{
     AgeGroup, AgendaId, AgendaShape, Alias, Author, Basis, BasisKind, BedArea, BedCount, BedType,
-    Ending, FacilityProfile, FacilityStatus, Institution, Joint, Level, Place, Position, Presence,
-    Registered, Role, ServiceId, ServiceKind, ServiceProfile, ServiceStatus, SlotId, Status,
+    Ending, FacilityProfile, FacilityStatus, Holiday, Holidays, Institution, Joint, Level, Place,
+    Position, Presence, Registered, Role, ServiceId, ServiceKind, ServiceProfile, ServiceStatus,
+    SlotId, Status,
 };
 use prost::encoding::WireType;
 
@@ -15,10 +16,12 @@ messages! {
     Author { 1 one principal, 2 one role }
     Presence { 1 added facility, 2 added person, 3 added representative }
     Basis { 1 one kind, 2 one reference, 3 maybe policy }
-    Institution { 1 one name }
+    Institution { 1 one name, 2 added holidays }
+    Holidays { 1 many days }
+    Holiday { 1 one day, 2 one name, 3 one source }
     FacilityProfile {
         1 one institution, 2 one name, 3 one level, 4 one position, 5 one municipality, 6 one zone,
-        7 added telephone
+        7 added telephone, 8 added address
     }
     Position { 1 one latitude_e6, 2 one longitude_e6 }
     // 1 to 9 are kept for kinds.

@@ -219,6 +219,32 @@ async fn a_node_with_other_identity_keys_is_not_let_in_and_does_not_return() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_node_with_other_identity_keys_stops_also_where_it_starts_first() {
+    let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;
+    world.put(1).await;
+    for node in 1..=3 {
+        world.stop(node).await;
+    }
+    for (node, key) in [(3, 8), (1, 7), (2, 7)] {
+        world.assert_nothing_fatal();
+        let mut settings = world.settings(node);
+        settings.identity_keys = [(1, key)].into();
+        world.start_with(node, settings).await;
+        pause(3_000).await;
+        if node == 1 {
+            let command = world.command();
+            let refused = propose(&world.node(3), vec![command]).await;
+            assert_eq!(refused, Err(ProposeError::Diverged), "one against one");
+        }
+    }
+    let fatal = world.fatal.lock().unwrap().clone();
+    assert!(!fatal.is_empty() && fatal.iter().all(|(node, _)| *node == 3), "{fatal:?}");
+    world.stop(3).await;
+    pause(3_000).await;
+    world.put(1).await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_node_without_a_cluster_takes_nothing() {
     let mut world = World::new(3).await;
     let alone = world.start(4).await;

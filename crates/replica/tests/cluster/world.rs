@@ -304,7 +304,7 @@ pub fn member(id: u64) -> Member {
 pub fn command(request: RequestId, number: u64) -> Command {
     let code = InstitutionCode::parse("IMS").unwrap();
     let name = Text::new(&format!("number {number}")).unwrap();
-    let act = Act::PutInstitution(PutInstitution { code, institution: Institution { name } });
+    let act = Act::PutInstitution(PutInstitution { code, institution: Institution::named(name) });
     Command { request, ..Command::natural(act) }
 }
 

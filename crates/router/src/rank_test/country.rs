@@ -44,7 +44,7 @@ impl Country {
         country.world.policy(Routing::usual());
         let codes = nation.establishments().map(|one| one.record.profile.institution);
         for code in codes.collect::<BTreeSet<_>>() {
-            let institution = Institution { name: Text::new(code.as_str()).expect("short") };
+            let institution = Institution::named(Text::new(code.as_str()).expect("short"));
             country.world.done(Act::PutInstitution(PutInstitution { code, institution }));
             country.institutions.push(code);
         }

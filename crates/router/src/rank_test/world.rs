@@ -38,7 +38,7 @@ impl World {
         let mut world = Self { ledger: Ledger::new(1), now: START };
         for code in ["IMB", "SSA"] {
             let code = InstitutionCode::parse(code).expect("three letters");
-            let institution = Institution { name: Text::new("institution").expect("short") };
+            let institution = Institution::named(Text::new("institution").expect("short"));
             world.done(Act::PutInstitution(PutInstitution { code, institution }));
         }
         world

@@ -1,5 +1,8 @@
 // This file is @generated from proto/.
 changing! {
+    PublishScheduleRequest,
+    ExceptScheduleRequest,
+    RecomputeScheduleRequest,
     ImportFacilitiesRequest,
     CloseFacilityRequest,
     PublishEnvelopeKeyRequest,
@@ -35,9 +38,6 @@ changing! {
     AttachEnvelopeRequest,
     ReleaseEnvelopeRequest,
     ShredEnvelopeRequest,
-    PublishScheduleRequest,
-    ExceptScheduleRequest,
-    RecomputeScheduleRequest,
     ReportCapacityRequest,
     PublishAgendaRequest,
     BlockSlotsRequest,

@@ -648,12 +648,367 @@ impl Specialty {
         }
     }
 }
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AgendaShape {
+    #[prost(message, optional, tag = "1")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "2")]
+    pub step_seconds: u32,
+    #[prost(uint32, tag = "3")]
+    pub length_seconds: u32,
+    #[prost(uint32, tag = "4")]
+    pub columns: u32,
+    #[prost(uint32, tag = "5")]
+    pub row_seconds: u32,
+    #[prost(uint32, tag = "6")]
+    pub rows: u32,
+    #[prost(uint32, tag = "7")]
+    pub capacity: u32,
+}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Slot {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
+    #[prost(string, tag = "3")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub kind: ::core::option::Option<ServiceKind>,
+    #[prost(message, optional, tag = "5")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "6")]
+    pub end_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(uint32, tag = "7")]
+    pub capacity: u32,
+    #[prost(uint32, tag = "8")]
+    pub available: u32,
+    #[prost(bool, tag = "9")]
+    pub blocked: bool,
+    #[prost(string, tag = "10")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(enumeration = "Quota", tag = "11")]
+    pub quota: i32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Hours {
+    #[prost(enumeration = "Weekday", repeated, tag = "1")]
+    pub weekdays: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "2")]
+    pub from_minute: u32,
+    #[prost(uint32, tag = "3")]
+    pub until_minute: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct FreeDay {
+    #[prost(string, tag = "1")]
+    pub date: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "2")]
+    pub free: u32,
+    #[prost(string, tag = "3")]
+    pub place: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "4")]
+    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "5")]
+    pub time_zone: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Quota {
+    Unspecified = 0,
+    WalkIn = 1,
+    Desk = 2,
+    App = 3,
+    FirstVisit = 4,
+    FollowUp = 5,
+}
+impl Quota {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "QUOTA_UNSPECIFIED",
+            Self::WalkIn => "QUOTA_WALK_IN",
+            Self::Desk => "QUOTA_DESK",
+            Self::App => "QUOTA_APP",
+            Self::FirstVisit => "QUOTA_FIRST_VISIT",
+            Self::FollowUp => "QUOTA_FOLLOW_UP",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "QUOTA_UNSPECIFIED" => Some(Self::Unspecified),
+            "QUOTA_WALK_IN" => Some(Self::WalkIn),
+            "QUOTA_DESK" => Some(Self::Desk),
+            "QUOTA_APP" => Some(Self::App),
+            "QUOTA_FIRST_VISIT" => Some(Self::FirstVisit),
+            "QUOTA_FOLLOW_UP" => Some(Self::FollowUp),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
+#[repr(i32)]
+pub enum Weekday {
+    Unspecified = 0,
+    Monday = 1,
+    Tuesday = 2,
+    Wednesday = 3,
+    Thursday = 4,
+    Friday = 5,
+    Saturday = 6,
+    Sunday = 7,
+}
+impl Weekday {
+    /// String value of the enum field names used in the ProtoBuf definition.
+    ///
+    /// The values are not transformed in any way and thus are considered stable
+    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+    pub fn as_str_name(&self) -> &'static str {
+        match self {
+            Self::Unspecified => "WEEKDAY_UNSPECIFIED",
+            Self::Monday => "WEEKDAY_MONDAY",
+            Self::Tuesday => "WEEKDAY_TUESDAY",
+            Self::Wednesday => "WEEKDAY_WEDNESDAY",
+            Self::Thursday => "WEEKDAY_THURSDAY",
+            Self::Friday => "WEEKDAY_FRIDAY",
+            Self::Saturday => "WEEKDAY_SATURDAY",
+            Self::Sunday => "WEEKDAY_SUNDAY",
+        }
+    }
+    /// Creates an enum from field names used in the ProtoBuf definition.
+    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+        match value {
+            "WEEKDAY_UNSPECIFIED" => Some(Self::Unspecified),
+            "WEEKDAY_MONDAY" => Some(Self::Monday),
+            "WEEKDAY_TUESDAY" => Some(Self::Tuesday),
+            "WEEKDAY_WEDNESDAY" => Some(Self::Wednesday),
+            "WEEKDAY_THURSDAY" => Some(Self::Thursday),
+            "WEEKDAY_FRIDAY" => Some(Self::Friday),
+            "WEEKDAY_SATURDAY" => Some(Self::Saturday),
+            "WEEKDAY_SUNDAY" => Some(Self::Sunday),
+            _ => None,
+        }
+    }
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shift {
+    #[prost(enumeration = "Weekday", repeated, tag = "1")]
+    pub weekdays: ::prost::alloc::vec::Vec<i32>,
+    #[prost(uint32, tag = "2")]
+    pub from_minute: u32,
+    #[prost(uint32, tag = "3")]
+    pub until_minute: u32,
+    #[prost(uint32, tag = "4")]
+    pub slot_minutes: u32,
+    #[prost(uint32, tag = "5")]
+    pub buffer_minutes: u32,
+    #[prost(uint32, tag = "6")]
+    pub capacity: u32,
+    #[prost(uint32, tag = "7")]
+    pub every_weeks: u32,
+    #[prost(uint32, repeated, tag = "8")]
+    pub month_weeks: ::prost::alloc::vec::Vec<u32>,
+    #[prost(string, tag = "9")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "10")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(bool, tag = "11")]
+    pub on_holidays: bool,
+    #[prost(message, optional, tag = "12")]
+    pub quotas: ::core::option::Option<Quotas>,
+    #[prost(uint32, tag = "13")]
+    pub practitioner: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Quotas {
+    #[prost(uint32, tag = "1")]
+    pub walk_in: u32,
+    #[prost(uint32, tag = "2")]
+    pub desk: u32,
+    #[prost(uint32, tag = "3")]
+    pub app: u32,
+    #[prost(uint32, tag = "4")]
+    pub first_visit: u32,
+    #[prost(uint32, tag = "5")]
+    pub follow_up: u32,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ScheduleException {
+    #[prost(string, tag = "1")]
+    pub first_date: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub last_date: ::prost::alloc::string::String,
+    #[prost(uint32, tag = "3")]
+    pub from_minute: u32,
+    #[prost(uint32, tag = "4")]
+    pub until_minute: u32,
+    #[prost(uint32, tag = "5")]
+    pub slot_minutes: u32,
+    #[prost(uint32, tag = "6")]
+    pub capacity: u32,
+    #[prost(uint32, tag = "7")]
+    pub practitioner: u32,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Holidays {
+    #[prost(message, repeated, tag = "1")]
+    pub days: ::prost::alloc::vec::Vec<Holiday>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Holiday {
+    #[prost(string, tag = "1")]
+    pub date: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub display_name: ::prost::alloc::string::String,
+    #[prost(string, tag = "3")]
+    pub source: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct Schedule {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub shifts: ::prost::alloc::vec::Vec<Shift>,
+    #[prost(message, repeated, tag = "3")]
+    pub exceptions: ::prost::alloc::vec::Vec<ScheduleException>,
+    #[prost(uint32, tag = "4")]
+    pub horizon_days: u32,
+    #[prost(uint32, tag = "5")]
+    pub release_minute: u32,
+    #[prost(string, tag = "6")]
+    pub open_date: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "7")]
+    pub release_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "8")]
+    pub time_zone: ::prost::alloc::string::String,
+    #[prost(string, tag = "9")]
+    pub zone_data: ::prost::alloc::string::String,
+    #[prost(bool, tag = "10")]
+    pub outdated: bool,
+    #[prost(message, repeated, tag = "11")]
+    pub holidays: ::prost::alloc::vec::Vec<Holiday>,
+    #[prost(uint32, tag = "12")]
+    pub overbooking_max_percent: u32,
+    #[prost(uint32, tag = "13")]
+    pub overbooking_percent: u32,
+    #[prost(uint32, tag = "14")]
+    pub fulfilled: u32,
+    #[prost(uint32, tag = "15")]
+    pub no_shows: u32,
+    #[prost(bool, tag = "16")]
+    pub has_video_link: bool,
+    #[prost(bool, tag = "17")]
+    pub has_telephone: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct PublishScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub shifts: ::prost::alloc::vec::Vec<Shift>,
+    #[prost(uint32, optional, tag = "3")]
+    pub horizon_days: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "4")]
+    pub release_minute: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "5")]
+    pub overbooking_max_percent: ::core::option::Option<u32>,
+    #[prost(string, optional, tag = "6")]
+    pub video_link: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "7")]
+    pub telephone: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ExceptScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub exception: ::core::option::Option<ScheduleException>,
+    #[prost(bool, tag = "3")]
+    pub remove: bool,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RecomputeScheduleRequest {
+    #[prost(string, tag = "1")]
+    pub service: ::prost::alloc::string::String,
+    #[prost(bool, tag = "11")]
+    pub preview: bool,
+    #[prost(bool, tag = "12")]
+    pub strand: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ScheduleResponse {
+    #[prost(message, optional, tag = "1")]
+    pub schedule: ::core::option::Option<Schedule>,
+    #[prost(uint32, tag = "2")]
+    pub opened: u32,
+    #[prost(uint32, tag = "3")]
+    pub removed: u32,
+    #[prost(message, repeated, tag = "4")]
+    pub affected: ::prost::alloc::vec::Vec<AffectedBooking>,
+    #[prost(uint32, tag = "5")]
+    pub affected_total: u32,
+    #[prost(uint64, tag = "6")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct AffectedBooking {
+    #[prost(message, optional, tag = "1")]
+    pub booking: ::core::option::Option<Commitment>,
+    #[prost(message, optional, tag = "2")]
+    pub same_clock_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct GetSchedulesRequest {
+    #[prost(string, tag = "1")]
+    pub parent: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "2")]
+    pub consistency: ::core::option::Option<Consistency>,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct GetSchedulesResponse {
+    #[prost(message, repeated, tag = "1")]
+    pub schedules: ::prost::alloc::vec::Vec<Schedule>,
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Institution {
     #[prost(string, tag = "1")]
     pub name: ::prost::alloc::string::String,
     #[prost(string, tag = "2")]
     pub display_name: ::prost::alloc::string::String,
+    #[prost(message, optional, tag = "3")]
+    pub holidays: ::core::option::Option<Holidays>,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Facility {
@@ -683,6 +1038,8 @@ pub struct Facility {
     pub telephone: ::prost::alloc::string::String,
     #[prost(message, repeated, tag = "13")]
     pub envelope_keys: ::prost::alloc::vec::Vec<EnvelopeKey>,
+    #[prost(string, tag = "14")]
+    pub address: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EnvelopeKey {
@@ -737,6 +1094,8 @@ pub struct FacilityRecord {
     pub services: ::prost::alloc::vec::Vec<ServiceRecord>,
     #[prost(string, tag = "10")]
     pub telephone: ::prost::alloc::string::String,
+    #[prost(string, tag = "11")]
+    pub address: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ServiceRecord {
@@ -1527,7 +1886,7 @@ pub struct ConfirmCapacityRequest {
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PutInstitutionRequest {
     #[prost(message, optional, tag = "1")]
     pub institution: ::core::option::Option<Institution>,
@@ -3223,6 +3582,8 @@ pub struct ShownCredential {
     pub person: ::core::option::Option<PersonReference>,
     #[prost(uint32, tag = "2")]
     pub generation: u32,
+    #[prost(string, tag = "3")]
+    pub code: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SignInResponse {
@@ -4103,152 +4464,6 @@ pub mod access_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AgendaShape {
-    #[prost(message, optional, tag = "1")]
-    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint32, tag = "2")]
-    pub step_seconds: u32,
-    #[prost(uint32, tag = "3")]
-    pub length_seconds: u32,
-    #[prost(uint32, tag = "4")]
-    pub columns: u32,
-    #[prost(uint32, tag = "5")]
-    pub row_seconds: u32,
-    #[prost(uint32, tag = "6")]
-    pub rows: u32,
-    #[prost(uint32, tag = "7")]
-    pub capacity: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Slot {
-    #[prost(string, tag = "1")]
-    pub name: ::prost::alloc::string::String,
-    #[prost(uint64, tag = "2")]
-    pub number: u64,
-    #[prost(string, tag = "3")]
-    pub service: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub kind: ::core::option::Option<ServiceKind>,
-    #[prost(message, optional, tag = "5")]
-    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(message, optional, tag = "6")]
-    pub end_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(uint32, tag = "7")]
-    pub capacity: u32,
-    #[prost(uint32, tag = "8")]
-    pub available: u32,
-    #[prost(bool, tag = "9")]
-    pub blocked: bool,
-    #[prost(string, tag = "10")]
-    pub time_zone: ::prost::alloc::string::String,
-    #[prost(enumeration = "Quota", tag = "11")]
-    pub quota: i32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Hours {
-    #[prost(enumeration = "Weekday", repeated, tag = "1")]
-    pub weekdays: ::prost::alloc::vec::Vec<i32>,
-    #[prost(uint32, tag = "2")]
-    pub from_minute: u32,
-    #[prost(uint32, tag = "3")]
-    pub until_minute: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct FreeDay {
-    #[prost(string, tag = "1")]
-    pub date: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "2")]
-    pub free: u32,
-    #[prost(string, tag = "3")]
-    pub place: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "4")]
-    pub start_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(string, tag = "5")]
-    pub time_zone: ::prost::alloc::string::String,
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Quota {
-    Unspecified = 0,
-    WalkIn = 1,
-    Desk = 2,
-    App = 3,
-    FirstVisit = 4,
-    FollowUp = 5,
-}
-impl Quota {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "QUOTA_UNSPECIFIED",
-            Self::WalkIn => "QUOTA_WALK_IN",
-            Self::Desk => "QUOTA_DESK",
-            Self::App => "QUOTA_APP",
-            Self::FirstVisit => "QUOTA_FIRST_VISIT",
-            Self::FollowUp => "QUOTA_FOLLOW_UP",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "QUOTA_UNSPECIFIED" => Some(Self::Unspecified),
-            "QUOTA_WALK_IN" => Some(Self::WalkIn),
-            "QUOTA_DESK" => Some(Self::Desk),
-            "QUOTA_APP" => Some(Self::App),
-            "QUOTA_FIRST_VISIT" => Some(Self::FirstVisit),
-            "QUOTA_FOLLOW_UP" => Some(Self::FollowUp),
-            _ => None,
-        }
-    }
-}
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
-#[repr(i32)]
-pub enum Weekday {
-    Unspecified = 0,
-    Monday = 1,
-    Tuesday = 2,
-    Wednesday = 3,
-    Thursday = 4,
-    Friday = 5,
-    Saturday = 6,
-    Sunday = 7,
-}
-impl Weekday {
-    /// String value of the enum field names used in the ProtoBuf definition.
-    ///
-    /// The values are not transformed in any way and thus are considered stable
-    /// (if the ProtoBuf definition does not change) and safe for programmatic use.
-    pub fn as_str_name(&self) -> &'static str {
-        match self {
-            Self::Unspecified => "WEEKDAY_UNSPECIFIED",
-            Self::Monday => "WEEKDAY_MONDAY",
-            Self::Tuesday => "WEEKDAY_TUESDAY",
-            Self::Wednesday => "WEEKDAY_WEDNESDAY",
-            Self::Thursday => "WEEKDAY_THURSDAY",
-            Self::Friday => "WEEKDAY_FRIDAY",
-            Self::Saturday => "WEEKDAY_SATURDAY",
-            Self::Sunday => "WEEKDAY_SUNDAY",
-        }
-    }
-    /// Creates an enum from field names used in the ProtoBuf definition.
-    pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
-        match value {
-            "WEEKDAY_UNSPECIFIED" => Some(Self::Unspecified),
-            "WEEKDAY_MONDAY" => Some(Self::Monday),
-            "WEEKDAY_TUESDAY" => Some(Self::Tuesday),
-            "WEEKDAY_WEDNESDAY" => Some(Self::Wednesday),
-            "WEEKDAY_THURSDAY" => Some(Self::Thursday),
-            "WEEKDAY_FRIDAY" => Some(Self::Friday),
-            "WEEKDAY_SATURDAY" => Some(Self::Saturday),
-            "WEEKDAY_SUNDAY" => Some(Self::Sunday),
-            _ => None,
-        }
-    }
-}
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ConfirmAttendanceRequest {
     #[prost(string, tag = "1")]
@@ -4378,6 +4593,8 @@ pub struct Teleconsultation {
     pub telephone: ::prost::alloc::string::String,
     #[prost(bool, tag = "6")]
     pub has_contact: bool,
+    #[prost(string, repeated, tag = "7")]
+    pub bookings: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct SetModalityRequest {
@@ -4969,6 +5186,8 @@ pub struct Remedies {
     pub nowhere: bool,
     #[prost(message, optional, tag = "7")]
     pub without_both: ::core::option::Option<Candidate>,
+    #[prost(string, tag = "8")]
+    pub waiting_list: ::prost::alloc::string::String,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Exclusion {
@@ -7541,6 +7760,8 @@ pub struct BookingHistory {
     pub id: u64,
     #[prost(message, repeated, tag = "3")]
     pub events: ::prost::alloc::vec::Vec<Event>,
+    #[prost(bool, tag = "4")]
+    pub stranded: bool,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct LookUpRequestRequest {
@@ -10120,204 +10341,6 @@ pub mod booking_service_server {
         const NAME: &'static str = SERVICE_NAME;
     }
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Shift {
-    #[prost(enumeration = "Weekday", repeated, tag = "1")]
-    pub weekdays: ::prost::alloc::vec::Vec<i32>,
-    #[prost(uint32, tag = "2")]
-    pub from_minute: u32,
-    #[prost(uint32, tag = "3")]
-    pub until_minute: u32,
-    #[prost(uint32, tag = "4")]
-    pub slot_minutes: u32,
-    #[prost(uint32, tag = "5")]
-    pub buffer_minutes: u32,
-    #[prost(uint32, tag = "6")]
-    pub capacity: u32,
-    #[prost(uint32, tag = "7")]
-    pub every_weeks: u32,
-    #[prost(uint32, repeated, tag = "8")]
-    pub month_weeks: ::prost::alloc::vec::Vec<u32>,
-    #[prost(string, tag = "9")]
-    pub first_date: ::prost::alloc::string::String,
-    #[prost(string, tag = "10")]
-    pub last_date: ::prost::alloc::string::String,
-    #[prost(bool, tag = "11")]
-    pub on_holidays: bool,
-    #[prost(message, optional, tag = "12")]
-    pub quotas: ::core::option::Option<Quotas>,
-}
-#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Quotas {
-    #[prost(uint32, tag = "1")]
-    pub walk_in: u32,
-    #[prost(uint32, tag = "2")]
-    pub desk: u32,
-    #[prost(uint32, tag = "3")]
-    pub app: u32,
-    #[prost(uint32, tag = "4")]
-    pub first_visit: u32,
-    #[prost(uint32, tag = "5")]
-    pub follow_up: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ScheduleException {
-    #[prost(string, tag = "1")]
-    pub first_date: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub last_date: ::prost::alloc::string::String,
-    #[prost(uint32, tag = "3")]
-    pub from_minute: u32,
-    #[prost(uint32, tag = "4")]
-    pub until_minute: u32,
-    #[prost(uint32, tag = "5")]
-    pub slot_minutes: u32,
-    #[prost(uint32, tag = "6")]
-    pub capacity: u32,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct Holiday {
-    #[prost(string, tag = "1")]
-    pub date: ::prost::alloc::string::String,
-    #[prost(string, tag = "2")]
-    pub display_name: ::prost::alloc::string::String,
-    #[prost(string, tag = "3")]
-    pub source: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct Schedule {
-    #[prost(string, tag = "1")]
-    pub service: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub shifts: ::prost::alloc::vec::Vec<Shift>,
-    #[prost(message, repeated, tag = "3")]
-    pub exceptions: ::prost::alloc::vec::Vec<ScheduleException>,
-    #[prost(uint32, tag = "4")]
-    pub horizon_days: u32,
-    #[prost(uint32, tag = "5")]
-    pub release_minute: u32,
-    #[prost(string, tag = "6")]
-    pub open_date: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "7")]
-    pub release_time: ::core::option::Option<::prost_types::Timestamp>,
-    #[prost(string, tag = "8")]
-    pub time_zone: ::prost::alloc::string::String,
-    #[prost(string, tag = "9")]
-    pub zone_data: ::prost::alloc::string::String,
-    #[prost(bool, tag = "10")]
-    pub outdated: bool,
-    #[prost(message, repeated, tag = "11")]
-    pub holidays: ::prost::alloc::vec::Vec<Holiday>,
-    #[prost(uint32, tag = "12")]
-    pub overbooking_max_percent: u32,
-    #[prost(uint32, tag = "13")]
-    pub overbooking_percent: u32,
-    #[prost(uint32, tag = "14")]
-    pub fulfilled: u32,
-    #[prost(uint32, tag = "15")]
-    pub no_shows: u32,
-    #[prost(bool, tag = "16")]
-    pub has_video_link: bool,
-    #[prost(bool, tag = "17")]
-    pub has_telephone: bool,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct PublishScheduleRequest {
-    #[prost(string, tag = "1")]
-    pub service: ::prost::alloc::string::String,
-    #[prost(message, repeated, tag = "2")]
-    pub shifts: ::prost::alloc::vec::Vec<Shift>,
-    #[prost(uint32, optional, tag = "3")]
-    pub horizon_days: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "4")]
-    pub release_minute: ::core::option::Option<u32>,
-    #[prost(uint32, optional, tag = "5")]
-    pub overbooking_max_percent: ::core::option::Option<u32>,
-    #[prost(string, optional, tag = "6")]
-    pub video_link: ::core::option::Option<::prost::alloc::string::String>,
-    #[prost(string, optional, tag = "7")]
-    pub telephone: ::core::option::Option<::prost::alloc::string::String>,
-    #[prost(bool, tag = "11")]
-    pub preview: bool,
-    #[prost(bool, tag = "12")]
-    pub strand: bool,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct ExceptScheduleRequest {
-    #[prost(string, tag = "1")]
-    pub service: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub exception: ::core::option::Option<ScheduleException>,
-    #[prost(bool, tag = "3")]
-    pub remove: bool,
-    #[prost(bool, tag = "11")]
-    pub preview: bool,
-    #[prost(bool, tag = "12")]
-    pub strand: bool,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct RecomputeScheduleRequest {
-    #[prost(string, tag = "1")]
-    pub service: ::prost::alloc::string::String,
-    #[prost(bool, tag = "11")]
-    pub preview: bool,
-    #[prost(bool, tag = "12")]
-    pub strand: bool,
-    #[prost(uint32, optional, tag = "13")]
-    pub policy_version: ::core::option::Option<u32>,
-    #[prost(message, optional, tag = "14")]
-    pub author: ::core::option::Option<Author>,
-    #[prost(string, tag = "15")]
-    pub request_id: ::prost::alloc::string::String,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct ScheduleResponse {
-    #[prost(message, optional, tag = "1")]
-    pub schedule: ::core::option::Option<Schedule>,
-    #[prost(uint32, tag = "2")]
-    pub opened: u32,
-    #[prost(uint32, tag = "3")]
-    pub removed: u32,
-    #[prost(message, repeated, tag = "4")]
-    pub affected: ::prost::alloc::vec::Vec<AffectedBooking>,
-    #[prost(uint32, tag = "5")]
-    pub affected_total: u32,
-    #[prost(uint64, tag = "6")]
-    pub revision: u64,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct AffectedBooking {
-    #[prost(message, optional, tag = "1")]
-    pub booking: ::core::option::Option<Commitment>,
-    #[prost(message, optional, tag = "2")]
-    pub same_clock_time: ::core::option::Option<::prost_types::Timestamp>,
-}
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
-pub struct GetSchedulesRequest {
-    #[prost(string, tag = "1")]
-    pub parent: ::prost::alloc::string::String,
-    #[prost(message, optional, tag = "2")]
-    pub consistency: ::core::option::Option<Consistency>,
-}
-#[derive(Clone, PartialEq, ::prost::Message)]
-pub struct GetSchedulesResponse {
-    #[prost(message, repeated, tag = "1")]
-    pub schedules: ::prost::alloc::vec::Vec<Schedule>,
-    #[prost(uint64, tag = "2")]
-    pub revision: u64,
-}
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct StreamCapacityRequest {
     #[prost(string, tag = "1")]
@@ -11904,6 +11927,8 @@ pub struct GetStatusResponse {
     pub level: u32,
     #[prost(uint32, tag = "17")]
     pub known_level: u32,
+    #[prost(uint64, repeated, tag = "18")]
+    pub silent_member_ids: ::prost::alloc::vec::Vec<u64>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Member {

@@ -39,6 +39,20 @@ pub enum Column {
     Telephone,
     /// The extension behind it.
     Extension,
+    /// The whole street address.
+    Address,
+    /// The kind of its street: `CALLE`, `AVENIDA`.
+    StreetKind,
+    /// Its street.
+    Street,
+    /// Its number in that street.
+    Number,
+    /// Its neighbourhood.
+    Settlement,
+    /// Its postal code.
+    Postcode,
+    /// Its municipality's name.
+    Town,
     /// Beds there are, in catalogues that still count them.
     Beds,
     /// Beds there are at least.
@@ -72,6 +86,13 @@ impl table::Column for Column {
             &["TELEFONO 1 DEL ESTABLECIMIENTO", "TELEFONO 1", "TELEFONO", "TELEPHONE"],
         ),
         (Self::Extension, &["EXTENSION TELEFONICA 1 DEL ESTABLECIMIENTO"]),
+        (Self::Address, &["DOMICILIO", "DIRECCION", "ADDRESS"]),
+        (Self::StreetKind, &["TIPO DE VIALIDAD"]),
+        (Self::Street, &["VIALIDAD", "CALLE"]),
+        (Self::Number, &["NUMERO EXTERIOR"]),
+        (Self::Settlement, &["ASENTAMIENTO", "COLONIA"]),
+        (Self::Postcode, &["CODIGO POSTAL"]),
+        (Self::Town, &["MUNICIPIO", "NOMBRE DEL MUNICIPIO"]),
         (Self::Beds, &["TOTAL DE CAMAS", "TOTAL CAMAS"]),
         (Self::BedsLeast, &["CAMAS MIN"]),
         (Self::BedsMost, &["CAMAS MAX"]),

@@ -331,3 +331,18 @@ fn the_published_list_is_read_where_it_is_at_hand() {
     assert!(catalogue.facilities.iter().filter(beds).count() > 300);
     assert!(catalogue.accepted() > 10_300, "{}", catalogue.accepted());
 }
+
+#[test]
+fn an_address_is_read_whole_or_from_its_parts() {
+    let address = |heading: &str, cells: &str| {
+        let text = format!("{HEADING},{heading}\n{},{cells}\n", row(&[]));
+        let read = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");
+        read.facilities[0].1.profile.address.0.as_ref().map(ToString::to_string)
+    };
+    let parts = "TIPO DE VIALIDAD,VIALIDAD,NUMERO EXTERIOR,ASENTAMIENTO,CODIGO POSTAL,MUNICIPIO";
+    let whole = address(parts, "CALLE,DEL  EJEMPLO,12,NINGUNO,68000,OAXACA");
+    assert_eq!(whole.as_deref(), Some("CALLE DEL EJEMPLO 12, 68000 OAXACA"));
+    assert_eq!(address(parts, ",,,CENTRO,68000,OAXACA"), None);
+    assert_eq!(address("domicilio", "Ejemplo 1").as_deref(), Some("Ejemplo 1"));
+    assert_eq!(address("domicilio", &"x".repeat(301)), None);
+}

@@ -2,6 +2,7 @@
 
 use super::columns::Column;
 use crate::table::{self, Broken};
+use ledger::limits::ADDRESS_BYTES_MAX;
 use ledger::words::{CluesError, TextError};
 use terminal::language::{Language, Texts};
 use wire::v1::ErrorReason;
@@ -56,6 +57,8 @@ pub enum Warning {
         /// What stands there.
         text: String,
     },
+    /// The address is too long or no plain text, and was left out.
+    AddressUnreadable,
     /// The telephone number is none with ten digits, and was left out.
     TelephoneUnreadable {
         /// What stands there.
@@ -165,6 +168,7 @@ impl Warning {
             Self::LevelUnknown { .. } => "level-unknown",
             Self::StatusUnknown { .. } => "status-unknown",
             Self::BedsUnreadable { .. } => "beds-unreadable",
+            Self::AddressUnreadable => "address-unreadable",
             Self::TelephoneUnreadable { .. } => "telephone-unreadable",
             Self::ServiceClosed { .. } => "service-closed",
         }
@@ -223,6 +227,10 @@ impl Warning {
             Self::BedsUnreadable { text } => [
                 format!("el número de camas «{text}» no se entiende y se omite"),
                 format!("the number of beds `{text}` cannot be read and is left out"),
+            ],
+            Self::AddressUnreadable => [
+                format!("se omite el domicilio: es texto de hasta {ADDRESS_BYTES_MAX} bytes"),
+                format!("the address is left out: it is text of up to {ADDRESS_BYTES_MAX} bytes"),
             ],
             Self::TelephoneUnreadable { text } => [
                 format!("el teléfono «{text}» no tiene diez dígitos y se omite"),

@@ -9,7 +9,7 @@ use crate::plain::plain;
 use crate::{state, table};
 use calendar::zone_of_municipality;
 use ledger::acts::PutFacility;
-use ledger::limits::NAME_BYTES_MAX;
+use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
 use ledger::words::{Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text};
 
 /// INEGI's number of a municipality that is not known ("no especificado").
@@ -84,6 +84,7 @@ impl Unit<'_> {
                 self.of(Column::Extension),
                 warnings,
             )),
+            address: Added(self.address(warnings)),
         };
         let services = services(self.0, level, warnings);
         Ok(PutFacility { clues, aliases, profile, services })
@@ -182,6 +183,30 @@ impl Unit<'_> {
             return Err(Refusal::at(Column::Name, Problem::Missing));
         }
         Text::new(text).map_err(|error| Refusal::at(column, Problem::BadText(error)))
+    }
+
+    /// The street address, whole or from its parts; none without a street.
+    fn address(&self, warnings: &mut Vec<Warning>) -> Option<Text<ADDRESS_BYTES_MAX>> {
+        use Column::{Address, Number, Postcode, Settlement, Street, StreetKind, Town};
+        let said = |column: &Column| {
+            let text = self.of(*column);
+            let is_blank = ["", "0", "NINGUNO", "NO ESPECIFICADO"].contains(&plain(text).as_str());
+            (!is_blank).then_some(text)
+        };
+        let lines: &[&[Column]] = match said(&Address) {
+            Some(_) => &[&[Address]],
+            None if said(&Street).is_none() => return None,
+            None => &[&[StreetKind, Street, Number], &[Settlement], &[Postcode, Town]],
+        };
+        let words = |line: &&[Column]| {
+            line.iter()
+                .filter_map(said)
+                .flat_map(str::split_whitespace)
+                .collect::<Vec<_>>()
+                .join(" ")
+        };
+        let lines: Vec<_> = lines.iter().map(words).filter(|line| !line.is_empty()).collect();
+        Text::new(&lines.join(", ")).map_err(|_| warnings.push(Warning::AddressUnreadable)).ok()
     }
 
     fn level(&self, warnings: &mut Vec<Warning>) -> Level {

@@ -25,6 +25,7 @@ pub async fn put_institutions(
         let institution = Institution {
             name: wire::names::institution_name(*code),
             display_name: institution_name(code.as_str()).to_owned(),
+            holidays: None,
         };
         let request = PutInstitutionRequest {
             institution: Some(institution),

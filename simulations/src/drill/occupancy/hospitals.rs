@@ -71,6 +71,7 @@ fn hospital(one: &Reported, mean: u32, options: &Options) -> Option<Hospital> {
         municipality,
         zone: Text::new(zone_of_municipality(municipality).map_or("UTC", Zone::name)).ok()?,
         telephone: Added(None),
+        address: Added(None),
     };
     let record = PutFacility {
         clues: Clues::parse(&one.clues).ok()?,

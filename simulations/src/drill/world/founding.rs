@@ -60,7 +60,7 @@ impl<'a> World<'a> {
 
     fn register(&mut self, now: Moment) {
         let institutions = self.scenario.institutions.iter().map(|(code, name)| {
-            let institution = Institution { name: Text::new(name).expect("a short name") };
+            let institution = Institution::named(Text::new(name).expect("a short name"));
             Act::PutInstitution(PutInstitution { code: *code, institution })
         });
         let policy = Act::PutPolicy(PutPolicy { replaces: None, policy: Exchange::policy() });

@@ -9,7 +9,7 @@ mod outbox;
 mod text;
 mod timing;
 
-use super::{Common, Context, Failure};
+use super::{Common, Context, Failure, booking_history};
 use crate::limits::{REMINDER_HOURS_MAX, REMINDERS_UNSAVED_MAX};
 use crate::messages::Help;
 use access::Undelivered;
@@ -22,12 +22,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 use terminal::output::Cell;
 use terminal::{Exit, Explain, language, say, sheet, tell};
-use text::Reminder;
+use text::{Reminder, Visit};
 use timing::Quiet;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
-use wire::v1::{CommitmentStatus, Consistency, ErrorReason, GetBookingRequest, TailEventsRequest};
+use wire::v1::{Consistency, ErrorReason, GetBookingRequest, Modality, TailEventsRequest};
 use written::values;
 
 /// Whom to remind, when, and by which way.
@@ -140,7 +140,7 @@ async fn round(
                 Undelivered::Silent(_) => break,
             }
         }
-        outbox.sent(booking, hours);
+        outbox.sent(booking, hours, reminder.stranded);
         (sent, unsent) = (sent + 1, unsent - 1);
         if sent % REMINDERS_UNSAVED_MAX == 0 {
             outbox.save()?;
@@ -167,34 +167,43 @@ async fn feed(context: &Context, outbox: &mut Outbox, first: u64) -> Result<(), 
     Ok(())
 }
 
-/// The reminder of a booking as it stands now; none if it is over, or the quiet hours have begun.
+/// What is to be said of a booking as it stands now; none if nothing is, or the quiet hours have
+/// begun.
 async fn reminder(
     context: &Context,
     wanted: &Remind,
     outbox: &mut Outbox,
-    booking: u64,
+    id: u64,
     hours: u16,
 ) -> Result<Option<Reminder>, Failure> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
-    let request = GetBookingRequest { name: format!("bookings/{booking}"), consistency };
-    let found = match asked!(context, read, BookingServiceClient::get_booking, request) {
-        Ok(answer) => answer.commitment.unwrap_or_default(),
-        Err(error) if error.explain().exit == Exit::NotFound => return Ok(None),
+    let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
+    let (booking, remote) = match asked!(context, read, BookingServiceClient::get_booking, request)
+    {
+        Ok(answer) => (answer.commitment.unwrap_or_default(), answer.teleconsultation),
+        Err(error) if error.explain().exit == Exit::NotFound => {
+            (booking_history::ended(context, id).await?, None)
+        }
         Err(error) => return Err(error.into()),
     };
-    let is_quiet = wanted.quiet.covers(timing::zone(&found.time_zone), records::now());
-    let clues = found.service.split('/').nth(1).and_then(|code| Clues::parse(code).ok());
-    let stands = match found.status() {
-        CommitmentStatus::Booked => hours != outbox::NEWS || found.stranded,
-        CommitmentStatus::Held => hours == outbox::NEWS && !found.stranded,
-        _ => false,
-    };
-    if !stands && hours == outbox::NEWS {
-        outbox.sent(booking, hours);
-    }
-    let Some(clues) = clues.filter(|_| stands && !is_quiet) else {
+    let remote = remote.unwrap_or_default();
+    // The specialist's side comes first, and the patient sits at the next.
+    let own = remote.sides.get(1).filter(|_| booking.modality() == Modality::Video);
+    let place = own.or(remote.sides.first()).map_or(&booking.place, |side| &side.name);
+    let Some(Ok(clues)) = place.split('/').nth(1).map(Clues::parse) else {
+        outbox.looked(id);
         return Ok(None);
     };
-    let facility = context.facility(clues).await?;
-    Ok(Reminder::of(&found, &facility, hours, wanted.cost))
+    let at = context.facility(clues).await?;
+    let known = outbox.known(id, &at);
+    if wanted.quiet.covers(timing::zone(&at.time_zone), records::now()) {
+        return Ok(None);
+    }
+    let numbers = remote.bookings.iter().filter_map(|name| records::code(name).parse().ok());
+    let (number, cost) = (numbers.min().unwrap_or(id), wanted.cost);
+    let found = Visit { booking: &booking, number, at: &at, known: &known }.reminder(hours, cost);
+    if found.is_none() && hours == outbox::NEWS {
+        outbox.looked(id);
+    }
+    Ok(found)
 }

@@ -3,16 +3,21 @@
 
 use super::timing::{Quiet, zone};
 use crate::command::{PeopleError, files};
-use crate::limits::{OUTBOX_APPOINTMENTS_MAX, OUTBOX_BYTES_MAX};
+use crate::limits::{NEWS_SECONDS, OUTBOX_APPOINTMENTS_MAX, OUTBOX_BYTES_MAX};
+use calendar::rfc3339;
 use ledger::words::{Clues, Moment};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
+use wire::v1::agenda_change::Kind as Slots;
 use wire::v1::commitment_change::Kind;
 use wire::v1::event::Happening;
-use wire::v1::{CommitmentChange, CommitmentStatus as Status, TailEventsResponse, agenda_change};
+use wire::v1::{
+    CommitmentChange, CommitmentStatus as Status, Event, Facility, Role, TailEventsResponse,
+    person_change,
+};
 
 /// An outbox that no other process has open.
 #[derive(Debug)]
@@ -32,19 +37,40 @@ struct Kept {
     appointments: BTreeMap<u64, Appointment>,
 }
 
-#[derive(Debug, Serialize, Deserialize)]
-struct Appointment {
+/// An appointment, and what its patient knows of it.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Appointment {
     /// Seconds of Unix time.
     start: u64,
+    /// That of `facility`.
     zone: String,
     /// Whether its person is expected: not while it is held, nor once they have come.
     booked: bool,
     /// The last reminder that was sent, by its hours before the start.
     sent: Option<u16>,
-    /// `{agenda}-{index}`.
+    /// `{agenda}-{index}` of each side, with spaces between.
     slot: String,
-    /// Whether a waiting list offered it, or its hour may have been closed, and nobody was told.
+    /// Whether something may have changed that nobody was told.
     news: bool,
+    /// Where its patient goes, `facilities/{clues}`.
+    facility: String,
+    /// Its start as the patient knows it, in RFC 3339: clocks may have changed since.
+    pub known: String,
+    /// The same of the appointment that somebody else moved here, until the patient is told.
+    pub moved_from: Option<String>,
+    /// Whether the patient was told that it has to be moved.
+    pub closed: bool,
+}
+
+impl Appointment {
+    fn local_start(&self) -> String {
+        rfc3339::format_local(Moment::from_seconds(self.start), zone(&self.zone))
+    }
+
+    fn has_news(&self) -> bool {
+        self.news || (self.booked && !self.known.is_empty() && self.known != self.local_start())
+    }
 }
 
 /// Stands for the hours of a reminder where there is news: that is due at once.
@@ -103,59 +129,129 @@ impl Outbox {
                 format!("--outbox takes {max} appointments; use one for each --facility"),
             ]));
         }
-        let mut closed = BTreeSet::new();
+        let (mut closed, mut zones) = (BTreeSet::new(), BTreeMap::new());
+        let mut death = None;
         for event in &told.events {
             match &event.happening {
-                Some(Happening::Commitment(change)) => self.change(change, &event.time_zone, now),
-                Some(Happening::Agenda(of)) if of.kind() == agenda_change::Kind::Blocked => {
-                    let slots = of.first..of.first + of.count;
-                    closed.extend(slots.map(|index| format!("{}-{index}", of.agenda)));
+                Some(Happening::Person(of)) if of.kind() == person_change::Kind::PersonDied => {
+                    death = Some(event.revision);
                 }
+                // Nobody writes to the dead that their appointment is cancelled.
+                Some(Happening::Commitment(change))
+                    if death == Some(event.revision) && change.kind() == Kind::Ended =>
+                {
+                    self.kept.appointments.remove(&change.id);
+                }
+                Some(Happening::Commitment(change)) => self.change(change, event, now),
+                Some(Happening::Agenda(of)) => match of.kind() {
+                    Slots::Blocked | Slots::Unblocked => {
+                        let slots = of.first..of.first + of.count;
+                        closed.extend(slots.map(|index| format!("{}-{index}", of.agenda)));
+                    }
+                    Slots::SchedulePut => drop(zones.insert(&event.facility, &event.time_zone)),
+                    _ => {}
+                },
                 _ => {}
             }
         }
-        if !closed.is_empty() {
+        if !closed.is_empty() || !zones.is_empty() {
             for one in self.kept.appointments.values_mut() {
-                one.news |= closed.contains(&one.slot);
+                one.news |= one.slot.split(' ').any(|slot| closed.contains(slot));
+                zones.get(&one.facility).into_iter().for_each(|zone| one.zone.clone_from(zone));
             }
         }
         self.kept.next = told.revision + 1;
         Ok(())
     }
 
-    fn change(&mut self, change: &CommitmentChange, zone: &str, now: Moment) {
+    fn change(&mut self, change: &CommitmentChange, event: &Event, now: Moment) {
         let (all, id, status) = (&mut self.kept.appointments, change.id, change.status());
+        // What patients do themselves they know, and what is old they have heard by now.
+        let since = event.time.map_or(0, |time| now.seconds().saturating_sub_signed(time.seconds));
+        let is_news =
+            since < NEWS_SECONDS && event.author.is_none_or(|one| one.role() != Role::Citizen);
         let booked = status == Status::Booked;
-        // A visit or a no-show stays: it may have been recorded by mistake.
-        if matches!(
-            status,
-            Status::Released
+        match (all.get_mut(&id), status) {
+            (Some(known), Status::Cancelled | Status::Transferred | Status::Withdrawn)
+                if is_news && (known.booked || known.news) =>
+            {
+                (known.booked, known.news) = (false, true);
+            }
+            (
+                _,
+                Status::Released
                 | Status::Expired
                 | Status::Cancelled
                 | Status::Transferred
-                | Status::Withdrawn
-        ) {
-            all.remove(&id);
-        } else if let Some(known) = all.get_mut(&id) {
-            known.booked = booked;
-            known.news |= change.kind() == Kind::Offered;
-        } else if change.kind() == Kind::Granted {
-            let start = change.slot_start_time.and_then(|time| u64::try_from(time.seconds).ok());
-            let Some(start) = start.filter(|start| *start > now.seconds()) else { return };
-            // Both ends of a teleconsultation are one appointment.
-            let mut joined = all.range(id.saturating_sub(change.joint_index.into())..id);
-            if !change.person.is_empty() && !joined.any(|(_, other)| other.start == start) {
-                let (zone, slot) = (zone.to_owned(), client::records::code(&change.place).into());
-                all.insert(id, Appointment { start, zone, booked, sent: None, slot, news: false });
+                | Status::Withdrawn,
+            ) => drop(all.remove(&id)),
+            // A visit or a no-show stays: it may have been recorded by mistake.
+            (Some(known), _) => {
+                known.booked = booked;
+                known.news |= matches!(change.kind(), Kind::Offered | Kind::ModalitySet);
             }
+            (None, _) if change.kind() == Kind::Granted && !change.person.is_empty() => {
+                let from = client::records::code(&change.transferred_from).parse().ok();
+                let from = from.and_then(|from| all.remove(&from));
+                let moved_from = from.map(|from| from.moved_from.unwrap_or(from.known));
+                let moved = is_news && !change.transferred_from.is_empty();
+                self.add(change, event, moved.then(|| moved_from.unwrap_or_default()), now);
+            }
+            (None, _) => {}
         }
+    }
+
+    fn add(
+        &mut self,
+        change: &CommitmentChange,
+        event: &Event,
+        moved_from: Option<String>,
+        now: Moment,
+    ) {
+        let start = change.slot_start_time.and_then(|time| u64::try_from(time.seconds).ok());
+        let Some(start) = start.filter(|start| *start > now.seconds()) else { return };
+        let (id, slot) = (change.id, client::records::code(&change.place).to_owned());
+        // All sides of a teleconsultation are one appointment.
+        let earlier = id.saturating_sub(change.joint_index.into())..id;
+        let mut joined = self.kept.appointments.range_mut(earlier);
+        if let Some((_, first)) = joined.find(|(_, other)| other.start == start) {
+            first.slot = format!("{} {slot}", first.slot);
+            return;
+        }
+        let mut new = Appointment {
+            start,
+            zone: event.time_zone.clone(),
+            booked: change.status() == Status::Booked,
+            slot,
+            news: moved_from.is_some(),
+            facility: event.facility.clone(),
+            moved_from,
+            ..Appointment::default()
+        };
+        new.known = new.local_start();
+        self.kept.appointments.insert(id, new);
+    }
+
+    /// What the patient of an appointment knows of it, by the clocks of the facility where they go.
+    pub fn known(&mut self, booking: u64, at: &Facility) -> Appointment {
+        let Some(one) = self.kept.appointments.get_mut(&booking) else { return Default::default() };
+        let is_other = one.facility != at.name;
+        (one.facility, one.zone) = (at.name.clone(), at.time_zone.clone());
+        if is_other {
+            one.known = one.local_start();
+            let from =
+                one.moved_from.as_mut().and_then(|from| Some((rfc3339::parse(from).ok()?, from)));
+            from.into_iter()
+                .for_each(|(then, from)| *from = rfc3339::format_local(then, zone(&one.zone)));
+        }
+        one.clone()
     }
 
     /// The bookings that have a reminder due, each with its hours; the nearest first.
     pub fn due(&self, before: &[u16], quiet: Quiet, now: Moment) -> Vec<(u64, u16)> {
         let booked = self.kept.appointments.iter().filter(|(_, one)| one.booked);
         let news = self.kept.appointments.iter();
-        let news = news.filter(|(_, one)| one.news && !quiet.covers(zone(&one.zone), now));
+        let news = news.filter(|(_, one)| one.has_news() && !quiet.covers(zone(&one.zone), now));
         let due = booked.filter_map(|(id, one)| {
             let hours = quiet.due(before, zone(&one.zone), Moment::from_seconds(one.start), now)?;
             one.sent.is_none_or(|sent| hours < sent).then_some((*id, hours))
@@ -165,12 +261,21 @@ impl Outbox {
         due
     }
 
-    /// Notes that a channel has a reminder.
-    pub fn sent(&mut self, booking: u64, hours: u16) {
-        self.kept.appointments.entry(booking).and_modify(|one| match hours {
-            NEWS => one.news = false,
-            hours => one.sent = Some(hours),
+    /// Notes that a channel has a reminder, which said whether the hour is closed.
+    pub fn sent(&mut self, booking: u64, hours: u16, closed: bool) {
+        self.kept.appointments.entry(booking).and_modify(|one| {
+            (one.known, one.moved_from, one.closed) = (one.local_start(), None, closed);
+            match hours {
+                NEWS => one.news = false,
+                hours => one.sent = Some(hours),
+            }
         });
+    }
+
+    /// Notes that there was nothing to tell.
+    pub fn looked(&mut self, booking: u64) {
+        let closed = self.kept.appointments.get(&booking).is_some_and(|one| one.closed);
+        self.sent(booking, NEWS, closed);
     }
 }
 
@@ -195,7 +300,6 @@ fn unwritable(file: &Path, error: io::Error) -> PeopleError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::v1::Event;
 
     fn before(hours: u64) -> Moment {
         Moment::from_seconds(1_800_000_000 - hours * 3_600)
@@ -229,7 +333,9 @@ mod tests {
             change(8, Kind::Ended, Status::NoShow),
             change(8, Kind::Corrected, Status::Booked),
         ];
-        let event = |one| Event { happening: Some(Happening::Commitment(one)), ..Event::default() };
+        let author = Some(wire::v1::Author { principal: 1, role: Role::Citizen.into() });
+        let event =
+            |one| Event { happening: Some(Happening::Commitment(one)), author, ..Event::default() };
         let told = TailEventsResponse { events: changes.map(event).into(), revision: 20 };
         let folder = tempfile::tempdir().expect("a temporary directory");
         let mut outbox = Outbox::open(&folder.path().join("outbox"), None).expect("it is new");
@@ -237,7 +343,7 @@ mod tests {
         outbox.take(&told, before(100)).expect("they are few");
         assert_eq!((due(&outbox, 49), outbox.next_revision()), (vec![], 21));
         assert_eq!(due(&outbox, 48), [(1, 48), (6, 48), (8, 48)]);
-        outbox.sent(1, 48);
+        outbox.sent(1, 48, false);
         outbox.take(&told, before(47)).expect("they are few");
         assert_eq!(due(&outbox, 47), [(6, 48), (8, 48)]);
         assert_eq!(due(&outbox, 2), [(1, 3), (6, 3), (8, 3)]);
@@ -253,7 +359,7 @@ mod tests {
         };
         let (booked, held) = (Status::Booked, Status::Held);
         let changes = [at(1, booked), at(2, booked), at(3, held), change(3, Kind::Offered, held)];
-        let kind = agenda_change::Kind::Blocked.into();
+        let kind = Slots::Blocked.into();
         let closed = wire::v1::AgendaChange { kind, agenda: 4, count: 2, ..Default::default() };
         let all = changes.map(Happening::Commitment).into_iter().chain([Happening::Agenda(closed)]);
         let events = all.map(|one| Event { happening: Some(one), ..Event::default() }).collect();
@@ -261,8 +367,49 @@ mod tests {
         let mut outbox = Outbox::open(&folder.path().join("outbox"), None).expect("it is new");
         outbox.take(&TailEventsResponse { events, revision: 9 }, before(99)).expect("they are few");
         assert_eq!(outbox.due(&[48], Quiet::default(), before(99)), [(1, NEWS), (3, NEWS)]);
-        outbox.sent(1, NEWS);
+        outbox.sent(1, NEWS, true);
         assert_eq!(outbox.due(&[48], Quiet::default(), before(48)), [(3, NEWS), (1, 48), (2, 48)]);
+    }
+
+    #[test]
+    fn what_others_change_is_due_at_once_and_so_is_another_hour_on_the_clock() {
+        let booked = |id| change(id, Kind::Granted, Status::Booked);
+        let moved = CommitmentChange { transferred_from: "bookings/1".into(), ..booked(4) };
+        let ended = |id, status| change(id, Kind::Ended, status);
+        let all = [booked(1), booked(2), booked(3), moved];
+        let all =
+            all.into_iter().chain([ended(1, Status::Transferred), ended(2, Status::Cancelled)]);
+        let told = |zone: &str, all: Vec<Happening>| {
+            let (facility, time_zone) = ("facilities/QRIMB000011".to_owned(), zone.to_owned());
+            let there = Event { facility, time_zone, ..Event::default() };
+            let events = all.into_iter().map(|one| Event { happening: Some(one), ..there.clone() });
+            TailEventsResponse { events: events.collect(), revision: 9 }
+        };
+        let folder = tempfile::tempdir().expect("a temporary directory");
+        let mut outbox = Outbox::open(&folder.path().join("outbox"), None).expect("it is new");
+        let due = |outbox: &Outbox| outbox.due(&[48], Quiet::default(), before(99));
+        let changes = told("America/Cancun", all.map(Happening::Commitment).collect());
+        outbox.take(&changes, before(99)).expect("they are few");
+        assert_eq!(due(&outbox), [(2, NEWS), (4, NEWS)]);
+        let from = outbox.kept.appointments[&4].moved_from.as_deref();
+        assert_eq!(from, Some("2027-01-15T03:00:00-05:00"));
+        [2, 4].into_iter().for_each(|id| outbox.looked(id));
+        let put = wire::v1::AgendaChange { kind: Slots::SchedulePut.into(), ..Default::default() };
+        outbox
+            .take(&told("America/Merida", vec![Happening::Agenda(put)]), before(99))
+            .expect("few");
+        assert_eq!(due(&outbox), [(3, NEWS), (4, NEWS)]);
+    }
+
+    #[test]
+    fn an_outbox_of_a_release_is_read() {
+        let text = r#"{"facility":"","next":9,"appointments":{"1":{"start":1800000000,
+            "zone":"America/Cancun","booked":true,"sent":48,"slot":"4-1","news":false}}}"#;
+        let folder = tempfile::tempdir().expect("a temporary directory");
+        std::fs::write(folder.path().join("outbox"), text).expect("it can be written");
+        let outbox = Outbox::open(&folder.path().join("outbox"), None).expect("it is one");
+        let due = |hours| outbox.due(&[48, 3], Quiet::default(), before(hours));
+        assert_eq!((due(40), due(2)), (vec![], vec![(1, 3)]));
     }
 
     #[test]

@@ -1,93 +1,157 @@
 //! What a reminder says. Anybody may read a lock screen: the text names neither the service nor the
 //! facility, whose name may tell an illness.
 
+use super::outbox::{Appointment, NEWS};
 use super::timing::zone;
 use calendar::rfc3339;
+use client::records;
+use prost_types::Timestamp;
 use serde::Serialize;
+use terminal::catalogue;
+use terminal::language::{Language, Texts};
 use uuid::Uuid;
-use wire::v1::{Commitment, CommitmentStatus, Facility};
+use wire::v1::{Commitment, CommitmentStatus as Status, Facility, Modality};
+
+catalogue! {
+    /// What is said. `{when}` is the day, the hour and the folio; `{was}` what the patient knew.
+    Text {
+        Reminder: "Tienes cita el {when}. Faltar {cost}. Si no puedes ir, {call}."
+            | "Your appointment is on {when}. Missing it {cost}. If you cannot go, {call}.";
+        Confirm: "Tienes cita el {when}. Faltar {cost}. Para confirmar o cancelar, {call}."
+            | "Your appointment is on {when}. Missing it {cost}. To confirm or cancel, {call}.";
+        Offer: "Hay lugar el {when}. Confírmalo antes de las {until}, o {call}."
+            | "There is a place on {when}. Confirm it before {until}, or {call}.";
+        Closed: "Tu cita del {was} debe cambiarse. Antes de ir, {call}."
+            | "Your appointment on {was} has to be moved. Before you go, {call}.";
+        Stands: "Tu cita del {when} sí se mantiene. Si no puedes ir, {call}."
+            | "Your appointment on {when} stands after all. If you cannot go, {call}.";
+        Moved: "Tu cita cambió: ahora es el {when}. Si no puedes ir, {call}."
+            | "Your appointment has changed: it is now on {when}. If you cannot go, {call}.";
+        Gone: "Tu cita del {was} se cambió. Antes de ir, {call}."
+            | "Your appointment on {was} was moved. Before you go, {call}.";
+        Cancelled: "Tu cita del {was} se canceló. Para pedir otra, {call}."
+            | "Your appointment on {was} was cancelled. To get another, {call}.";
+    }
+}
 
 /// One message for one person.
 #[derive(Debug, Serialize)]
 pub struct Reminder {
-    /// The same whenever it is sent again.
+    /// The same whenever it is sent again, and from the outbox of each side.
     pub id: String,
     booking: String,
     /// Their number.
     pub person: String,
     facility: String,
     start_time: String,
-    stranded: bool,
+    /// Whether its hour is closed.
+    pub stranded: bool,
     /// What to show, in Spanish.
     pub text_es: String,
     /// The same in English.
     pub text_en: String,
+    kind: &'static str,
 }
 
-impl Reminder {
-    /// The reminder so many hours before a booking; none of a bed, or for nobody.
-    pub fn of(booking: &Commitment, at: &Facility, hours: u16, cost: Option<u32>) -> Option<Self> {
-        let start = wire::time::moment("", booking.slot_start_time.as_ref()?).ok()?;
-        let start_time = rfc3339::format_local(start, zone(&booking.time_zone));
-        let [text_es, text_en] = texts(booking, &start_time, &at.telephone, cost)?;
-        Some(Self {
-            id: match booking.status() {
-                _ if booking.stranded => format!("{}-{hours}-closed", booking.id),
-                CommitmentStatus::Held => format!("{}-offer", booking.id),
-                _ => format!("{}-{hours}", booking.id),
-            },
-            booking: booking.name.clone(),
+/// An appointment as it stands, and as its patient knows it.
+pub struct Visit<'a> {
+    /// Any of its sides.
+    pub booking: &'a Commitment,
+    /// The first of their numbers.
+    pub number: u64,
+    /// Where the patient goes.
+    pub at: &'a Facility,
+    /// What they know.
+    pub known: &'a Appointment,
+}
+
+impl Visit<'_> {
+    /// The reminder so many hours before it, or its news; none where there is nothing to say.
+    pub fn reminder(&self, hours: u16, cost: Option<u32>) -> Option<Reminder> {
+        let Self { booking, number, at, known } = *self;
+        let start_time = self.local(booking.slot_start_time)?;
+        let is_other = !known.known.is_empty() && known.known != start_time;
+        let (text, kind) = match booking.status() {
+            Status::Booked if booking.stranded && known.closed && hours == NEWS => return None,
+            Status::Booked if booking.stranded => (Text::Closed, "closed"),
+            Status::Booked if known.moved_from.is_some() || is_other => (Text::Moved, "moved"),
+            Status::Booked if known.closed => (Text::Stands, "stands"),
+            Status::Booked if hours == NEWS => return None,
+            Status::Booked if booking.attending_time.is_some() => (Text::Reminder, "reminder"),
+            Status::Booked => (Text::Confirm, "reminder"),
+            _ if hours != NEWS => return None,
+            Status::Held if !booking.stranded => (Text::Offer, "offer"),
+            Status::Transferred => (Text::Gone, "gone"),
+            Status::Cancelled | Status::Withdrawn => (Text::Cancelled, "cancelled"),
+            _ => return None,
+        };
+        let id = match text {
+            Text::Reminder | Text::Confirm => format!("{number}-{hours}"),
+            Text::Closed => format!("{number}-{hours}-closed"),
+            Text::Moved if is_other => format!("{number}-moved-{}", start_time.get(11..13)?),
+            _ => format!("{number}-{kind}"),
+        };
+        let [text_es, text_en] =
+            [Language::Es, Language::En].map(|language| self.text(text, language, cost));
+        Some(Reminder {
+            id,
+            booking: format!("{}/{number}", booking.name.split('/').next()?),
             person: Uuid::from_slice(&booking.person).ok()?.to_string(),
             facility: at.name.clone(),
             start_time,
             stranded: booking.stranded,
-            text_es,
-            text_en,
+            text_es: text_es?,
+            text_en: text_en?,
+            kind,
         })
     }
-}
 
-/// In Spanish and in English, of a start in RFC 3339.
-fn texts(
-    booking: &Commitment,
-    start: &str,
-    telephone: &str,
-    cost: Option<u32>,
-) -> Option<[String; 2]> {
-    let (day, time, id) = (start.get(..10)?, start.get(11..16)?, booking.id);
-    let mexican = day.rsplit('-').collect::<Vec<_>>().join("/");
-    let es = format!("{mexican} a las {time} (folio {id})");
-    let en = format!("{day} at {time} (number {id})");
-    let [call_es, call_en] = match telephone {
-        "" => ["llama a tu unidad".to_owned(), "call your clinic".to_owned()],
-        number => [format!("llama al {number}"), format!("call {number}")],
-    };
-    if booking.stranded {
-        return Some([
-            format!("Tu cita del {es} debe cambiarse. Antes de ir, {call_es}."),
-            format!("Your appointment on {en} has to be moved. Before you go, {call_en}."),
-        ]);
+    fn local(&self, time: Option<Timestamp>) -> Option<String> {
+        let moment = wire::time::moment("", &time?).ok()?;
+        Some(rfc3339::format_local(moment, zone(&self.at.time_zone)))
     }
-    if booking.status() == CommitmentStatus::Held {
-        let until = wire::time::moment("", booking.deadline_time.as_ref()?).ok()?;
-        let until = rfc3339::format_local(until, zone(&booking.time_zone));
-        let until = until.get(11..16)?;
-        return Some([
-            format!("Hay lugar el {es}. Confírmalo antes de las {until}, o {call_es}."),
-            format!("There is a place on {en}. Confirm it before {until}, or {call_en}."),
-        ]);
+
+    fn text(&self, text: Text, language: Language, cost: Option<u32>) -> Option<String> {
+        let of = |es: String, en: String| Texts { es, en }.into_language(language);
+        // Who connects from home may live by other clocks.
+        let clocks = match self.booking.modality() {
+            Modality::Unspecified => String::new(),
+            _ => format!(", {}", records::clocks(&self.at.time_zone).into_language(language)),
+        };
+        let named = |start: &str| {
+            let (day, time, number) = (start.get(..10)?, start.get(11..16)?, self.number);
+            let mexican = day.rsplit('-').collect::<Vec<_>>().join("/");
+            Some(of(
+                format!("{mexican} a las {time}{clocks} (folio {number})"),
+                format!("{day} at {time}{clocks} (number {number})"),
+            ))
+        };
+        let when = named(&self.local(self.booking.slot_start_time)?)?;
+        let call = match self.at.telephone.as_str() {
+            "" => of("llama a tu unidad".into(), "call your clinic".into()),
+            number => of(format!("llama al {number}"), format!("call {number}")),
+        };
+        let cost = match cost {
+            Some(pesos) => of(
+                format!("le cuesta {pesos} pesos al sistema de salud"),
+                format!("costs the health service {pesos} pesos"),
+            ),
+            None => {
+                of("deja a otra persona sin cita".into(), "leaves somebody else without one".into())
+            }
+        };
+        let until = self.local(self.booking.deadline_time).unwrap_or_default();
+        let was = self.known.moved_from.as_deref().and_then(named).or(named(&self.known.known));
+        let parts = [
+            ("{when}", when.as_str()),
+            ("{was}", was.as_deref().unwrap_or(&when)),
+            ("{until}", until.get(11..16).unwrap_or_default()),
+            ("{cost}", &cost),
+            ("{call}", &call),
+        ];
+        let text = text.texts().into_language(language).to_owned();
+        Some(parts.iter().fold(text, |text, (name, part)| text.replace(name, part)))
     }
-    let [cost_es, cost_en] = match cost {
-        Some(pesos) => [
-            format!("le cuesta {pesos} pesos al sistema de salud"),
-            format!("costs the health service {pesos} pesos"),
-        ],
-        None => ["deja a otra persona sin cita".into(), "leaves somebody else without one".into()],
-    };
-    Some([
-        format!("Tienes cita el {es}. Faltar {cost_es}. Si no puedes ir, {call_es}."),
-        format!("Your appointment is on {en}. Missing it {cost_en}. If you cannot go, {call_en}."),
-    ])
 }
 
 #[cfg(test)]
@@ -95,30 +159,50 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_says_when_by_local_clocks_and_what_it_costs_and_not_what_for() {
+    fn a_text_says_when_by_the_patients_clocks_and_what_changed_and_not_what_for() {
         let at = Facility {
             display_name: "Hospital Psiquiátrico".into(),
             telephone: "6641234567".into(),
+            time_zone: "America/Tijuana".into(),
             ..Facility::default()
         };
-        let mut booking = Commitment {
-            id: 31,
-            service: "facilities/BCSSA000010/services/psychiatry".into(),
-            person: vec![7; 16].into(),
-            slot_start_time: "2027-01-16T02:30:00Z".parse().ok(),
-            time_zone: "America/Tijuana".into(),
-            ..Commitment::default()
+        let told = |hours, change: fn(&mut Commitment, &mut Appointment)| {
+            let mut booking = Commitment {
+                service: "facilities/QRSSA000010/services/psychiatry".into(),
+                status: Status::Booked.into(),
+                person: vec![7; 16].into(),
+                slot_start_time: "2027-01-16T02:30:00Z".parse().ok(),
+                time_zone: "America/Cancun".into(),
+                ..Commitment::default()
+            };
+            let mut known = Appointment::default();
+            change(&mut booking, &mut known);
+            let visit = Visit { booking: &booking, number: 31, at: &at, known: &known };
+            let reminder = visit.reminder(hours, Some(850))?;
+            let whole = format!("{reminder:?}");
+            assert!(!whole.contains("Psiq") && !whole.contains("psych"), "{whole}");
+            Some(format!("{}: {}", reminder.id, reminder.text_es))
         };
-        let reminder = Reminder::of(&booking, &at, 48, Some(850)).expect("it is somebody's visit");
         assert_eq!(
-            reminder.text_es,
-            "Tienes cita el 15/01/2027 a las 18:30 (folio 31). Faltar le cuesta 850 pesos al \
-             sistema de salud. Si no puedes ir, llama al 6641234567."
+            told(48, |_, _| {}).expect("it is somebody's visit"),
+            "31-48: Tienes cita el 15/01/2027 a las 18:30 (folio 31). Faltar le cuesta 850 pesos \
+             al sistema de salud. Para confirmar o cancelar, llama al 6641234567."
         );
-        let whole = format!("{reminder:?}");
-        assert!(!whole.contains("Psiq") && !whole.contains("psych"), "{whole}");
-        booking.stranded = true;
-        let moved = Reminder::of(&booking, &at, 48, Some(850)).expect("it is somebody's visit");
-        assert!(moved.text_es.contains("debe cambiarse") && !moved.text_es.contains("850"));
+        let check = |change, expected: &str| {
+            let told = told(NEWS, change).expect("there is news");
+            assert!(told.starts_with(expected), "{told}");
+        };
+        check(|it, _| it.stranded = true, "31-0-closed: Tu cita del 15/01/2027 a las 18:30 (");
+        check(|_, known| known.closed = true, "31-stands: Tu cita del 15/01/2027 a las 18:30 (");
+        check(|it, _| it.set_status(Status::Cancelled), "31-cancelled: Tu cita del 15/01/2027");
+        check(
+            |it, known| (it.modality, known.moved_from) = (1, Some(String::new())),
+            "31-moved: Tu cita cambió: ahora es el 15/01/2027 a las 18:30, hora de Tijuana (",
+        );
+        check(
+            |it, known| (it.stranded, known.known) = (true, "2027-01-15T19:30:00-07:00".into()),
+            "31-0-closed: Tu cita del 15/01/2027 a las 19:30 (",
+        );
+        assert_eq!(told(NEWS, |_, _| {}), None);
     }
 }

@@ -144,7 +144,7 @@ impl Script {
             "end-logins" => Act::EndLogins(EndLogins { author: author(words[1]).unwrap() }),
             "institution" => Act::PutInstitution(PutInstitution {
                 code: InstitutionCode::parse(words[1]).unwrap(),
-                institution: Institution { name: Text::new(words[1]).unwrap() },
+                institution: Institution::named(Text::new(words[1]).unwrap()),
             }),
             "facility" => Act::PutFacility(facility(words, options)),
             "close-facility" => {

@@ -1,0 +1,141 @@
+//! `cupo schedule holidays` and `recompute`: what the hours of many clinics are read by.
+
+use super::schedule_hours::{self, Care, Services};
+use super::{Context, Failure, files};
+use crate::messages::{Help, Notice};
+use clap::Subcommand;
+use client::limits::PAGE_SIZE_MAX;
+use client::records::schedules;
+use ledger::words::Clues;
+use std::path::PathBuf;
+use terminal::{Exit, say};
+use wire::v1;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use written::{choices, holidays, values};
+
+/// The clocks and holidays by which hours become slots.
+#[derive(Debug, Subcommand)]
+pub enum Calendar {
+    #[command(about = say([
+        "Muestra los días de descanso propios de una institución, o los sustituye",
+        "Show an institution's own days of rest, or replace them",
+    ]))]
+    Holidays {
+        #[arg(value_parser = choices::institution, value_name = "IMS",
+            help = say(["La institución", "The institution"]))]
+        institution: String,
+        #[arg(long, value_name = "FILE", help = say([
+            "Tabla con un día por fila: fecha, nombre, fuente; - es stdin",
+            "A table with one day a row: date, name, source; - is stdin",
+        ]))]
+        file: Option<PathBuf>,
+    },
+    #[command(about = say([
+        "Recalcula las citas tras un cambio de zona o de festivos, y muestra a quién avisar",
+        "Compute slots again after a change of zone or holidays, and show who must be told",
+    ]))]
+    Recompute {
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues),
+            required_unless_present_any = ["all", "institution"])]
+        clues: Option<Clues>,
+        #[arg(value_name = "CODE", help = say([
+            "Clave del servicio [si falta: todos los que tienen horario]",
+            "The service's code [default: all that have hours]",
+        ]))]
+        service: Option<String>,
+        #[arg(long, conflicts_with = "clues",
+            help = say(["En todos los establecimientos", "At all facilities"]))]
+        all: bool,
+        #[arg(long, value_parser = choices::institution, value_name = "IMS",
+            conflicts_with = "clues", help = say(Help::InstitutionFilter))]
+        institution: Option<String>,
+        /// How.
+        #[command(flatten)]
+        care: Care,
+    },
+}
+
+/// Shows or replaces holidays, or computes slots again.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
+    match about {
+        Calendar::Holidays { institution, file } => {
+            let days = file.as_ref().map(|file| files::table(file)).transpose()?;
+            let days = days.map(|table| holidays::read(&table)).transpose()?;
+            rest_days(context, institution, days).await
+        }
+        Calendar::Recompute { clues, service, institution, care, .. } => {
+            let facilities = match clues {
+                Some(clues) => vec![*clues],
+                None => facilities(context, institution.clone().unwrap_or_default()).await?,
+            };
+            let mut services = Vec::new();
+            for clues in facilities {
+                let of = Services { clues, service: service.clone() };
+                services.extend(of.names(context, None).await?);
+            }
+            let answers = schedule_hours::recompute(context, services, *care).await?;
+            let affected = answers.iter().flat_map(|answer| &answer.affected);
+            let rows: Vec<_> = affected.map(schedules::affected).collect();
+            context.records(&schedules::AFFECTED, &rows)?;
+            let count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
+            context.tell([
+                format!("Servicios: {}. Citas por avisar: {count}.", answers.len()),
+                format!("Services: {}. Appointments to be told: {count}.", answers.len()),
+            ]);
+            Ok(Exit::Done)
+        }
+    }
+}
+
+async fn rest_days(
+    context: &Context,
+    code: &str,
+    days: Option<Vec<v1::Holiday>>,
+) -> Result<Exit, Failure> {
+    let want = Some(v1::consistency::Want::Linearizable(true));
+    let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
+    let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
+    let all = asked!(context, read, CatalogueServiceClient::list_institutions, request)?;
+    let name = format!("institutions/{code}");
+    let Some(known) = all.institutions.into_iter().find(|one| one.name == name) else {
+        Notice::NothingFound.tell(context.language);
+        return Ok(Exit::NotFound);
+    };
+    let Some(days) = days else {
+        let days = known.holidays.unwrap_or_default().days;
+        let rows: Vec<_> = days.iter().map(schedules::holiday).collect();
+        context.records(&schedules::HOLIDAY, &rows)?;
+        context.ends(rows.len(), String::new());
+        return Ok(Exit::Done);
+    };
+    let ((author, request_id), policy_version) = (context.said(), None);
+    let institution = Some(v1::Institution { holidays: Some(v1::Holidays { days }), ..known });
+    let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
+    let answer = asked!(context, ask, CatalogueServiceClient::put_institution, request)?;
+    let command = format!("cupo schedule recompute --institution {code} --preview");
+    context.tell([
+        format!("los días que ya están abiertos no cambian hasta recalcularlos: {command}"),
+        format!("days that are open already change when they are computed again: {command}"),
+    ]);
+    context.changed(&name, answer.revision)
+}
+
+/// The open facilities of an institution, or of all.
+async fn facilities(context: &Context, institution_code: String) -> Result<Vec<Clues>, Failure> {
+    let page_size = PAGE_SIZE_MAX;
+    let mut request =
+        v1::ListFacilitiesRequest { institution_code, page_size, ..Default::default() };
+    let mut all = Vec::new();
+    loop {
+        let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
+        let codes = page.facilities.iter().map(|one| client::records::code(&one.name));
+        all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
+        if page.next_page_token.is_empty() {
+            return Ok(all);
+        }
+        request.page_token = page.next_page_token;
+    }
+}

@@ -1,0 +1,70 @@
+//! An institution's own days of rest, in a table with one row a day.
+
+use crate::counts::at;
+use crate::date::{Order, readings};
+use crate::table::{self, Broken, Faults, TableError};
+use terminal::language::Texts;
+use wire::FieldError;
+use wire::v1::Holiday;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Date,
+    Name,
+    Source,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Date, &["date", "day", "día", "fecha"]),
+        (Self::Name, &["name", "nombre", "motivo"]),
+        (Self::Source, &["source", "fuente", "fundamento"]),
+    ];
+    const NEEDED: &'static [&'static [Self]] = &[&[Self::Date], &[Self::Name], &[Self::Source]];
+}
+
+/// The days of a table, which may have none.
+///
+/// # Errors
+/// All lines that are wrong, or that it is no such table.
+pub fn read(bytes: &[u8]) -> Result<Vec<Holiday>, TableError> {
+    let (mut days, mut faults, mut order) = (Vec::new(), Faults::default(), Order::default());
+    table::read(bytes, |_, row| {
+        row.iter().for_each(|row| order.learn(readings(row.of(Column::Date))))
+    })?;
+    table::read(bytes, |line, row| {
+        match row.map_err(|broken: Broken| broken.texts()).and_then(|row| one(&row, order)) {
+            Ok(day) => days.push(day),
+            Err(problem) => faults.add(line.number, problem),
+        }
+    })?;
+    faults.unless(days)
+}
+
+fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Holiday, Texts<String>> {
+    let date = order.day(row.of(Column::Date)).map_err(|error| at(Column::Date, &error))?;
+    let [display_name, source] = [Column::Name, Column::Source].map(|of| row.of(of).to_owned());
+    let holiday = Holiday { date: date.to_string(), display_name, source };
+    wire::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| Texts {
+        es: format!("{field}: {}", problem.es()),
+        en: format!("{field}: {}", problem.en()),
+    })?;
+    Ok(holiday)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn days_are_read_alike_and_each_needs_its_source() {
+        let text =
+            "Fecha;Motivo;Fundamento\n10/05/2027;Madres;cláusula 1\n25/03/2027;Jueves;c. 1\n";
+        let days = read(text.as_bytes()).expect("it is a table of days");
+        let dates: Vec<_> = days.iter().map(|one| one.date.as_str()).collect();
+        assert_eq!(dates, ["2027-05-10", "2027-03-25"]);
+        let told = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
+        let told = told.expect_err("two lines are wrong").to_string();
+        assert!(told.contains("line 4: source: is missing") && told.contains("line 5"), "{told}");
+    }
+}

@@ -1,0 +1,116 @@
+//! A teleconsultation moves whole.
+
+use super::agendas::span;
+use super::{Commitment, Model};
+use ledger::acts::Transfer;
+use ledger::words::{CommitmentId, Ending, Place, Rare, ServiceKind, Status};
+use ledger::{Done, Granted, Refusal};
+
+impl Model {
+    pub(super) fn move_together(&mut self, act: &Transfer) -> Result<Done, Refusal> {
+        let own = self.commitments[&act.commitment].clone();
+        let all = own.together(act.commitment);
+        let hours = |place| {
+            let Place::Slot(slot) = place else { return None };
+            Some(span(&self.agendas.get(&slot.agenda)?.shape, slot.index.into()))
+        };
+        let is_side = |id: &CommitmentId| {
+            let side = self.commitments.get(id).filter(|one| one.status == Status::Booked);
+            let both = side.and_then(|one| hours(one.place)).zip(hours(own.place));
+            both.is_some_and(|(one, other)| one.0 < other.1 && other.0 < one.1)
+        };
+        if !all.iter().all(is_side)
+            || !all.iter().any(|id| self.is_remote(self.commitments[id].place))
+        {
+            return Err(Refusal::GrantedTogether);
+        }
+        let tried: Vec<_> =
+            act.candidates.iter().map(|to| self.moved_to(act.commitment, &all, *to)).collect();
+        let choice = tried.iter().position(Result::is_ok).unwrap_or(0);
+        let new = tried[choice].clone()?;
+
+        let first = CommitmentId(self.next_commitment);
+        let left: Vec<_> = all.iter().map(|id| self.commitments[id].place).collect();
+        all.iter().for_each(|id| self.end(*id, Ending::Transferred));
+        for (id, new) in all.iter().zip(new) {
+            let new = self.take(new);
+            self.moved(*id, new);
+        }
+        left.into_iter().for_each(|place| self.offer_freed(place));
+        let choices = std::array::from_fn(|leg| if leg < all.len() { choice as u8 } else { 0 });
+        Ok(Done::Granted(Granted { first, fencing: self.revision, legs: own.joint.count, choices }))
+    }
+
+    fn is_remote(&self, place: Place) -> bool {
+        let kind = self.service_of(place).map(|id| self.services[&id].profile.kind);
+        matches!(kind, Some(ServiceKind::Teleconsultation(_)))
+    }
+
+    /// The new bookings of all sides, if the named one goes there.
+    fn moved_to(
+        &self,
+        named: CommitmentId,
+        all: &[CommitmentId],
+        to: Place,
+    ) -> Result<Vec<Commitment>, Refusal> {
+        let places = self.following(named, all, to)?;
+        let mut new = Vec::new();
+        for (index, id) in all.iter().enumerate() {
+            let (was, place, before) = (&self.commitments[id], places[index], &places[..index]);
+            let basis = self.may_go(was, place)?;
+            basis.iter().try_for_each(|basis| self.room_on(basis, all.len()))?;
+            let mut overcapacity = was.rare.overcapacity.clone();
+            if place != was.place {
+                self.spares_invited(place, before, (None, was.person), (None, was.granted))?;
+                self.comes_once(was.person, place, before)?;
+                overcapacity = self.overbooked(place);
+            }
+            new.push(Commitment {
+                place,
+                fencing: self.revision,
+                granted: self.moment,
+                arrival_seconds: 0,
+                person: self.patient(was.person)?.or(was.person),
+                author: self.heir(was),
+                rare: Rare { basis, overcapacity, transferred_from: Some(*id), ..Rare::default() },
+                ..was.clone()
+            });
+        }
+        Ok(new)
+    }
+
+    fn following(
+        &self,
+        named: CommitmentId,
+        all: &[CommitmentId],
+        to: Place,
+    ) -> Result<Vec<Place>, Refusal> {
+        let (from, room) =
+            (self.commitments[&named].place, self.room_for(self.booker(), to, &[], false));
+        let is_known = !matches!(room, Err(Refusal::UnknownAgenda | Refusal::UnknownSlot));
+        if matches!(to, Place::Bed(_)) || (is_known && self.is_remote(to) != self.is_remote(from)) {
+            return Err(Refusal::WrongKind);
+        }
+        room?;
+        let later =
+            self.begins(to).seconds().cast_signed() - self.begins(from).seconds().cast_signed();
+        let mut taken = vec![to];
+        let follow = |id: &CommitmentId| {
+            if *id == named {
+                return Ok(to);
+            }
+            let was = self.commitments[id].place;
+            let start = self.begins(was).seconds().saturating_add_signed(later);
+            let slots = self.service_of(was).map_or_else(Vec::new, |id| self.slots_of(id));
+            let mut then: Vec<_> = slots.into_iter().map(|(slot, _)| Place::Slot(slot)).collect();
+            then.retain(|place| self.begins(*place).seconds() == start);
+            then.sort_by_key(|place| (*place != was, *place));
+            then.retain(|place| {
+                self.room_for(self.booker(), *place, &taken, *place == was).is_ok()
+            });
+            taken.extend(then.first());
+            then.first().copied().ok_or(Refusal::Taken)
+        };
+        all.iter().map(follow).collect()
+    }
+}
