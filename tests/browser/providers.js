@@ -79,6 +79,9 @@ export async function startProviders(demo) {
       await who.sees("verifica tu cuenta");
       assert.equal((await who.page.request.get("/web/citizen/code.png")).status(), 404);
       assert.equal(await who.page.title(), "Mi credencial · Salud de prueba");
+      await who.opens("/web/citizen/");
+      await who.sees("Pedir una cita");
+      assert.doesNotMatch(await who.page.innerText("main"), /permisos/i, "it is not verified");
       await who.opens("/web/back/0?code=7&state=another");
       await who.sees("no empezó en este navegador");
 

@@ -319,7 +319,7 @@ export const tasks = {
     await desk.enters(new URL(referral).searchParams.get("id") ?? "");
     await desk.sees("A quién se preguntó");
     await desk.opens("/web/desk/");
-    await ward.learns(/Piden lugar 1.*Para: /, "ward-home");
+    await ward.learns(/Piden lugar 1.*Referencia/, "ward-home");
     await ward.chooses("Aceptar");
     await desk.learns("Por trasladar o en camino 1");
     await desk.opens(referral);

@@ -228,6 +228,8 @@ pub enum Refusal {
     101 SameWard,
     /// What is said to be a mistake is not recorded of the booking, or no longer.
     102 NotRecorded,
+    /// Another side of a teleconsultation has no free slot at the new time.
+    103 SideCannotFollow,
 
     // People.
     /// No such person.

@@ -3,6 +3,8 @@
 use crate::counts::at;
 use crate::date::{Order, readings};
 use crate::table::{self, Broken, Faults, TableError};
+use crate::values::{ValueError, wrong};
+use ledger::limits::HOLIDAYS_MAX;
 use terminal::language::Texts;
 use wire::FieldError;
 use wire::v1::Holiday;
@@ -34,6 +36,16 @@ pub fn read(bytes: &[u8]) -> Result<Vec<Holiday>, TableError> {
     })?;
     table::read(bytes, |line, row| {
         match row.map_err(|broken: Broken| broken.texts()).and_then(|row| one(&row, order)) {
+            Ok(day) if days.iter().any(|known: &Holiday| known.date == day.date) => {
+                let twice =
+                    wrong("este día ya está en otra línea", "this day is in another line too");
+                faults.add(line.number, at(Column::Date, &twice));
+            }
+            Ok(_) if days.len() == HOLIDAYS_MAX => {
+                let es = format!("caben {HOLIDAYS_MAX} días; quita los que ya pasaron");
+                let en = format!("there is room for {HOLIDAYS_MAX} days; leave out past ones");
+                faults.add(line.number, Texts { es, en });
+            }
             Ok(day) => days.push(day),
             Err(problem) => faults.add(line.number, problem),
         }
@@ -45,9 +57,13 @@ fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Holiday, Texts<Stri
     let date = order.day(row.of(Column::Date)).map_err(|error| at(Column::Date, &error))?;
     let [display_name, source] = [Column::Name, Column::Source].map(|of| row.of(of).to_owned());
     let holiday = Holiday { date: date.to_string(), display_name, source };
-    wire::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| Texts {
-        es: format!("{field}: {}", problem.es()),
-        en: format!("{field}: {}", problem.en()),
+    wire::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
+        let column = match field.as_ref() {
+            "date" => Column::Date,
+            "source" => Column::Source,
+            _ => Column::Name,
+        };
+        at(column, &ValueError(Texts { es: problem.es().into(), en: problem.en().into() }))
     })?;
     Ok(holiday)
 }
@@ -66,5 +82,7 @@ mod tests {
         let told = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
         let told = told.expect_err("two lines are wrong").to_string();
         assert!(told.contains("line 4: source: is missing") && told.contains("line 5"), "{told}");
+        let told = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());
+        assert!(told.expect_err("it is there twice").to_string().contains("another line"));
     }
 }

@@ -35,16 +35,23 @@ impl Model {
         {
             self.change_person(now, |person| person.dead = true);
         }
-        self.seek_no_more(person, CloseReason::Died, |_, _, _| true);
         let whose = |id| if self.people.contains_key(&id) { self.end_of(id) } else { id };
+        let begins = |place| matches!(place, Place::Slot(_)).then(|| self.begins(place));
         let ahead = self.commitments.iter().filter(|(_, one)| {
-            (self.level.0 >= 7 && one.status == Status::Booked)
+            (self.level.0 >= 7 && !matches!(one.status, Status::Ended(_)))
                 && one.person.map(whose) == Some(whose(person))
-                && (matches!(one.place, Place::Bed(_)) || self.begins(one.place) > self.moment)
+                && begins(one.place).is_none_or(|start| start > self.moment)
         });
-        let ahead: Vec<_> = ahead.map(|(id, one)| (*id, one.place)).collect();
-        ahead.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
-        ahead.iter().for_each(|(_, place)| self.offer_freed(*place));
+        let mut ahead: Vec<_> =
+            ahead.map(|(id, one)| (begins(one.place), *id, one.place)).collect();
+        ahead.sort();
+        self.seek_no_more(person, CloseReason::Died, |_, _, _| true);
+        for (_, id, _) in &ahead {
+            if self.commitments.get(id).is_some_and(|one| one.status == Status::Booked) {
+                self.end(*id, Ending::Cancelled);
+            }
+        }
+        ahead.iter().for_each(|(.., place)| self.offer_freed(*place));
     }
 
     /// Somebody has died, or was said to by mistake.

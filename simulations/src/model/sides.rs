@@ -109,7 +109,7 @@ impl Model {
                 self.room_for(self.booker(), *place, &taken, *place == was).is_ok()
             });
             taken.extend(then.first());
-            then.first().copied().ok_or(Refusal::Taken)
+            then.first().copied().ok_or(Refusal::SideCannotFollow)
         };
         all.iter().map(follow).collect()
     }

@@ -149,7 +149,7 @@ const ACTS: &[(&str, &[&str])] = &[
         "Transfer",
         &[
             "Granted OutOfBounds:Candidates OutOfBounds:ArrivalSeconds PersonMissing",
-            "GrantedTogether PermissionTooShort Reserved PersonDied",
+            "GrantedTogether SideCannotFollow PermissionTooShort Reserved PersonDied",
             BOOKED,
             ROOM,
             LAW,

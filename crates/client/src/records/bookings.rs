@@ -83,7 +83,7 @@ sheet! {
         "next_place" "siguiente lugar" | "next place" =>
             next.map_or(Cell::Nothing, |slot| Cell::text(&slot.name));
         "next_start_time" "empieza allá" | "starts there" =>
-            time(next.and_then(|slot| slot.start_time.as_ref()));
+            next.map_or(Cell::Nothing, |at| times::time(at.start_time.as_ref(), &at.time_zone));
         "other_places" "otros" | "others" => Cell::Text(
             one.places.iter().skip(1).map(|slot| &*slot.name).collect::<Vec<_>>().join(" "));
     }

@@ -46,8 +46,8 @@ pub enum Booking {
         #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
         clues: Clues,
         #[arg(long = "move", help = say([
-            "Pasa cada una a su siguiente lugar",
-            "Move each of them to its next place",
+            "Pasa cada una a su siguiente lugar en este establecimiento",
+            "Move each of them to its next place at this facility",
         ]))]
         moves: bool,
     },

@@ -126,6 +126,15 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
             let row = records::confirmed(&request.name, &answer);
             context.thing(&records::CONFIRMED, &row)?;
             place_take::tell_in_the_way(context, &answer.in_the_way).await;
+            let found = context.commitment(&request.name, Some(answer.revision)).await;
+            if let Some(id) = found.ok().filter(|it| it.stranded).map(|it| it.id) {
+                context.tell([
+                    format!(
+                        "su horario está cerrado; hay que cambiarla: cupo booking transfer {id}"
+                    ),
+                    format!("its hour is closed; it has to be moved: cupo booking transfer {id}"),
+                ]);
+            }
             Ok(Exit::Done)
         }
         BookingChange::Cancel(of) => {

@@ -1,6 +1,6 @@
 //! `cupo booking get` and `slip`.
 
-use super::{Context, Failure, files, referral_sheet};
+use super::{Context, Failure, PeopleError, files, referral_sheet};
 use crate::messages::{Help, Notice};
 use crate::paper::slip;
 use clap::Args;
@@ -10,7 +10,9 @@ use std::path::Path;
 use terminal::{Exit, say};
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
-use wire::v1::{Commitment, Consistency, GetBookingRequest};
+use wire::v1::{
+    Commitment, CommitmentStatus, Consistency, GetBookingRequest, Modality, Slot, Teleconsultation,
+};
 use written::values;
 
 /// One booking.
@@ -31,17 +33,48 @@ pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Writes a booking's slip as a PDF.
+/// Writes the slip of a booking that stands as a PDF; of a teleconsultation, the patient's side.
 ///
 /// # Errors
 /// Why it was not written.
 pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit, Failure> {
-    let booking = context.commitment(&format!("bookings/{}", booked.booking), None).await?;
+    let name = format!("bookings/{}", booked.booking);
+    let request = GetBookingRequest { name, consistency: None };
+    let found = asked!(context, read, BookingServiceClient::get_booking, request)?;
+    let mut booking = found.commitment.unwrap_or_default();
+    if booking.status() != CommitmentStatus::Booked || booking.stranded {
+        let id = booking.id;
+        return Err(PeopleError::impossible([
+            format!("la reserva no está en pie, o su horario se cerró: cupo booking history {id}"),
+            format!(
+                "the booking does not stand, or its hour was closed: cupo booking history {id}"
+            ),
+        ])
+        .into());
+    }
+    let remote = found.teleconsultation.unwrap_or_default();
+    booking.id = first_number(&remote).unwrap_or(booking.id);
+    if let Some(side) = patients_side(&booking, &remote) {
+        (booking.slot_start_time, booking.time_zone) = (side.start_time, side.time_zone.clone());
+        booking.service.clone_from(&side.service);
+    }
     let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
     let at = referral_sheet::party(context, facility).await?;
     let at = at.ok_or(ClientError::Incomplete { what: "service" })?;
     files::write_private(to, &identity::pdf(&slip::pages(&booking, &at)))?;
     Ok(Exit::Done)
+}
+
+/// Where the patient of a teleconsultation goes: the specialist's side comes first, and by video
+/// the patient sits at the next.
+pub fn patients_side<'a>(booking: &Commitment, remote: &'a Teleconsultation) -> Option<&'a Slot> {
+    let own = remote.sides.get(1).filter(|_| booking.modality() == Modality::Video);
+    own.or(remote.sides.first())
+}
+
+/// The number by which its patient knows a teleconsultation.
+pub fn first_number(remote: &Teleconsultation) -> Option<u64> {
+    remote.bookings.iter().filter_map(|name| records::code(name).parse().ok()).min()
 }
 
 impl Context {

@@ -29,7 +29,8 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Moves each to its next place, each in a step of its own, as long as any can be.
+/// Moves each to its next place at the same facility, each in a step of its own, as long as any can
+/// be. Another facility may be hours away: that takes the patient's word.
 ///
 /// # Errors
 /// Nobody answers. What was moved until then is printed.
@@ -39,6 +40,12 @@ pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> 
     context.records(&EXCHANGED, &rows)?;
     let total = total?;
     left(context, total);
+    if total > 0 {
+        context.tell([
+            "son apartados, o aquí no hay lugar: pregunta a cada persona, y usa booking transfer",
+            "they are holds, or have no place here: ask each patient, and use booking transfer",
+        ].map(String::from));
+    }
     Ok(if total == 0 { Exit::Done } else { Exit::NoCapacity })
 }
 
@@ -50,8 +57,13 @@ async fn move_each(
 ) -> Result<u32, ClientError> {
     loop {
         let (found, before) = (ask(context, facility).await?, rows.len());
-        for one in found.bookings.into_iter().filter(|one| !one.places.is_empty()) {
-            let places: Vec<_> = one.places.into_iter().map(|slot| slot.name).collect();
+        for one in found.bookings {
+            let here = |name: &String| name.starts_with(&format!("{facility}/"));
+            let places: Vec<_> =
+                one.places.into_iter().map(|slot| slot.name).filter(here).collect();
+            if places.is_empty() {
+                continue;
+            }
             let request = TransferBookingRequest {
                 name: one.booking.unwrap_or_default().name,
                 candidates: place_take::candidates(&places),

@@ -101,7 +101,8 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     if preview {
         context.ends(rows.len(), String::new());
     } else {
-        Notice::Stranded { clues: hours.clues, count: rows.len() }.tell(context.language);
+        let count = answer.stranded.iter().filter(|one| one.stranded).count();
+        Notice::Stranded { clues: hours.clues, count }.tell(context.language);
     }
     Ok(Exit::Done)
 }

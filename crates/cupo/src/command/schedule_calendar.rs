@@ -2,7 +2,7 @@
 
 use super::schedule_hours::{self, Care, Services};
 use super::{Context, Failure, files};
-use crate::messages::{Help, Notice};
+use crate::messages::Help;
 use clap::Subcommand;
 use client::limits::PAGE_SIZE_MAX;
 use client::records::schedules;
@@ -67,6 +67,11 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
             rest_days(context, institution, days).await
         }
         Calendar::Recompute { clues, service, institution, care, .. } => {
+            if let Some(code) = institution
+                && known(context, code).await?.is_none()
+            {
+                return Ok(Exit::NotFound);
+            }
             let facilities = match clues {
                 Some(clues) => vec![*clues],
                 None => facilities(context, institution.clone().unwrap_or_default()).await?,
@@ -77,10 +82,22 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
                 services.extend(of.names(context, None).await?);
             }
             let answers = schedule_hours::recompute(context, services, *care).await?;
-            let affected = answers.iter().flat_map(|answer| &answer.affected);
-            let rows: Vec<_> = affected.map(schedules::affected).collect();
+            let mut count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
+            let last = answers.iter().map(|answer| answer.revision).max();
+            let mut rows = Vec::new();
+            for one in answers.iter().flat_map(|answer| &answer.affected) {
+                // A side of a teleconsultation may have come back with a later service.
+                if let Some(side) = one.booking.as_ref().filter(|it| it.joint_count > 1)
+                    && !care.preview
+                    && one.same_clock_time.is_none()
+                    && !context.commitment(&side.name, last).await?.stranded
+                {
+                    count -= 1;
+                } else {
+                    rows.push(schedules::affected(one));
+                }
+            }
             context.records(&schedules::AFFECTED, &rows)?;
-            let count: u32 = answers.iter().map(|answer| answer.affected_total).sum();
             context.tell([
                 format!("Servicios: {}. Citas por avisar: {count}.", answers.len()),
                 format!("Services: {}. Appointments to be told: {count}.", answers.len()),
@@ -90,20 +107,32 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
     }
 }
 
+/// An institution; where there is none of this code, it says which there are.
+async fn known(context: &Context, code: &str) -> Result<Option<v1::Institution>, Failure> {
+    let want = Some(v1::consistency::Want::Linearizable(true));
+    let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
+    let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
+    let all =
+        asked!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
+    let codes: Vec<_> = all.iter().map(|one| client::records::code(&one.name)).collect();
+    let found = codes.iter().position(|one| *one == code);
+    if found.is_none() {
+        let codes = codes.join(", ");
+        context.tell([
+            format!("no hay una institución {code}; las que hay: {codes}"),
+            format!("there is no institution {code}; there are: {codes}"),
+        ]);
+    }
+    Ok(found.map(|at| all[at].clone()))
+}
+
 async fn rest_days(
     context: &Context,
     code: &str,
     days: Option<Vec<v1::Holiday>>,
 ) -> Result<Exit, Failure> {
-    let want = Some(v1::consistency::Want::Linearizable(true));
-    let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
-    let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
-    let all = asked!(context, read, CatalogueServiceClient::list_institutions, request)?;
-    let name = format!("institutions/{code}");
-    let Some(known) = all.institutions.into_iter().find(|one| one.name == name) else {
-        Notice::NothingFound.tell(context.language);
-        return Ok(Exit::NotFound);
-    };
+    let Some(known) = known(context, code).await? else { return Ok(Exit::NotFound) };
+    let name = known.name.clone();
     let Some(days) = days else {
         let days = known.holidays.unwrap_or_default().days;
         let rows: Vec<_> = days.iter().map(schedules::holiday).collect();
@@ -111,14 +140,15 @@ async fn rest_days(
         context.ends(rows.len(), String::new());
         return Ok(Exit::Done);
     };
+    let count = days.len();
     let ((author, request_id), policy_version) = (context.said(), None);
     let institution = Some(v1::Institution { holidays: Some(v1::Holidays { days }), ..known });
     let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
     let answer = asked!(context, ask, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --preview");
     context.tell([
-        format!("los días que ya están abiertos no cambian hasta recalcularlos: {command}"),
-        format!("days that are open already change when they are computed again: {command}"),
+        format!("días de descanso: {count}. Los días ya abiertos cambian al recalcular: {command}"),
+        format!("days of rest: {count}. Days that are open change when computed again: {command}"),
     ]);
     context.changed(&name, answer.revision)
 }

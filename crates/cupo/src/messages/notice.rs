@@ -430,11 +430,11 @@ fn watching(after: Option<u64>) -> [String; 2] {
 fn stranded(clues: Clues, count: usize) -> [String; 2] {
     [
         format!(
-            "cerrado; reservas que necesitan otro lugar: {count}. cupo booking stranded {clues} \
+            "reservas que necesitan otro lugar: {count}. cupo booking stranded {clues} \
              dice cuál, y cupo booking transfer BOOKING cambia una"
         ),
         format!(
-            "closed; bookings that need another place: {count}. cupo booking stranded {clues} says \
+            "bookings that need another place: {count}. cupo booking stranded {clues} says \
              which, and cupo booking transfer BOOKING moves one"
         ),
     ]

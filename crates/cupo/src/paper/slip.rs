@@ -17,16 +17,18 @@ pub fn pages(booking: &v1::Commitment, at: &Party) -> Vec<Drawing> {
         Some(start) => ("Comprobante de cita", "Fecha y hora", Some(start)),
         None => ("Comprobante de cama", "Le esperan hasta", booking.deadline_time),
     };
-    let status = read(&records::words::commitment_status(booking.status));
-    let closed =
-        if booking.stranded { "; la unidad cerró este horario: hay que cambiarla" } else { "" };
-    paper.title(title, &format!("Estado: {status}{closed}"));
+    let held = read(&records::schedules::modality(booking.modality));
+    let remote = format!("Teleconsulta {held}");
+    paper.title(title, if booking.modality == 0 { "Reserva confirmada" } else { &remote });
     let service = facility.services.iter().find(|one| one.name == booking.service);
     let kind = read(&records::kind(service.and_then(|one| one.kind.as_ref())));
     paper.row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
     let clocks = records::clocks(&booking.time_zone).into_language(Language::Es);
     let time = local(time.as_ref(), &booking.time_zone);
     paper.row(&[field(label, &time, 6), field("Horario", &clocks, 6)]);
+    if booking.modality() == v1::Modality::Telephone {
+        paper.text("Cómo", "No vayas a la unidad: la consulta es por teléfono.", 0);
+    }
     paper.text("Dónde", &format!("{} · {institution}", facility.display_name), 0);
     paper.text("Domicilio", &facility.address, 1);
     let clues = records::code(&facility.name);

@@ -88,8 +88,8 @@ pub(super) async fn except(
             }
             (false, None) => hours.closures.push(when),
             (true, _) if hours == known && !before.repeated => {
-                let es = "no existe; indica sus días y horas como los muestra el horario".into();
-                let en = "does not exist; give its days and hours as the schedule shows".into();
+                let es = "no existe; indica días, horas y matrícula como en el horario".into();
+                let en = "does not exist; give days, hours and practitioner as scheduled".into();
                 return Err(wrong(Problem::Unfit { es, en }).into());
             }
             (true, _) => {}
@@ -154,12 +154,12 @@ fn apart(field: &str, shifts: &[Shift], today: Day) -> Result<(), FieldError> {
         .map(|at| shifts[at].from_minute)
         .map(|minute| format!("{}:{:02}", minute / 60, minute % 60));
     let es = format!(
-        "los turnos de las {one} y las {other} se enciman el {date}; sepáralos, o da uno solo con \
-         más cupo"
+        "tiene turnos de las {one} y las {other} que se enciman el {date}; sepáralos, da uno solo \
+         con más cupo, o un servicio a cada quien"
     );
     let en = format!(
-        "the shifts from {one} and from {other} overlap on {date}; part them, or give one with \
-         more capacity"
+        "has shifts from {one} and from {other} that overlap on {date}; part them, give one with \
+         more capacity, or a service to each practitioner"
     );
     Err(FieldError::new(field, Problem::Unfit { es, en }))
 }

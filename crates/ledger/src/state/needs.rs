@@ -59,22 +59,26 @@ impl Step<'_> {
             self.state.people.update(person, |known| known.put_death(Some(now)));
             self.happened(None, Happening::PersonDied { person, mistake: None });
         }
+        // A visit whose hour has come may have taken place.
+        let ahead = self.state.owned_by(person).filter_map(|id| {
+            let known = self.state.commitments.get(id.0)?;
+            let start = self.slot_start(known.place);
+            start.is_none_or(|start| start > self.moment).then_some((start, id, known.place))
+        });
+        let mut ahead: Vec<_> = ahead.collect();
         let kept = self.state.kept_for(person, self.moment).into_iter();
         let holds = kept.filter_map(|(_, hold)| hold).collect();
         self.nothing_sought(person, CloseReason::Died, |_, _, _| true, holds);
         if self.state.level < FeatureLevel::MOVING {
             return;
         }
-        // A visit whose hour has come may have taken place.
-        let ahead = self.state.owned_by(person).filter_map(|id| {
-            let known = self.state.commitments.get(id.0)?;
-            let is_ahead = self.slot_start(known.place).is_none_or(|start| start > self.moment);
-            (known.status == Status::Booked && is_ahead).then_some((id, known.place))
-        });
-        let mut ahead: Vec<_> = ahead.collect();
         ahead.sort_unstable();
-        ahead.iter().for_each(|(id, _)| self.end(*id, Ending::Cancelled));
-        ahead.iter().for_each(|(_, place)| self.pass_on(*place));
+        for (_, id, _) in &ahead {
+            if self.state.known(*id).is_ok_and(|known| known.status == Status::Booked) {
+                self.end(*id, Ending::Cancelled);
+            }
+        }
+        ahead.iter().for_each(|(.., place)| self.pass_on(*place));
     }
 
     /// Closes those of a person's open referrals that are `over`, and gives these holds back with

@@ -47,7 +47,7 @@ impl State {
     ///
     /// Refusals, in order: [`Refusal::GrantedTogether`] for anything but a booked teleconsultation,
     /// [`Refusal::WrongKind`] for a bed or a slot that would change who is the specialist,
-    /// what is against the slot itself, [`Refusal::Taken`] where another side cannot follow.
+    /// what is against the slot itself, [`Refusal::SideCannotFollow`].
     pub fn followed(
         &self,
         booker: Booker,
@@ -77,7 +77,8 @@ impl State {
             };
             let then = self.slots_beside(side.place, Moment::from_micros(start));
             let kept = (from == until).then_some(side.place);
-            places.push((one, kept.into_iter().chain(then).find(has_room).ok_or(Refusal::Taken)?));
+            let found = kept.into_iter().chain(then).find(has_room);
+            places.push((one, found.ok_or(Refusal::SideCannotFollow)?));
         }
         places.sort_unstable();
         Ok(places)

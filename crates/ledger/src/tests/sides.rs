@@ -27,7 +27,7 @@ fn all_sides_move_or_none() {
         1 d1 book 1-0 + 0-0 person=1 => granted 0 at 0,0
         1 d1 modality 0 Telephone => ok
         1 d2 book 0-1 => granted 2 at 0
-        2 d1 transfer 0 1-1 => Taken
+        2 d1 transfer 0 1-1 => SideCannotFollow
         2 d1 transfer 0 0-2 => WrongKind
         2 d1 transfer 1 OCIMB000011/icu => WrongKind
         2 d1 transfer 0 1-1|1-2 => granted 3 at 1,1

@@ -30,14 +30,20 @@ catalogue! {
 /// For how long a code from a screen is good: a picture of it is easily passed on.
 const GOOD_DAYS: u32 = 7;
 
-/// What the register has of the visitor.
+/// What the register has of the visitor; nothing for an account that is not verified.
 pub async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
+    if !visit.caller.verified && visit.acting.is_none() {
+        return Ok(v1::Person::default());
+    }
     let person = numbered(&visit.caller.person);
     Ok(ask!(visit, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }
 
 /// Their code, or why there is none.
 fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Text> {
+    if !visit.caller.verified {
+        return Err(Text::Unverified);
+    }
     let issued = card::today(visit);
     let good = || {
         let held = person.credential.as_ref()?;
@@ -51,9 +57,6 @@ fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Te
     };
     let credential = good().ok_or(Text::None)?;
     let signer = visit.site.settings.signer.as_ref().ok_or(Text::NoCode)?;
-    if !visit.caller.verified {
-        return Err(Text::Unverified);
-    }
     signer.issue(credential).map_err(|_| Text::NoCode)
 }
 

@@ -48,10 +48,7 @@ pub async fn near(visit: &Visit<'_>) -> Answer {
     };
     let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());
     let state = state.ok_or(Failure::NoPage)?;
-    let own = match visit.caller.verified || visit.acting.is_some() {
-        true => credential::person(visit).await?.institution_codes,
-        false => Vec::new(),
-    };
+    let own = credential::person(visit).await?.institution_codes;
     let mut all = list!(
         visit,
         Catalogue

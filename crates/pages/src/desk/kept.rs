@@ -61,14 +61,14 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         }
         (remote)
         (remote::fall_backs(visit, &booking))
-        // The next card may be scanned at once.
-        @if status != Status::Held { div.screen {
-            (forms::form(HOME, Fields::default(), super::card_line(visit, None).shown(false)))
-        } }
         p.screen { @if !referral.is_empty() {
             a href=(with("id", referral).to("referral")) { (visit.say(Text::Referral)) }
         } @else if let Some(case) = case {
             a href=(case.0.only(&["case", "need"]).to("case")) { (visit.say(Text::Search)) }
+        } }
+        // The next card may be scanned at once.
+        @if status != Status::Held { div.screen {
+            (forms::form(HOME, Fields::default(), super::card_line(visit, None).shown(false)))
         } }
     };
     let stream = with("of", "booking").with("id", booking.it.id).to("live");

@@ -150,15 +150,18 @@ fn offer(
             (visit.triage(one.urgency)) " " strong {
                 (visit.fill(Text::Referral, &[&id])) " · " (visit.need(one.need.as_ref()))
             }
-            br; (visit.fill(Text::Ward, &[&visit.kind(places::kind_at(here, &offer.service))]))
+            @let ward = visit.kind(places::kind_at(here, &offer.service));
+            @if ward != visit.need(one.need.as_ref()) { br; (visit.fill(Text::Ward, &[&ward])) }
             br; (visit.since(visit.say(Text::Since), one.request_time)) " · "
             strong {
                 (visit.fill(Text::Until, &[&when::hour(offer.deadline_time, &offer.time_zone)]))
             }
             (sender(visit, directory.of(&one.origin)))
         }
-        a.button href=(named.to("refuse")) { (visit.say(Text::Refuse)) }
-        (forms::main_button("offer", named, visit.say(Text::Accept)))
+        div.actions {
+            a.button href=(named.to("refuse")) { (visit.say(Text::Refuse)) }
+            (forms::main_button("offer", named, visit.say(Text::Accept)))
+        }
     }
 }
 

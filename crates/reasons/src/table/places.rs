@@ -49,8 +49,8 @@ rows! {
         "indica dos distintos" | "name two different ones";
 
     40 WRONG_KIND: InvalidArgument, Usage,
-        "el servicio no es de ese tipo: las camas se reportan y las consultas tienen agenda"
-            | "the service is of another kind: beds are reported, and consultations have agendas",
+        "el servicio es de otro tipo: cama, consulta o teleconsulta"
+            | "the service is of another kind: bed, consultation or teleconsultation",
         "elige un servicio del tipo que corresponde" | "choose a service of the right kind";
     41 OTHER_INCARNATION: FailedPrecondition, Conflict,
         "el reporte es para otra encarnación del clúster; la vigente es la {incarnation}"
@@ -262,4 +262,10 @@ rows! {
         "eso no consta de la reserva, o ya se corrigió"
             | "that is not recorded of the booking, or was corrected already",
         "consulta cómo está" | "look at how it stands", "cupo booking get BOOKING";
+    103 SIDE_CANNOT_FOLLOW: Aborted, NoCapacity,
+        "a esa hora no tiene lugar el especialista, el consultorio o el equipo de la teleconsulta"
+            | "the teleconsultation's specialist, room or station has no free slot at that time",
+        "elige una hora que tengan todos; sin indicar lugar se toma la siguiente"
+            | "choose a time that all of them have; without a place the next one is taken",
+        "cupo booking connect BOOKING, cupo booking transfer BOOKING";
 }

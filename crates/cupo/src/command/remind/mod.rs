@@ -9,7 +9,7 @@ mod outbox;
 mod text;
 mod timing;
 
-use super::{Common, Context, Failure, booking_history};
+use super::{Common, Context, Failure, booking_get, booking_history};
 use crate::limits::{REMINDER_HOURS_MAX, REMINDERS_UNSAVED_MAX};
 use crate::messages::Help;
 use access::Undelivered;
@@ -27,7 +27,7 @@ use timing::Quiet;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
-use wire::v1::{Consistency, ErrorReason, GetBookingRequest, Modality, TailEventsRequest};
+use wire::v1::{Consistency, ErrorReason, GetBookingRequest, TailEventsRequest};
 use written::values;
 
 /// Whom to remind, when, and by which way.
@@ -187,9 +187,8 @@ async fn reminder(
         Err(error) => return Err(error.into()),
     };
     let remote = remote.unwrap_or_default();
-    // The specialist's side comes first, and the patient sits at the next.
-    let own = remote.sides.get(1).filter(|_| booking.modality() == Modality::Video);
-    let place = own.or(remote.sides.first()).map_or(&booking.place, |side| &side.name);
+    let side = booking_get::patients_side(&booking, &remote);
+    let place = side.map_or(&booking.place, |side| &side.name);
     let Some(Ok(clues)) = place.split('/').nth(1).map(Clues::parse) else {
         outbox.looked(id);
         return Ok(None);
@@ -199,8 +198,7 @@ async fn reminder(
     if wanted.quiet.covers(timing::zone(&at.time_zone), records::now()) {
         return Ok(None);
     }
-    let numbers = remote.bookings.iter().filter_map(|name| records::code(name).parse().ok());
-    let (number, cost) = (numbers.min().unwrap_or(id), wanted.cost);
+    let (number, cost) = (booking_get::first_number(&remote).unwrap_or(id), wanted.cost);
     let found = Visit { booking: &booking, number, at: &at, known: &known }.reminder(hours, cost);
     if found.is_none() && hours == outbox::NEWS {
         outbox.looked(id);

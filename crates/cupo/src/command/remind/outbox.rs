@@ -59,6 +59,10 @@ pub struct Appointment {
     pub known: String,
     /// The same of the appointment that somebody else moved here, until the patient is told.
     pub moved_from: Option<String>,
+    /// The facility that it was moved away from, until the patient is told; empty if unknown.
+    pub left: Option<String>,
+    /// Whether it is over, and only kept until the patient is told.
+    ended: bool,
     /// Whether the patient was told that it has to be moved.
     pub closed: bool,
 }
@@ -175,7 +179,7 @@ impl Outbox {
             (Some(known), Status::Cancelled | Status::Transferred | Status::Withdrawn)
                 if is_news && (known.booked || known.news) =>
             {
-                (known.booked, known.news) = (false, true);
+                (known.booked, known.news, known.ended) = (false, true, true);
             }
             (
                 _,
@@ -193,9 +197,8 @@ impl Outbox {
             (None, _) if change.kind() == Kind::Granted && !change.person.is_empty() => {
                 let from = client::records::code(&change.transferred_from).parse().ok();
                 let from = from.and_then(|from| all.remove(&from));
-                let moved_from = from.map(|from| from.moved_from.unwrap_or(from.known));
                 let moved = is_news && !change.transferred_from.is_empty();
-                self.add(change, event, moved.then(|| moved_from.unwrap_or_default()), now);
+                self.add(change, event, moved.then(|| from.unwrap_or_default()), now);
             }
             (None, _) => {}
         }
@@ -205,7 +208,7 @@ impl Outbox {
         &mut self,
         change: &CommitmentChange,
         event: &Event,
-        moved_from: Option<String>,
+        from: Option<Appointment>,
         now: Moment,
     ) {
         let start = change.slot_start_time.and_then(|time| u64::try_from(time.seconds).ok());
@@ -223,9 +226,10 @@ impl Outbox {
             zone: event.time_zone.clone(),
             booked: change.status() == Status::Booked,
             slot,
-            news: moved_from.is_some(),
+            news: from.is_some(),
             facility: event.facility.clone(),
-            moved_from,
+            moved_from: from.clone().map(|from| from.moved_from.unwrap_or(from.known)),
+            left: from.map(|from| from.left.unwrap_or(from.facility)),
             ..Appointment::default()
         };
         new.known = new.local_start();
@@ -236,6 +240,7 @@ impl Outbox {
     pub fn known(&mut self, booking: u64, at: &Facility) -> Appointment {
         let Some(one) = self.kept.appointments.get_mut(&booking) else { return Default::default() };
         let is_other = one.facility != at.name;
+        one.left.take_if(|left| *left == at.name || *left == one.facility);
         (one.facility, one.zone) = (at.name.clone(), at.time_zone.clone());
         if is_other {
             one.known = one.local_start();
@@ -263,7 +268,11 @@ impl Outbox {
 
     /// Notes that a channel has a reminder, which said whether the hour is closed.
     pub fn sent(&mut self, booking: u64, hours: u16, closed: bool) {
+        if self.kept.appointments.get(&booking).is_some_and(|one| one.ended) {
+            self.kept.appointments.remove(&booking);
+        }
         self.kept.appointments.entry(booking).and_modify(|one| {
+            one.left = None;
             (one.known, one.moved_from, one.closed) = (one.local_start(), None, closed);
             match hours {
                 NEWS => one.news = false,
@@ -394,6 +403,7 @@ mod tests {
         let from = outbox.kept.appointments[&4].moved_from.as_deref();
         assert_eq!(from, Some("2027-01-15T03:00:00-05:00"));
         [2, 4].into_iter().for_each(|id| outbox.looked(id));
+        assert!(!outbox.kept.appointments.contains_key(&2), "that it was cancelled is told once");
         let put = wire::v1::AgendaChange { kind: Slots::SchedulePut.into(), ..Default::default() };
         outbox
             .take(&told("America/Merida", vec![Happening::Agenda(put)]), before(99))

@@ -27,6 +27,10 @@ catalogue! {
             | "Your appointment on {when} stands after all. If you cannot go, {call}.";
         Moved: "Tu cita cambió: ahora es el {when}. Si no puedes ir, {call}."
             | "Your appointment has changed: it is now on {when}. If you cannot go, {call}.";
+        Elsewhere: "Tu cita pasó a otra unidad: ahora es el {when}. Antes de ir, {call}."
+            | "Your appointment is now at another facility, on {when}. Before you go, {call}.";
+        Lapsed: "El lugar que te apartamos para el {when} se cerró. Para pedir otro, {call}."
+            | "The place that was kept for you on {when} is closed. To get another, {call}.";
         Gone: "Tu cita del {was} se cambió. Antes de ir, {call}."
             | "Your appointment on {was} was moved. Before you go, {call}.";
         Cancelled: "Tu cita del {was} se canceló. Para pedir otra, {call}."
@@ -74,6 +78,7 @@ impl Visit<'_> {
         let (text, kind) = match booking.status() {
             Status::Booked if booking.stranded && known.closed && hours == NEWS => return None,
             Status::Booked if booking.stranded => (Text::Closed, "closed"),
+            Status::Booked if known.left.is_some() => (Text::Elsewhere, "moved"),
             Status::Booked if known.moved_from.is_some() || is_other => (Text::Moved, "moved"),
             Status::Booked if known.closed => (Text::Stands, "stands"),
             Status::Booked if hours == NEWS => return None,
@@ -81,6 +86,7 @@ impl Visit<'_> {
             Status::Booked => (Text::Confirm, "reminder"),
             _ if hours != NEWS => return None,
             Status::Held if !booking.stranded => (Text::Offer, "offer"),
+            Status::Held if !known.closed => (Text::Lapsed, "closed"),
             Status::Transferred => (Text::Gone, "gone"),
             Status::Cancelled | Status::Withdrawn => (Text::Cancelled, "cancelled"),
             _ => return None,
@@ -202,6 +208,11 @@ mod tests {
         check(
             |it, known| (it.stranded, known.known) = (true, "2027-01-15T19:30:00-07:00".into()),
             "31-0-closed: Tu cita del 15/01/2027 a las 19:30 (",
+        );
+        check(|_, known| known.left = Some(String::new()), "31-moved: Tu cita pasó a otra unidad");
+        check(
+            |it, _| (it.status, it.stranded) = (Status::Held.into(), true),
+            "31-closed: El lugar que te apartamos",
         );
         assert_eq!(told(NEWS, |_, _| {}), None);
     }
