@@ -2,9 +2,11 @@
 //! whatever the language of who prints it, and names nobody.
 
 use super::page::Paper;
-use super::transfer::{Party, field, local, read};
+use super::transfer::{Party, field, read};
+use calendar::Zone;
 use client::records;
 use identity::Drawing;
+use prost_types::Timestamp;
 use terminal::language::Language;
 use wire::v1;
 
@@ -24,7 +26,7 @@ pub fn pages(booking: &v1::Commitment, at: &Party) -> Vec<Drawing> {
     let kind = read(&records::kind(service.and_then(|one| one.kind.as_ref())));
     paper.row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
     let clocks = records::clocks(&booking.time_zone).into_language(Language::Es);
-    let time = local(time.as_ref(), &booking.time_zone);
+    let time = time.and_then(|time| when(&time, &booking.time_zone)).unwrap_or_default();
     paper.row(&[field(label, &time, 6), field("Horario", &clocks, 6)]);
     if booking.modality() == v1::Modality::Telephone {
         paper.text("Cómo", "No vayas a la unidad: la consulta es por teléfono.", 0);
@@ -36,4 +38,24 @@ pub fn pages(booking: &v1::Commitment, at: &Party) -> Vec<Drawing> {
     paper.text("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
     paper.text("Si no puedes ir", "Cancela con tu folio: alguien usará tu lugar.", 0);
     paper.finish(&format!("Folio {folio}"))
+}
+
+/// A time as people in Mexico write it.
+fn when(time: &Timestamp, zone: &str) -> Option<String> {
+    let there = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
+    let (date, hour) = (there.date.to_string(), there.time.to_string());
+    let day: Vec<_> = date.rsplit('-').collect();
+    Some(format!("{} a las {}", day.join("/"), hour.get(..5)?))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_hour_is_that_of_the_place() {
+        let time = "2027-01-16T02:30:00Z".parse().expect("a time");
+        assert_eq!(
+            super::when(&time, "America/Tijuana").expect("a zone"),
+            "15/01/2027 a las 18:30"
+        );
+    }
 }

@@ -72,7 +72,7 @@ pub(super) fn read(cell: &Cell) -> String {
 }
 
 /// A time as the clocks of a place show it, with its zone.
-pub(super) fn local(time: Option<&Timestamp>, zone: &str) -> String {
+fn local(time: Option<&Timestamp>, zone: &str) -> String {
     read(&records::time(time, zone))
 }
 

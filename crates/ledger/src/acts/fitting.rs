@@ -180,7 +180,8 @@ impl Fitting {
         let any_closed = self.wanted.iter().any(|wanted| wanted.closed);
         for &shape in &self.new {
             let agenda = PublishAgenda { service: self.service, shape }.write(step, self.facility);
-            let is_closed = |slot| any_closed && self.find(slot).is_some_and(|at| self.wanted[at].closed);
+            let is_closed =
+                |slot| any_closed && self.find(slot).is_some_and(|at| self.wanted[at].closed);
             let closed = (0..).zip(shape.openings()).filter(|(_, slot)| is_closed(*slot));
             step.block(agenda, &closed.map(|(index, _)| index).collect::<Vec<_>>(), true);
         }
