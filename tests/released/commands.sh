@@ -5,7 +5,7 @@
 set -euo pipefail
 program=$(realpath "$1") proto=$(dirname "$0")/../../proto/cupo/v1
 export CUPO_LANG=en
-samples=(text 7 10s OC IMS OCIMB000123 general 17.06,-96.72 2026-01-01T00:00:00Z 2026-01-01 2026
+samples=(text OC 7 10s IMS OCIMB000123 general 17.06,-96.72 2026-01-01T00:00:00Z 2026-01-01 2026
   01890a5d-ac96-774b-bcce-b302099a8057 desk:7 1=127.0.0.1:7401 127.0.0.1:7401 MX holds/17 bookings/17
   facilities/OCIMB000123/services/general newborn:OCIMB000123:W-1 30 8:00 mon "$(printf '%064d' 7)")
 mapfile -t specialties < <(sed -n 's/^ *SPECIALTY_\([A-Z_]*\) = .*/\1/p' "$proto"/*.proto |
@@ -35,7 +35,7 @@ values() { # command..., then the argument's beginning: --flag= or nothing
 
 walk() {
   local help flag takes value line inner
-  local -a lines=()
+  local -a lines=() given=() before=()
   help=$("$program" "$@" --help)
   # What every command takes is written once, of the program itself.
   [ $# = 0 ] || help=$(sed '/^Options of every command:/,/^$/d' <<<"$help")
@@ -49,11 +49,14 @@ walk() {
       lines[0]="${lines[0]:-} $flag"
       continue
     fi
-    [ "${flag#-}" != "$flag" ] && flag+== || flag=
+    # An argument without a flag stands behind those before it.
+    if [ "$flag" = argument ]; then flag='' before=("${given[@]}"); else flag+='=' before=(); fi
     while read -r value; do
+      if [ -z "$flag" ] && [ "$line" = 0 ]; then given+=("$value"); fi
+      if [ -z "$flag" ]; then lines[line]=${lines[line]:-${before[*]:+ ${before[*]}}}; fi
       lines[line]="${lines[line]:-} $flag$value"
       line=$((line + 1))
-    done < <(values "$@" "$flag")
+    done < <(values "$@" "${before[@]}" "$flag")
   done < <(sed -nE '
     s/^ +(-[a-zA-Z]), (--[a-z-]+)( <.*>)?.*/\1 \3\n\2 \3/p
     s/^ +(--[a-z-]+)( <.*>)?.*/\1 \2/p
