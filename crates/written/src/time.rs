@@ -209,7 +209,7 @@ fn zone_near(near: Near) -> Zone {
     let away = |north_e2: i32, west_e2: i32| {
         let north = near.latitude - f64::from(north_e2) / 100.0;
         let east = (near.longitude + f64::from(west_e2) / 100.0) * near.latitude.to_radians().cos();
-        north.hypot(east)
+        (north.powi(2) + east.powi(2)).sqrt()
     };
     let nearest = towns.min_by(|(_, one), (_, other)| {
         away(one.north_e2, one.west_e2).total_cmp(&away(other.north_e2, other.west_e2))

@@ -36,7 +36,7 @@ catalogue! {
 /// Orders positions by their distance from one; good enough within a state.
 fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
     let east = (longitude - from.longitude) * from.latitude.to_radians().cos();
-    ((latitude - from.latitude).hypot(east) * 1e4) as u64
+    (((latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
 }
 
 /// The nearest facilities of their own institution that have the service, with room or without.
