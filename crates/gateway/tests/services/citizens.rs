@@ -22,11 +22,13 @@ fn llave_mx(curp: &str, level: &str) -> String {
         format!(r#"{{"accessToken":"a","idUsuario":1,"curp":"{curp}","level":"{level}"}}"#);
     std::thread::spawn(move || {
         while let Ok((mut stream, _)) = listener.accept() {
-            // Both questions are shorter than one packet.
             let mut asked = [0; 4_096];
             let _ = stream.read(&mut asked);
             let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n", person.len());
             let _ = write!(stream, "{head}connection: close\r\n\r\n{person}");
+            // Closing with a part of the question unread would reset the connection.
+            let _ = stream.shutdown(std::net::Shutdown::Write);
+            let _ = std::io::copy(&mut stream, &mut std::io::sink());
         }
     });
     format!(
