@@ -157,5 +157,9 @@ async fn an_offer_and_a_closed_hour_are_mailed_at_once() {
     let service = format!("facilities/{clues}/services/general-practice");
     typed(format!("booking wait {service} --person {luis}")).await.done();
     mailed(luis, "Confírmalo antes de las").await;
+    let moved = typed(format!("booking stranded {clues} --move")).await.json();
+    assert_eq!(moved[0]["transferred_from"], folio);
+    assert!(moved[0]["place"].as_str().is_some_and(|place| place.contains(clues)), "{moved}");
+    mailed(ana, "Tu cita cambió").await;
     assert_eq!(typed(remind.clone()).await.json()["sent"], 0);
 }

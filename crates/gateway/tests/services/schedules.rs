@@ -181,14 +181,14 @@ async fn an_institutions_holiday_and_a_practitioners_absence_take_their_slots() 
         let start = wire::time::moment("", &open[nth].start_time.expect("it begins"));
         Zone::CAPITAL.local(start.expect("a moment")).date.to_string()
     };
-    for (practitioner, removed) in [(8, 0), (7, 2)] {
+    for (practitioner, removed) in [(8, Err("INVALID_ARGUMENT".to_owned())), (7, Ok(2))] {
         let exception =
             Some(v1::ScheduleException { first_date: day(0), practitioner, ..Default::default() });
         let (service, request_id) = (ROOM.to_owned(), request_id());
         let asked =
             v1::ExceptScheduleRequest { service, exception, request_id, ..Default::default() };
         let told = world.capacity().await.except_schedule(asked).await;
-        assert_eq!(told.map_or(0, |told| told.into_inner().removed), removed);
+        assert_eq!(told.map(|told| told.into_inner().removed).map_err(|no| reason(&no)), removed);
     }
     let (display_name, source) = ("Aniversario".to_owned(), "Circular 1".to_owned());
     let days = vec![v1::Holiday { date: day(2), display_name, source }];
