@@ -13,8 +13,9 @@
 //! Must not use: sockets, threads (except for parallel drills), real time, the system's random
 //! numbers, hash order.
 
+pub mod capacity;
 pub mod cluster;
-pub mod drill;
+pub mod commands;
 pub mod generate;
 pub mod model;
-pub mod tier_one;
+pub mod model_test;

@@ -2,8 +2,6 @@
 //!
 //! Start at [`command`]: one file for each command.
 
-mod command;
-
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 use tracing_subscriber::EnvFilter;
@@ -18,25 +16,25 @@ struct Arguments {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Compare the ledger with an independent, simple model
-    Model(command::model::Arguments),
+    Model(simulations::commands::model::Arguments),
     /// Show that every error planted in the model is found, and in which seed
-    Mistakes(command::mistakes::Arguments),
+    Mistakes(simulations::commands::mistakes::Arguments),
     /// Run whole clusters through crashes, partitions, damaged disks and wrong clocks
-    Run(command::run::Arguments),
+    Run(simulations::commands::run::Arguments),
     /// Repeat one seed of `run`, with its trace if asked for
-    Replay(command::replay::Arguments),
+    Replay(simulations::commands::replay::Arguments),
     /// Measure how long no booking is possible after a leader loses its power
-    Failover(command::failover::Arguments),
+    Failover(simulations::commands::failover::Arguments),
     /// Run the same seeds twice: both traces must be equal, bit for bit
-    Meta(command::meta::Arguments),
+    Meta(simulations::commands::meta::Arguments),
     /// Plant every known bug, one after another: each must be caught
-    Mutants(command::mutants::Arguments),
+    Mutants(simulations::commands::mutants::Arguments),
     /// Simulate days of patients, with and without exchange between institutions
-    Drill(command::drill::Arguments),
+    Drill(simulations::commands::drill::Arguments),
     /// Replay the hospital occupancy of 2020 and 2021, with and without exchange
-    Occupancy(command::occupancy::Arguments),
+    Occupancy(simulations::commands::occupancy::Arguments),
     /// Look for the bug that was planted in this copy of the program
-    Hunt(command::hunt::Arguments),
+    Hunt(simulations::commands::hunt::Arguments),
 }
 
 fn main() -> ExitCode {
@@ -44,15 +42,15 @@ fn main() -> ExitCode {
     let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("off"));
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     match Arguments::parse().command {
-        Command::Model(arguments) => command::model::run(&arguments),
-        Command::Mistakes(arguments) => command::mistakes::run(&arguments),
-        Command::Run(arguments) => command::run::run(&arguments),
-        Command::Replay(arguments) => command::replay::run(&arguments),
-        Command::Failover(arguments) => command::failover::run(&arguments),
-        Command::Meta(arguments) => command::meta::run(&arguments),
-        Command::Mutants(arguments) => command::mutants::run(&arguments),
-        Command::Drill(arguments) => command::drill::run(&arguments),
-        Command::Occupancy(arguments) => command::occupancy::run(&arguments),
-        Command::Hunt(arguments) => command::hunt::run(&arguments),
+        Command::Model(arguments) => simulations::commands::model::run(&arguments),
+        Command::Mistakes(arguments) => simulations::commands::mistakes::run(&arguments),
+        Command::Run(arguments) => simulations::commands::run::run(&arguments),
+        Command::Replay(arguments) => simulations::commands::replay::run(&arguments),
+        Command::Failover(arguments) => simulations::commands::failover::run(&arguments),
+        Command::Meta(arguments) => simulations::commands::meta::run(&arguments),
+        Command::Mutants(arguments) => simulations::commands::mutants::run(&arguments),
+        Command::Drill(arguments) => simulations::commands::drill::run(&arguments),
+        Command::Occupancy(arguments) => simulations::commands::occupancy::run(&arguments),
+        Command::Hunt(arguments) => simulations::commands::hunt::run(&arguments),
     }
 }

@@ -1,6 +1,6 @@
 //! What a certificate or a token proves of who calls.
 
-use ledger::words::{Author, Clues, InstitutionCode, PersonId};
+use ledger::model::{Author, Clues, InstitutionCode, PersonId};
 use sha2::{Digest, Sha256};
 
 /// Somebody who proved who they are.

@@ -2,60 +2,36 @@
 //!
 //! Enter at [`Caller`], which is all that the rest of cupo knows of a login.
 
-mod authority;
 mod caller;
-mod callers;
-mod certified;
-mod citizens;
-mod claims;
-mod connecting;
-mod cryptography;
-mod files;
-mod issuer;
-mod issuer_check;
-mod keyring;
-mod keys;
+mod http_client;
 pub mod limits;
-mod llave_mx;
-mod logins;
 mod mail;
-mod pkce;
-mod possession;
-mod presented;
-mod public_certificate;
-mod remembered;
+mod oidc;
 mod secret;
-mod shown;
-mod sign_in;
-mod stream;
 pub mod supervision;
 #[cfg(test)]
 mod testing;
 mod tls;
-mod trust;
-mod web;
+mod tokens;
 mod webhook;
 
-pub use authority::{Authority, Issued};
 pub use caller::{Caller, principal};
-pub use certified::{Certificate, Certified};
-pub use citizens::Citizens;
-pub use connecting::{Acceptor, Outgoing, connector};
-pub use files::{FileError, Problem, TlsFiles, secret_text};
-pub use issuer::{Issuer, IssuerError, Login};
-pub use llave_mx::{Account, NotSignedIn};
-pub use logins::{Logins, Unproven};
 pub use mail::Mail;
-pub use pkce::Pkce;
-pub use possession::{Binding, Target};
-pub use presented::Void;
-pub use public_certificate::PublicCertificate;
+pub use oidc::llave_mx::{Account, NotSignedIn};
+pub use oidc::pkce::Pkce;
+pub use oidc::sign_in::{Invitation, Provider, SignInError, Tokens};
 pub use secret::Secret;
-pub use shown::{Said, binding};
-pub use sign_in::{Invitation, Provider, SignInError, Tokens};
-pub use stream::{Stream, Unsecured};
 pub use tls::Tls;
+pub use tls::authority::{Authority, Issued};
+pub use tls::certified::{Certificate, Certified};
+pub use tls::connecting::{Acceptor, Outgoing, connector};
+pub use tls::files::{FileError, Problem, TlsFiles, secret_text};
+pub use tls::presented::Void;
+pub use tls::public_certificate::PublicCertificate;
+pub use tls::stream::{Stream, Unsecured};
+pub use tokens::citizens::Citizens;
+pub use tokens::issuer::{Issuer, IssuerError, Login};
+pub use tokens::logins::{Logins, Unproven};
+pub use tokens::possession::{Binding, Target};
+pub use tokens::shown::{Said, binding};
 pub use webhook::{Undelivered, Webhook};
-
-#[cfg(test)]
-mod tls_test;

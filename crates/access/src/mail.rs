@@ -1,7 +1,7 @@
 //! Sends short texts through an SMTP server, over TLS unless the server is on this machine.
 
 use crate::limits::{MAIL_PATIENCE, MAIL_REPLY_CHARS_MAX};
-use crate::{Secret, Undelivered, web};
+use crate::{Secret, Undelivered, http_client};
 use http::Uri;
 use lettre::message::SinglePart;
 use lettre::message::header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue};
@@ -55,7 +55,7 @@ impl Mail {
             "the secret for mail is one line USER:PASSWORD",
         ];
         let login = login.map(|login| parse(login).ok_or(wrong)).transpose()?;
-        if security == Security::StartTls && login.is_none() && web::is_here(address) {
+        if security == Security::StartTls && login.is_none() && http_client::is_here(address) {
             security = Security::Plain;
         }
         let from = from.parse().map_err(|_| {

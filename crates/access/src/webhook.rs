@@ -1,7 +1,7 @@
 //! Messages to somebody else's server, signed as Standard Webhooks are, so that it knows who calls.
 
+use crate::http_client::Web;
 use crate::limits::{WEBHOOK_SECRET_BYTES, WEBHOOK_TIMEOUT};
-use crate::web::Web;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use jsonwebtoken::get_current_timestamp;

@@ -10,7 +10,7 @@ use crate::arguments::BenchAppointments;
 use demo::people::DESK;
 use demo::{Connections, DemoError};
 use futures::{StreamExt, future, stream};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use nation::Nation;
 use serde_json::json;
 use std::time::{Duration, Instant};

@@ -14,7 +14,7 @@ use super::unary::{self, Calls};
 use crate::arguments::{Bench, BenchBulk, BenchFailover, BenchScale, BenchUnary};
 use demo::founding::{Founded, found_cluster, found_nation, session, status};
 use demo::{Connections, DemoError, Layout, Logins, Servers};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use nation::Nation;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -51,7 +51,7 @@ impl Pool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::words::{AgendaShape, Moment};
+    use ledger::model::{AgendaShape, Moment};
     use std::collections::BTreeMap;
 
     #[test]

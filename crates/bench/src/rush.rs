@@ -11,7 +11,7 @@ use super::unary::book;
 use crate::arguments::BenchAppointments;
 use demo::{Connections, DemoError};
 use futures::stream::{FuturesUnordered, StreamExt};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use nation::Chance;
 use serde_json::json;
 use std::cell::RefCell;

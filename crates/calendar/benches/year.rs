@@ -6,8 +6,8 @@
 
 use calendar::Zone;
 use calendar::schedule::{lay_out, roll, sessions};
-use ledger::acts::*;
-use ledger::words::*;
+use ledger::model::*;
+use ledger::operations::*;
 use ledger::{Act, Command, Ledger, Outcome};
 use std::sync::Arc;
 use std::time::{Duration, Instant};

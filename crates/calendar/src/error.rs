@@ -2,7 +2,7 @@
 
 use crate::limits::{PATTERN_DAYS_MAX, SLOT_SECONDS_MAX, YEAR_MAX, YEAR_MIN};
 use ledger::limits::SLOT_CAPACITY_MAX;
-use ledger::words::Moment;
+use ledger::model::Moment;
 
 /// No such zone in the database this program was built with.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

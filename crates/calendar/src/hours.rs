@@ -3,7 +3,7 @@
 use crate::limits::PATTERN_DAYS_MAX;
 use crate::local::{LocalDate, LocalTime, Weekdays};
 use crate::zone::Zone;
-use ledger::words::Moment;
+use ledger::model::Moment;
 
 /// Minutes of a day.
 pub const DAY_MINUTES: u16 = 24 * 60;

@@ -1,7 +1,7 @@
 //! The shifts that are laid out together: slots overlap only across lanes.
 
-use crate::schedule::end;
-use ledger::words::{Schedule, Shift};
+use crate::DAY_MINUTES;
+use ledger::model::{Schedule, Shift};
 use std::collections::BTreeSet;
 
 /// A subset of a schedule's shifts.
@@ -38,4 +38,9 @@ impl Lane {
         spans.sort_unstable();
         spans.is_sorted_by(|one, next| one.1 <= next.0)
     }
+}
+
+/// When hours end, in minutes from the midnight before they begin.
+pub(crate) const fn end(from_minute: u16, until_minute: u16) -> u16 {
+    if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
 }

@@ -23,13 +23,7 @@ pub mod schedule;
 mod zone;
 
 #[cfg(test)]
-mod oracle_test;
-#[cfg(test)]
-mod pattern_test;
-#[cfg(test)]
-mod schedule_test;
-#[cfg(test)]
-mod zone_test;
+mod tests;
 
 pub use error::{DateError, LocalTimeError, PatternError, UnknownZone};
 pub use holidays::{Holiday, holiday};

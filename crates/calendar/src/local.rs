@@ -3,7 +3,7 @@
 use crate::error::DateError;
 use crate::limits::{DAY_SECONDS, YEAR_MAX, YEAR_MIN};
 use chrono::{Datelike, Days, NaiveDate, NaiveDateTime, NaiveTime, Timelike};
-use ledger::words::Day;
+use ledger::model::Day;
 use std::fmt;
 
 /// The day from which the ledger counts.

@@ -76,7 +76,7 @@ const fn zone_of_state(state: u16) -> Option<Tz> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::words::Moment;
+    use ledger::model::Moment;
 
     #[test]
     fn municipalities_are_in_their_zones() {

@@ -4,7 +4,7 @@ use crate::error::DateError;
 use crate::limits::YEAR_MAX;
 use crate::zone::{Zone, utc};
 use chrono::{DateTime, Datelike};
-use ledger::words::Moment;
+use ledger::model::Moment;
 
 /// The moment in this text. Any offset is understood; digits beyond microseconds are cut off.
 ///

@@ -22,6 +22,4 @@ pub use reason::{passes, reason_of, settles};
 pub use session::{Asked, Session};
 
 #[cfg(test)]
-mod client_test;
-#[cfg(test)]
-mod released_test;
+mod tests;

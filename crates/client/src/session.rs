@@ -105,7 +105,7 @@ impl Session {
     ) -> Result<Self, ClientError> {
         let session = Self::with(endpoints(cluster)?, timeout, request)?;
         let session = Self { author, institution, ..session };
-        let author = author.as_ref().map(wire::request::author_text);
+        let author = author.as_ref().map(wire::convert::request::author_text);
         Ok(session.saying("x-cupo-author", author))
     }
 

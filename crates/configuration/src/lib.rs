@@ -77,4 +77,4 @@ pub fn read_cluster(file: &Path) -> Result<Cluster, ConfigurationError> {
 }
 
 #[cfg(test)]
-mod configuration_test;
+mod tests;

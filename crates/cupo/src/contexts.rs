@@ -1,10 +1,10 @@
 //! Named contexts: what a person says of themself and of a cluster once, and not in each command.
 //! They are in a file that only its user may read, since it holds their logins.
 
-use crate::command::{PeopleError, replace};
+use crate::commands::{PeopleError, replace};
 use crate::messages::Notice;
 use access::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
-use ledger::words::Clues;
+use ledger::model::Clues;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fs::{DirBuilder, File, OpenOptions};
@@ -13,7 +13,7 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use terminal::language::{self, Texts};
 use wire::v1::Author;
-use written::{choices, values};
+use written::values::{self, choices};
 
 /// A login is renewed when it holds for less than this, in seconds: a command takes no longer.
 const RENEWED_BEFORE: u64 = 60;

@@ -9,11 +9,13 @@
 //! Absent: rules about places. Nothing depends on this crate.
 
 mod arguments;
-mod command;
+mod commands;
 mod contexts;
+mod files;
 mod limits;
 mod messages;
 mod paper;
+mod people_error;
 
 use arguments::{Mistake, translated_help};
 use clap::error::ErrorKind;
@@ -30,7 +32,7 @@ fn main() -> ExitCode {
         std::env::args_os().map(|argument| argument.to_string_lossy().into_owned()).collect();
     let language = language::settle(&arguments);
     let explanation = match arguments::parse(&arguments) {
-        Ok(read) => match command::run(&read.common, read.command, arguments::grammar()) {
+        Ok(read) => match commands::run(&read.common, read.command, arguments::grammar()) {
             Ok(exit) => return exit.into(),
             Err(failure) if failure.is_closed_pipe() => return Exit::Done.into(),
             Err(failure) => failure.explain(),

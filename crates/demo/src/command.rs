@@ -15,7 +15,7 @@ use super::servers::{Happening, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
 use client::{Session, records};
-use ledger::words::{Clues, Moment, PersonId};
+use ledger::model::{Clues, Moment, PersonId};
 use nation::{Habits, Nation};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU128;

@@ -5,8 +5,8 @@ use super::error::DemoError;
 use super::feed::Feed;
 use super::people::OPERATOR;
 use client::{ClientError, Session};
-use ledger::acts::PutFacility;
-use ledger::words::{Added, AgendaShape, Moment, ServiceKind, Text};
+use ledger::model::{Added, AgendaShape, Moment, ServiceKind, Text};
+use ledger::operations::PutFacility;
 use nation::{Chance, Establishment, Nation, SimulatedWard, Statement};
 use std::time::{Duration, Instant};
 use terminal::output::progress;
@@ -192,7 +192,7 @@ async fn publish(
         for pattern in &one.patterns {
             let service = format!("facilities/{}/services/{}", one.record.clues, pattern.service);
             for shape in pattern.weekly.agendas(one.zone, first, AGENDA_DAYS)? {
-                let shape_message = Some(wire::agenda::shape_message(&shape));
+                let shape_message = Some(wire::convert::agenda::shape_message(&shape));
                 items.push(Item::Publication(AgendaPublication {
                     service: service.clone(),
                     shape: shape_message,
@@ -248,7 +248,7 @@ pub fn report_message(service: &str, incarnation: u64, said: &Statement) -> Repo
         service: Some(Service::ServiceName(service.to_owned())),
         sequence: said.sequence,
         incarnation,
-        beds: Some(wire::capacity::bed_count_message(&said.beds)),
+        beds: Some(wire::convert::capacity::bed_count_message(&said.beds)),
         available: said.available,
         accounted_through: said.accounted_through,
         exceptions: said.exceptions.clone(),

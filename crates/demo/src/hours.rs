@@ -6,7 +6,7 @@
 use super::founding::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
 use client::{ClientError, Session, call};
-use ledger::words::{Moment, ServiceKind};
+use ledger::model::{Moment, ServiceKind};
 use nation::{Establishment, Nation};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Tells open screens that something of theirs changed, and not what: they ask again, with their
 //! own rights. One watch serves all of them, and only while there are any.
 
-use crate::edge::Edge;
 use crate::limits::READINESS_INTERVAL;
+use crate::state::Edge;
 use futures::stream::{self, BoxStream, StreamExt};
 use ledger::{Event, Happening, View};
 use std::collections::BTreeMap;

@@ -10,10 +10,10 @@ use crate::limits::{
 };
 use crate::quarantine::Quarantine;
 use crate::rounds::Rounds;
-use crate::slots::zone_of;
+use crate::search::slots::zone_of;
 use calendar::schedule::{Calendar, Layout};
-use ledger::acts::{LeaveWaiting, OfferPlace, RollSchedule};
-use ledger::words::{Added, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, Waiter};
+use ledger::model::{Added, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, Waiter};
+use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
 use ledger::{Act, View};
 use std::error::Error;
 use std::time::Duration;
@@ -137,12 +137,12 @@ fn free(view: &View, service: &Service, booker: Booker, now: Moment) -> Vec<(Mom
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::acts::{
-        JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel, Release,
-    };
-    use ledger::words::{
+    use ledger::model::{
         AgendaShape, Author, CommitmentId, FeatureLevel, Institution, Opening, PersonId, Role,
         ServiceKind, Specialty, Text,
+    };
+    use ledger::operations::{
+        JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel, Release,
     };
     use ledger::{Command, Outcome};
 

@@ -1,21 +1,22 @@
 //! Showing something about a person: agreed on and journalled first, so that they see who looked.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::identify::Named;
-use crate::relation::Touched;
-use ledger::acts::{Disclose, HandOut, ReadList, Tell};
-use ledger::words::{
+use crate::ownership::relation::Touched;
+use crate::state::Edge;
+use ledger::model::{
     Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,
     Role,
 };
+use ledger::operations::{Disclose, HandOut, ReadList, Tell};
 use ledger::{Act, Command, Outcome, Refusal, View};
 use replica::{Consistency, Instant};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use wire::convert::person;
+use wire::v1;
 use wire::v1::ErrorReason;
-use wire::{person, v1};
 
 /// Who looks, as a request says it.
 #[derive(Clone, Copy)]

@@ -5,12 +5,12 @@
 //! may forget. Proposals are carried out in the order of turns: a freed place goes to who is next,
 //! and nobody races for it.
 
-use crate::edge::Edge;
 use crate::limits::{DISPATCH_INTERVAL, DISPATCH_REST, PROPOSAL_TIMEOUT};
 use crate::quarantine::Quarantine;
+use crate::state::Edge;
 use crate::workers::{blocking, report_proposal};
-use ledger::acts::MakeOffers;
-use ledger::words::{ReferralId, Stage};
+use ledger::model::{ReferralId, Stage};
+use ledger::operations::MakeOffers;
 use ledger::{Act, Command, Outcome};
 use replica::Role;
 use router::{Planned, Turns};
@@ -85,7 +85,7 @@ async fn think(
         let since = Instant::now();
         let mut plan_one = |id: ReferralId| {
             let name = || format!("referrals/{}", id.0);
-            quarantine.run(id.0, name, || router::plan(&atlas, &view, id, now))
+            quarantine.run(id.0, name, || router::referrals::plan(&atlas, &view, id, now))
         };
         let planned = turns.plan_with(&atlas, &view, now, began.elapsed(), &mut plan_one);
         let busy = planned.more || !planned.proposals.is_empty();

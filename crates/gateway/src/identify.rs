@@ -1,16 +1,17 @@
 //! Turning what people are called outside into what they are called inside: the identifier becomes
 //! keyed tokens here, at the edge, and goes no further.
 
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use identity::{
     Curp, CurpError, Identifier, Keys, Spanish, Temporary, TemporaryError, TemporaryKind, Token,
 };
-use ledger::words::{Clues, Link, PersonId, Standing};
+use ledger::model::{Clues, Link, PersonId, Standing};
 use ledger::{Refusal, View};
 use std::num::NonZeroU8;
-use wire::person::Reference;
+use wire::convert::person;
+use wire::convert::person::Reference;
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, person, v1};
+use wire::{FieldError, InputError, Problem, v1};
 
 /// Somebody a request names, as the rooms below may know them.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! What is live at a facility.
 
 use ledger::View;
-use ledger::words::{CommitmentId, FacilityId};
+use ledger::model::{CommitmentId, FacilityId};
 
 /// The live commitments of a facility, by service and number.
 pub(crate) fn live_of(view: &View, facility: FacilityId) -> Vec<CommitmentId> {

@@ -61,12 +61,12 @@ mod tests {
     use super::*;
     use crate::clinics::CLINICS;
     use crate::workers::fake_failures;
-    use ledger::acts::{
-        JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel,
-    };
-    use ledger::words::{
+    use ledger::model::{
         AgendaShape, Author, FeatureLevel, Institution, Moment, Opening, PersonId, Role, ServiceId,
         ServiceKind, Specialty, Text,
+    };
+    use ledger::operations::{
+        JoinWaiting, PublishAgenda, PutFacility, PutInstitution, PutService, RaiseLevel,
     };
     use ledger::{Act, Command, Outcome, View};
     use std::num::NonZeroU128;

@@ -1,9 +1,9 @@
 //! Looks that are answered first and journalled afterwards, so that no ward waits for a majority.
 
-use crate::edge::Edge;
 use crate::limits::{
     READ_INTERVAL, READINESS_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX,
 };
+use crate::state::Edge;
 use crate::workers::report_proposal;
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};

@@ -8,8 +8,8 @@
 use crate::limits::{REVIEW_INTERVAL, REVIEWED_AT_ONCE, REVIEWS_AT_ONCE};
 use crate::quarantine::Quarantine;
 use crate::rounds::Rounds;
-use ledger::acts::ReviewBooking;
-use ledger::words::{CommitmentId, Moment};
+use ledger::model::{CommitmentId, Moment};
+use ledger::operations::ReviewBooking;
 use ledger::{Act, View};
 use wire::names;
 

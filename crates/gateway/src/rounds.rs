@@ -1,11 +1,11 @@
 //! What workers beside the leader share: they go through the state again and again, some of it at
 //! a time, and propose what they find. What is lost on the way is found in the next round.
 
-use crate::edge::Edge;
 use crate::limits::PROPOSAL_TIMEOUT;
 use crate::quarantine::Quarantine;
+use crate::state::Edge;
 use crate::workers::{blocking, report_proposal};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use ledger::{Act, Command, Outcome, View};
 use replica::Role;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! One look through everything a node holds, however many ask for it and however long it takes: a
 //! journal of years takes longer than any call may wait.
 
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use replica::{Instant, Soundness};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -66,7 +66,7 @@ impl Scan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::words::Revision;
+    use ledger::model::Revision;
     use std::sync::mpsc;
 
     fn at(revision: u64) -> Soundness {

@@ -3,7 +3,6 @@
 use crate::admission::{Admission, AdmissionLayer};
 use crate::changes::Changes;
 use crate::connections::connections;
-use crate::edge::Edge;
 use crate::json::Front;
 use crate::limits::{
     BOOKING_BYTES_MAX, CAPACITY_BYTES_MAX, CATALOGUE_BYTES_MAX, CLUSTER_BYTES_MAX,
@@ -19,6 +18,7 @@ use crate::services::{
 };
 use crate::settings::Settings;
 use crate::site::Site;
+use crate::state::Edge;
 use crate::workers;
 use prost::Message;
 use prost_types::FileDescriptorSet;
@@ -111,7 +111,7 @@ impl Gateway {
     /// # Errors
     /// When the descriptors for reflection cannot be read, or a method is nobody's to call.
     pub fn routes(&self) -> Result<(Routes, HealthReporter), ServeError> {
-        if let Some(method) = crate::rights::unlisted() {
+        if let Some(method) = crate::admission::rights::unlisted() {
             return Err(ServeError::Unlisted { method });
         }
         let edge = || Arc::clone(&self.edge);

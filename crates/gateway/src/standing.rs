@@ -1,10 +1,10 @@
 //! Where the journal stands, as its tree says, and signed in this node's name.
 
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::settings::Attestation;
+use crate::state::Edge;
 use audit::{Head, SignedHead};
-use ledger::words::Revision;
+use ledger::model::Revision;
 use replica::history::{HistoryError, Standing, Tree};
 use wire::v1::ErrorReason;
 

@@ -5,8 +5,8 @@
 //! replicated state, so the same panic would stop each new leader in turn and end all booking.
 
 use crate::clinics::CLINICS;
-use crate::edge::Edge;
 use crate::review::REVIEW;
+use crate::state::Edge;
 use crate::{dispatch, reads};
 use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;

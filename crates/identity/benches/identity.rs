@@ -6,7 +6,7 @@ use identity::{
     Credential, Curp, Day, Destination, FacilityKey, Fresh, Identifier, Issuer, Keys, Picture,
     Presented, PublishedKey, PublishedKeys, RevocationList, SignedCredential, Verifier, open, seal,
 };
-use ledger::words::{Clues, CommitmentId, PersonId};
+use ledger::model::{Clues, CommitmentId, PersonId};
 use std::hint::black_box;
 use std::num::NonZeroU128;
 

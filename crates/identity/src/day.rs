@@ -20,8 +20,8 @@ pub(crate) fn date_and_time(seconds: u64) -> String {
 pub struct Day(pub i32);
 
 /// The ledger counts days from 2000, credentials from 1970.
-impl From<ledger::words::Day> for Day {
-    fn from(day: ledger::words::Day) -> Self {
+impl From<ledger::model::Day> for Day {
+    fn from(day: ledger::model::Day) -> Self {
         Self(Self::number(2000, 1, 1) + i32::from(day.0))
     }
 }

@@ -4,7 +4,7 @@ use crate::curp::Curp;
 use crate::error::TemporaryError;
 use crate::limits::TEMPORARY_CHARACTERS_MAX;
 use crate::nss::Nss;
-use ledger::words::Clues;
+use ledger::model::Clues;
 use std::fmt;
 use zeroize::Zeroizing;
 

@@ -5,8 +5,8 @@
 //! to see how the cost grows.
 
 use criterion::{Criterion, Throughput};
-use ledger::acts::*;
-use ledger::words::*;
+use ledger::model::*;
+use ledger::operations::*;
 use ledger::{Act, Command, Ledger, Outcome};
 use std::num::NonZeroU128;
 use std::time::{Duration, Instant};

@@ -4,8 +4,8 @@
 //! `cargo bench -p ledger --bench people` loads ten million people; `CUPO_BENCH_PEOPLE=1000000`
 //! another number. One core, no I/O.
 
-use ledger::acts::*;
-use ledger::words::*;
+use ledger::model::*;
+use ledger::operations::*;
 use ledger::{Act, Command, Ledger, Outcome};
 use std::hint::black_box;
 use std::num::{NonZeroU8, NonZeroU128};

@@ -1,6 +1,6 @@
 //! The numbers that have bounds, by name, so that a refusal can say which was out of them.
 
-use crate::words::numbered::numbered;
+use crate::model::numbered::numbered;
 
 /// Which number was out of its bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]

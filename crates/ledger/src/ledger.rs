@@ -1,19 +1,19 @@
 //! The ledger: commands and a moment in, outcomes and events out.
 
-use crate::acts::{Hold, Terms};
-use crate::command::{Act, Command};
 use crate::digest::{Digest, stamp};
-use crate::event::{Event, Happening};
+use crate::events::{Event, Happening};
 use crate::invariants::{self, Violation};
 use crate::limits::COMMANDS_PER_ENTRY_MAX;
-use crate::outcome::Outcome;
-use crate::refusal::Refusal;
-use crate::state::{Journal, Meta, Receipt, RestoreError, Restorer, Seen, State, Step, Stream};
-use crate::words::{
+use crate::model::{
     Agenda, AgendaId, Clues, Commitment, CommitmentId, Deed, Facility, FacilityId, FeatureLevel,
     Institution, InstitutionCode, Moment, PersonId, Place, ReferralId, RequestId, Revision,
     Service, ServiceId,
 };
+use crate::operations::command::{Act, Command};
+use crate::operations::{Hold, Terms};
+use crate::outcome::Outcome;
+use crate::refusal::Refusal;
+use crate::state::{Journal, Meta, Receipt, RestoreError, Restorer, Seen, State, Step, Stream};
 use alloc::vec::Vec;
 
 /// Requests forgotten with each entry at least, so that old ones go even when little is asked.

@@ -1,7 +1,5 @@
 //! Every bound of the ledger, with its reason. A bound met is a clear refusal, never a crash.
 
-use crate::words::ByTriage;
-
 /// Bytes of a name. The longest in the published catalogue has 164.
 pub const NAME_BYTES_MAX: usize = 200;
 
@@ -393,12 +391,6 @@ pub const ARRIVAL_MARGIN_SECONDS: u64 = 30 * 60;
 /// How long a closed referral is remembered, in seconds: a day, so that whoever answers late is
 /// told what became of it.
 pub const CLOSED_SECONDS: u64 = 86_400;
-
-/// By how much each level of triage lets more urgent ones go before, in seconds: a day, a week and
-/// two weeks for yellow, green and blue; red and orange go before these in any case. The last is
-/// the bound of starvation among those who can wait: none of them waits while another is served who
-/// asked more than two weeks later.
-pub const QUEUE_HEAD_START: ByTriage = ByTriage([0, 0, 86_400, 7 * 86_400, 14 * 86_400]);
 
 /// Commitments named when something is refused because of them.
 pub const NAMED_COMMITMENTS_MAX: usize = 32;

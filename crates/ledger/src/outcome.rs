@@ -1,11 +1,11 @@
 //! What became of a command. The numbers are published and never used again.
 
 use crate::limits::LEGS_MAX;
-use crate::refusal::Refusal;
-use crate::words::{
+use crate::model::{
     AgendaId, CommitmentId, ConsentId, FacilityId, OrderId, PersonId, PolicyVersion, ReferralId,
     Revision, Stage,
 };
+use crate::refusal::Refusal;
 
 /// What became of a command: done, or refused without changing anything.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]

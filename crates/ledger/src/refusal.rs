@@ -1,8 +1,8 @@
 //! Why a command was refused. The numbers are published and never used again.
 
 use crate::bound::Bound;
-use crate::words::numbered::numbered;
-use crate::words::{
+use crate::model::numbered::numbered;
+use crate::model::{
     AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
     InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
     ServiceId, Stage,

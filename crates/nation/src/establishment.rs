@@ -5,10 +5,10 @@ use super::names::{self, Sort};
 use super::services;
 use super::site::{Site, site, towns};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};
-use ledger::acts::PutFacility;
-use ledger::words::{
+use ledger::model::{
     Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
 };
+use ledger::operations::PutFacility;
 
 /// The most establishments a nation may have: their numbers are the serial part of a code.
 pub const ESTABLISHMENTS_MAX: u32 = 99_999;
@@ -191,7 +191,7 @@ mod tests {
             hospitals += u32::from(here > 0);
             former += record.aliases.len();
             for pattern in patterns {
-                let known = |s: &ledger::acts::PutService| s.code == pattern.service;
+                let known = |s: &ledger::operations::PutService| s.code == pattern.service;
                 assert!(record.services.iter().any(known));
                 let monday = LocalDate::new(2026, 11, 23).expect("a date");
                 let agendas = pattern.weekly.agendas(zone, monday, 14).expect("a good pattern");

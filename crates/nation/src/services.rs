@@ -4,8 +4,8 @@ use super::chance::Chance;
 use super::establishment::Pattern;
 use super::names::Sort;
 use calendar::{LocalTime, Weekday, Weekdays, WeeklyPattern};
-use ledger::acts::PutService;
-use ledger::words::{AgeGroup, BedArea, BedType, ServiceCode, ServiceKind, Specialty};
+use ledger::model::{AgeGroup, BedArea, BedType, ServiceCode, ServiceKind, Specialty};
+use ledger::operations::PutService;
 
 /// What an establishment offers.
 #[derive(Clone, Debug, Default)]

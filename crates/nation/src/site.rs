@@ -2,7 +2,7 @@
 
 use super::chance::Chance;
 use super::states::{STATES, State, Town};
-use ledger::words::Position;
+use ledger::model::Position;
 
 /// A place for an establishment.
 #[derive(Clone, Copy, Debug)]

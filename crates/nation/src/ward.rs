@@ -7,7 +7,7 @@
 
 use super::chance::Chance;
 use ledger::limits::EXCEPTIONS_MAX;
-use ledger::words::BedCount;
+use ledger::model::BedCount;
 use std::collections::BTreeMap;
 #[cfg(test)]
 use std::collections::BTreeSet;

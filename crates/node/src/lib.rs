@@ -42,7 +42,7 @@ pub fn run(read: &Configuration) -> Result<Exit, StartError> {
         .enable_all()
         .build()
         .map_err(StartError::Threads)?;
-    let exit = runtime.block_on(node::live(read))?;
+    let exit = runtime.block_on(crate::node::live(read))?;
     // Whatever still runs has had its time.
     runtime.shutdown_background();
     Ok(exit)

@@ -8,7 +8,7 @@ use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
 use identity::Keys;
-use replica::restore::identity_keys::Fingerprints;
+use replica::checkpoint::identity_keys::Fingerprints;
 use replica::restore::{Found, Founding, Recovery, RecoveryError, Remains, RemainsKind, recover};
 use replica::{Clock, NodeId, SystemClock};
 use std::fs;

@@ -78,7 +78,7 @@ fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
 fn way(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
     let number = |column: Column, within: RangeInclusive<u32>| {
         let text = row.of(column);
-        let number = written::units::count(text).filter(|number| within.contains(number));
+        let number = written::values::units::count(text).filter(|number| within.contains(number));
         number.ok_or_else(|| {
             let (heading, least, most) = (column.heading(), within.start(), within.end());
             Texts {

@@ -13,7 +13,7 @@ use calendar::Zone;
 use client::records::{self, NO_PLACE};
 use maud::{Markup, html};
 use terminal::catalogue;
-use wire::request::author_text;
+use wire::convert::request::author_text;
 use wire::v1::event::Happening;
 use wire::v1::{self, search_events_request::Of};
 use written::values;
@@ -203,7 +203,7 @@ async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
     if !visit.fields.has("until") {
         return Ok(visit.fields.parsed("last"));
     }
-    let until = written::time::time(&visit.fields.text("until").replace('T', " "));
+    let until = written::values::time::time(&visit.fields.text("until").replace('T', " "));
     let until = until.and_then(|time| time.at(Zone::CAPITAL));
     let until = until.map_err(|error| visit.unread(&error))?;
     let (mut low, mut high) = (0, ask!(visit, Audit.get_head(GetHeadRequest {}))?.revision);

@@ -103,7 +103,7 @@ impl Visit<'_> {
     /// The identity of a form's change, by its number among those that the form makes.
     pub fn request_id(&self, step: u32) -> Result<String, Failure> {
         let form = self.needs::<Uuid>("request")?.as_u128();
-        Ok(Uuid::from_u128(wire::request::row_uuid(form, step)).to_string())
+        Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
     }
 
     /// How fresh a read must be: after a change the address says its revision.

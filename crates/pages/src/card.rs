@@ -27,7 +27,7 @@ const TYPED_MAX: usize = 36;
 
 /// Today, as credentials count days.
 pub fn today(visit: &Visit<'_>) -> Day {
-    ledger::words::Day::of(visit.now).into()
+    ledger::model::Day::of(visit.now).into()
 }
 
 /// Whom a credential's code, a CURP or a person's number means; of a credential also which of
@@ -45,7 +45,10 @@ pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
     let signed = SignedCredential::from_text(text).map_err(|_| wrong(Text::NotGood))?;
     let presented = Presented { day: today(visit), at_seconds: visit.now.seconds() };
     let said = verifier.verify(&signed, presented).map_err(|_| wrong(Text::NotGood))?.credential;
-    Ok((Person::Number(wire::request::person_bytes(Some(said.person))), said.generation.into()))
+    Ok((
+        Person::Number(wire::convert::request::person_bytes(Some(said.person))),
+        said.generation.into(),
+    ))
 }
 
 /// The end of a person's number: enough to tell the people of one desk or family apart.

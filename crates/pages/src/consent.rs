@@ -9,7 +9,7 @@ use crate::when::{self, DAY_SECONDS};
 use crate::workplace::Workplace;
 use crate::{events, forms, frame, places};
 use client::records::NO_PLACE;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use std::collections::BTreeSet;
 use terminal::catalogue;

@@ -180,7 +180,7 @@ pub async fn chosen(visit: &Visit<'_>) -> Result<v1::Slot, Failure> {
 
 /// The same; none where the hours no longer have it.
 pub async fn sought(visit: &Visit<'_>) -> Result<Option<v1::Slot>, Failure> {
-    let start = ledger::words::Moment::from_micros(visit.needs("start")?);
+    let start = ledger::model::Moment::from_micros(visit.needs("start")?);
     let found = ask!(
         visit,
         Capacities.list_slots(ListSlotsRequest {

@@ -3,7 +3,7 @@
 
 use crate::visit::Visit;
 use crate::when;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use terminal::catalogue;
 use wire::v1::{CalendarEntry, Modality};
 

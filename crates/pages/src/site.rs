@@ -8,7 +8,7 @@ use crate::{auditor, citizen, desk, frame, operations, providers, sign_in, ward}
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use http::{HeaderValue, Request, Response, header};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use sha2::{Digest, Sha256};
 use tonic::body::Body;
 use tonic::service::Routes;

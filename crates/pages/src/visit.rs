@@ -10,7 +10,7 @@ use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderValue, Method, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use std::fmt::Display;
 use std::net::IpAddr;
 use std::str::FromStr;

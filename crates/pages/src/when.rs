@@ -3,7 +3,7 @@
 use crate::visit::Visit;
 use calendar::{Local, LocalDate, Zone};
 use client::records;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use prost_types::Timestamp;
 use terminal::catalogue;

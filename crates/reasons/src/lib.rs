@@ -13,8 +13,6 @@ mod code;
 mod exit;
 mod language;
 mod reason;
-#[cfg(test)]
-mod reason_test;
 mod table;
 
 pub use code::Code;

@@ -3,7 +3,7 @@
 //! `cargo bench -p replica --bench codec --profile dev`
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use ledger::words::{Moment, RequestId};
+use ledger::model::{Moment, RequestId};
 use ledger::{Act, Command};
 use replica::codec::{
     assemble_entry, decode_applied, decode_command, decode_entry, decode_events, encode_applied,

@@ -4,7 +4,7 @@
 
 use criterion::Criterion;
 use ledger::Happening;
-use ledger::words::{FacilityId, Moment};
+use ledger::model::{FacilityId, Moment};
 use replica::codec::encode_events;
 use replica::history::{By, DirectoryRoom, Follower, History, HistoryQuery, Pace};
 use std::path::Path;

@@ -5,15 +5,15 @@
 //!
 //! `cargo bench -p replica --bench permission`; the directory can be chosen with `CUPO_BENCH_DIR`.
 
-use ledger::acts::{
-    AffiliationLine, FeedAffiliations, GrantConsent, Hold, Leg, PublishAgenda, PutFacility,
-    PutInstitution, PutPolicy, PutService, Terms,
-};
-use ledger::words::{
+use ledger::model::{
     Added, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Deeds, Disposal,
     Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy, Purposes,
     ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, SlotId,
     Specialty, Text, Triage,
+};
+use ledger::operations::{
+    AffiliationLine, FeedAffiliations, GrantConsent, Hold, Leg, PublishAgenda, PutFacility,
+    PutInstitution, PutPolicy, PutService, Terms,
 };
 use ledger::{Act, Command, Outcome};
 use replica::{Instant, Replica};
@@ -22,6 +22,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+mod three;
 mod three;
 
 const FACILITIES: u32 = 2_000;

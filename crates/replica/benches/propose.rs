@@ -3,8 +3,8 @@
 //!
 //! `cargo bench -p replica --bench propose`; the directory can be chosen with `CUPO_BENCH_DIR`.
 
-use ledger::acts::PutInstitution;
-use ledger::words::{Institution, InstitutionCode, RequestId, Text};
+use ledger::model::{Institution, InstitutionCode, RequestId, Text};
+use ledger::operations::PutInstitution;
 use ledger::{Act, Command};
 use replica::{Instant, Replica};
 use std::sync::Arc;
@@ -13,8 +13,6 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 /// How long each row is measured.
 const MEASURED: Duration = Duration::from_secs(4);
-
-mod three;
 
 fn main() {
     three::run(|[replicas]| async move {

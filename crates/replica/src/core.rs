@@ -1,16 +1,20 @@
 //! What nearly every part of a replica works with.
 
-use crate::background::supervisor::Supervisor;
-use crate::clocks::Clocks;
 use crate::gate::Gate;
 use crate::member::{NodeId, Pact, Residence};
-use crate::parts::Fatal;
 use crate::peers::Peers;
-use crate::published::Published;
+use crate::peers::clocks::Clocks;
 use crate::raft::config::{Metrics, Raft};
-use ledger::words::FeatureLevel;
+use crate::raft::members;
+use crate::runtime::background::supervisor::Supervisor;
+use crate::runtime::clock::Clock;
+use crate::runtime::fatal::Fatal;
+use crate::views::published::Published;
+use ledger::model::FeatureLevel;
+use ledger::model::Moment;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::sync::watch;
 
 /// The parts that others share.
@@ -50,5 +54,22 @@ impl Core {
     /// Whether this node leads, as far as it knows.
     pub fn leads(&self) -> bool {
         self.metrics.borrow().current_leader == Some(self.node.0)
+    }
+}
+
+/// The cluster's time: what most members' clocks show, or this node's where too few are known.
+pub(crate) struct AgreedClock {
+    pub clocks: Arc<Clocks>,
+    pub metrics: watch::Receiver<Metrics>,
+}
+
+impl Clock for AgreedClock {
+    fn now(&self) -> Moment {
+        let voters = members::voters(&self.metrics.borrow());
+        self.clocks.quorum(&voters).unwrap_or_else(|| self.clocks.own())
+    }
+
+    fn monotonic(&self) -> Duration {
+        self.clocks.monotonic()
     }
 }

@@ -1,9 +1,9 @@
 //! What can go wrong, one list per operation, each saying what the caller may do.
 
-use crate::levels::{MemberLevel, told};
 use crate::member::{Member, NodeId};
+use crate::member::{MemberLevel, told};
 use ledger::Refusal;
-use ledger::words::{FeatureLevel, Revision};
+use ledger::model::{FeatureLevel, Revision};
 use std::time::Duration;
 
 /// Why a replica did not start.

@@ -1,12 +1,12 @@
 //! A small nation for tests and benches: facilities with a ward and an agenda each, and bookings.
 
-use ledger::acts::{
-    Cancel, Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Report, Terms,
-};
-use ledger::words::{
+use ledger::model::{
     Added, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
     InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind, SlotId,
     Specialty, Text,
+};
+use ledger::operations::{
+    Cancel, Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Report, Terms,
 };
 use ledger::{Act, Applied, Command, Event, Ledger};
 use std::num::NonZeroU128;

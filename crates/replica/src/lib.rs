@@ -17,64 +17,45 @@ pub mod history;
 pub mod limits;
 pub mod restore;
 
-mod answer;
-mod background;
-mod clocks;
-mod copy;
+mod backup;
 mod core;
-mod digests;
 mod error;
 #[cfg(test)]
 mod fixture;
-mod forward;
 mod gate;
-mod handover;
-mod hello;
-mod history_driver;
-mod incoming;
-mod inner;
+mod handle;
 mod journal;
-mod keeper;
-mod leaves;
-mod levels;
+mod maintenance;
 mod member;
 mod membership;
-mod open;
-mod parts;
 mod peers;
-mod proposer;
-mod published;
-mod pulse;
+mod propose;
 mod raft;
 mod read;
-mod recall;
-mod replica;
-mod ring;
 mod runtime;
 mod settings;
-mod soundness;
-mod stamp;
-mod start;
 mod status;
-mod submission;
-mod watch;
-mod wrapping;
+mod views;
 
-pub use background::{Announcements, Background, Job, TaskFailure, TaskFailures, Tasks, Threads};
-pub use copy::CheckpointCopy;
+pub use crate::handle::Replica;
+pub use backup::CheckpointCopy;
 pub use error::{
     CheckpointError, MembershipError, PeerError, ProposeError, RaiseError, ReadError, StartError,
     WatchError,
 };
-pub use leaves::{LeafBatch, Leaves};
-pub use levels::MemberLevel;
+pub use journal::leaves::{LeafBatch, Leaves};
+pub use maintenance::soundness::Soundness;
+pub use member::MemberLevel;
 pub use member::{Member, NodeId, Pact, Residence};
-pub use parts::{Clock, Fatal, Network, Parts, PeerCall, SystemClock, Unreachable};
 pub use read::Consistency;
-pub use replica::Replica;
-pub use ring::Happenings;
+pub use runtime::background::{
+    Announcements, Background, Job, TaskFailure, TaskFailures, Tasks, Threads,
+};
+pub use runtime::clock::{Clock, SystemClock};
+pub use runtime::fatal::Fatal;
+pub use runtime::parts::{Network, Parts, PeerCall, Unreachable};
 pub use runtime::{House, Instant};
 pub use settings::{CheckpointPolicy, Election, RingBounds, Settings};
-pub use soundness::Soundness;
 pub use status::{LogStatus, MemberStatus, Role, Status};
-pub use watch::Watch;
+pub use views::ring::Happenings;
+pub use views::watch::Watch;

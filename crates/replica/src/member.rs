@@ -1,6 +1,7 @@
 //! Who takes part in a cluster.
 
 use audit::Jurisdiction;
+use ledger::model::FeatureLevel;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -55,4 +56,27 @@ impl Residence {
         let names: Vec<&str> = self.allowed.iter().map(Jurisdiction::as_str).collect();
         names.join(", ")
     }
+}
+
+/// What a member's program knows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemberLevel {
+    /// Who.
+    pub member: Member,
+    /// The highest feature level that its program knows, or why nothing is known of it.
+    pub known: Result<FeatureLevel, String>,
+}
+
+/// Who is behind, in words.
+pub(crate) fn told(behind: &[MemberLevel]) -> String {
+    let mut text = String::new();
+    for MemberLevel { member, known } in behind {
+        let parting = if text.is_empty() { "" } else { ", " };
+        let written = match known {
+            Ok(level) => write!(text, "{parting}node {} knows {level}", member.id),
+            Err(reason) => write!(text, "{parting}{reason}"),
+        };
+        written.expect("writing to text does not fail");
+    }
+    text
 }

@@ -3,11 +3,11 @@
 use crate::core::Core;
 use crate::error::ReadError;
 use crate::limits::NO_QUORUM_RETRY;
-use crate::parts::PeerCall;
 use crate::raft::members;
 use crate::runtime::Instant;
+use crate::runtime::parts::PeerCall;
 use ledger::View;
-use ledger::words::Revision;
+use ledger::model::Revision;
 use prost::Message;
 use std::sync::Arc;
 use std::time::Duration;

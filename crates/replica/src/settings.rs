@@ -1,7 +1,7 @@
 //! What a replica may be told to do differently: data only. Components are [`crate::Parts`].
 
 use crate::member::{NodeId, Pact, Residence};
-use ledger::words::FeatureLevel;
+use ledger::model::FeatureLevel;
 use std::collections::BTreeMap;
 use std::time::Duration;
 

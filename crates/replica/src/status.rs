@@ -2,7 +2,7 @@
 
 use crate::member::{Member, NodeId};
 use ledger::Digest;
-use ledger::words::{FeatureLevel, Moment, Revision};
+use ledger::model::{FeatureLevel, Moment, Revision};
 use std::fmt;
 use std::time::Duration;
 

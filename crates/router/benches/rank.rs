@@ -6,17 +6,17 @@
 //! its size. A half of what a cluster agrees on in a second (`cargo bench -p replica --bench
 //! permission`) is the default.
 
-use ledger::acts::{
-    Cancel, Hold, Leg, PutFacility, PutInstitution, PutSchedule, PutService, RaiseLevel, Report,
-    Terms,
-};
-use ledger::words::{
+use ledger::model::{
     Added, AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel,
     Horizon, Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role,
     ServiceId, ServiceKind, Sex, SlotId, Specialty, Text, Timetable,
 };
+use ledger::operations::{
+    Cancel, Hold, Leg, PutFacility, PutInstitution, PutSchedule, PutService, RaiseLevel, Report,
+    Terms,
+};
 use ledger::{Act, Command, Ledger};
-use router::{Atlas, Query, rank};
+use router::{Atlas, Query, ranking};
 use rustix::time::{ClockId, clock_gettime};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -141,7 +141,7 @@ struct Nation {
     facilities: u32,
     micros: u64,
     random: Random,
-    granted: Vec<ledger::words::CommitmentId>,
+    granted: Vec<ledger::model::CommitmentId>,
 }
 
 impl Nation {

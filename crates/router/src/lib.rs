@@ -13,45 +13,19 @@
 //!
 //! Must not use: clocks, tokio, replication, messages.
 
-mod atlas;
-mod cost;
-mod exclusion;
-mod freed;
-mod ground;
-mod judge;
+mod geo;
 pub mod limits;
-mod nearer;
-mod overcapacity;
-#[cfg(test)]
-mod overcapacity_test;
-mod plan;
-#[cfg(test)]
-mod plan_test;
-mod query;
-mod rank;
-#[cfg(test)]
-mod rank_test;
-mod reach;
-#[cfg(test)]
-mod reach_test;
-mod remedy;
-mod rivals;
-#[cfg(test)]
-mod rivals_test;
-mod same_day;
-mod sphere;
-mod turns;
-#[cfg(test)]
-mod turns_test;
-mod way;
+mod ranking;
+mod referrals;
 
-pub use atlas::Atlas;
-pub use cost::{Cost, Facts};
-pub use exclusion::{Excluded, Exclusion};
-pub use nearer::nearer;
-pub use plan::{Recomputed, advise, is_ordered, plan, recompute};
-pub use query::{Query, Suits};
-pub use rank::{Candidate, Ranking, rank};
-pub use remedy::{Remedies, remedies};
-pub use turns::{Planned, Turns};
-pub use way::MeasuredWays;
+pub use geo::atlas::Atlas;
+pub use geo::way::MeasuredWays;
+pub use ranking::candidate::Candidate;
+pub use ranking::cost::{Cost, Facts};
+pub use ranking::exclusion::{Excluded, Exclusion};
+pub use ranking::query::{Query, Suits};
+pub use ranking::remedy::{Remedies, remedies};
+pub use ranking::{Ranking, rank};
+pub use referrals::nearer::nearer;
+pub use referrals::plan::{Recomputed, advise, is_ordered, plan, recompute};
+pub use referrals::turns::{Planned, Turns};

@@ -218,3 +218,18 @@ impl Findings {
         self.age_months.is_some_and(|months| months >= ADULT_MONTHS) && !is_pregnant
     }
 }
+
+/// The smallest and the largest value of a measure, in its unit.
+#[must_use]
+pub const fn bounds(measure: Measure) -> (i16, i16) {
+    match measure {
+        Measure::AgeMonths => (0, 1_560),
+        Measure::RespiratoryRate => (0, 150),
+        Measure::OxygenSaturation => (0, 100),
+        Measure::Systolic => (0, 320),
+        Measure::Diastolic => (0, 240),
+        Measure::HeartRate => (0, 350),
+        Measure::TemperatureTenths => (100, 480),
+        Measure::Pain => (0, 10),
+    }
+}

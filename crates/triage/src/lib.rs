@@ -13,17 +13,11 @@
 //! physician).
 
 mod early_warning;
-#[cfg(test)]
-mod early_warning_test;
 mod findings;
 pub mod limits;
 mod rule;
 mod rules;
-#[cfg(test)]
-mod sources_test;
 mod suggestion;
-#[cfg(test)]
-mod suggestion_test;
 
 pub use findings::{Consciousness, Findings, Measure, Pregnancy, Sign};
 pub use rule::{Rule, Source, When, Who, Words};

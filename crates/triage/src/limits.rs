@@ -2,6 +2,7 @@
 //! compatible with life, so that no true one is refused.
 
 use crate::findings::Measure;
+use crate::findings::bounds;
 
 /// The most signs of one patient; more are a list that nobody looked through.
 pub const SIGNS_MAX: usize = 16;
@@ -11,20 +12,5 @@ pub const RULES_MAX: usize = 64;
 
 /// From this age on, in months, the early warning score holds (NEWS2: 16 years).
 pub const ADULT_MONTHS: i16 = 16 * 12;
-
-/// The smallest and the largest value of a measure, in its unit.
-#[must_use]
-pub const fn bounds(measure: Measure) -> (i16, i16) {
-    match measure {
-        Measure::AgeMonths => (0, 1_560),
-        Measure::RespiratoryRate => (0, 150),
-        Measure::OxygenSaturation => (0, 100),
-        Measure::Systolic => (0, 320),
-        Measure::Diastolic => (0, 240),
-        Measure::HeartRate => (0, 350),
-        Measure::TemperatureTenths => (100, 480),
-        Measure::Pain => (0, 10),
-    }
-}
 
 const _: () = assert!(ADULT_MONTHS < bounds(Measure::AgeMonths).1);

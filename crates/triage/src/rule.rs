@@ -1,7 +1,7 @@
 //! A rule: for whom, when, how urgent, and who says so.
 
 use crate::findings::{Consciousness, Measure, Sign};
-use ledger::words::Triage;
+use ledger::model::Triage;
 
 /// A rule of the table. Its number is its place there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

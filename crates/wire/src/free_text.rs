@@ -2,7 +2,7 @@
 //! anybody.
 
 use crate::input::{FieldError, Problem};
-use ledger::words::Text;
+use ledger::model::Text;
 
 /// What each character of a CURP is: a letter, a digit, or either (RENAPO's rule, 2018).
 const CURP_SHAPE: &[u8; 18] = b"AAAA000000AAAAAAX0";

@@ -2,7 +2,7 @@
 
 use crate::limits::ECHO_BYTES_MAX;
 use ledger::Refusal;
-use ledger::words::{CluesError, TextError};
+use ledger::model::{CluesError, TextError};
 use std::fmt;
 
 /// A request that does not become a command.

@@ -9,45 +9,13 @@
 //!
 //! Must not use: openraft, storage, sockets, clocks.
 
-pub mod agenda;
-pub mod booking;
-pub mod bulk;
-pub mod capacity;
-pub mod catalogue;
 mod changing;
-pub mod commitment;
-#[cfg(test)]
-mod conversion_test;
-#[cfg(test)]
-mod descriptor_test;
-pub mod event;
-pub mod findings;
+pub mod convert;
 pub mod free_text;
-#[cfg(test)]
-mod generated_test;
 mod input;
 mod limits;
 pub mod names;
-#[cfg(test)]
-mod names_test;
-pub mod need;
-pub mod outcome;
-pub mod person;
-mod person_change;
-pub mod place;
-pub mod policy;
 pub mod reason;
-#[cfg(test)]
-mod reason_test;
-pub mod referral;
-mod referral_change;
-pub mod referral_message;
-mod referral_times;
-#[cfg(test)]
-mod released_test;
-pub mod request;
-pub mod schedule;
-pub mod service;
 pub mod time;
 mod unary;
 
@@ -69,3 +37,6 @@ pub mod v1 {
 pub mod internal {
     include!("generated/cupo.internal.v1.rs");
 }
+
+#[cfg(test)]
+mod tests;

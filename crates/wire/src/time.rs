@@ -2,7 +2,7 @@
 
 use crate::input::{FieldError, Problem};
 use crate::limits::{LENGTH_SECONDS_MAX, SECONDS_MAX};
-use ledger::words::{Day, Moment};
+use ledger::model::{Day, Moment};
 use prost_types::Timestamp;
 use std::time::Duration;
 

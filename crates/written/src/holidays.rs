@@ -1,10 +1,10 @@
 //! An institution's own days of rest, in a table with one row a day.
 
-use crate::counts::at;
-use crate::date::Order;
-use crate::date_list;
+use crate::table::error::at;
 use crate::table::{self, Broken, Faults, TableError, Warnings};
-use crate::values::{ValueError, wrong};
+use crate::values::date::Order;
+use crate::values::date_list;
+use crate::values::error::{ValueError, wrong};
 use calendar::LocalDate;
 use ledger::limits::{HOLIDAYS_MAX, NAME_BYTES_MAX};
 use std::iter::successors;
@@ -154,7 +154,7 @@ fn add(
 pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
     let date = Order::default().day(date).map_err(|error| (0, error))?.to_string();
     let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };
-    wire::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
+    wire::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
         let place = match field.as_ref() {
             "date" => 0,
             "source" => 2,

@@ -6,25 +6,14 @@
 //!
 //! Invariants: what cannot be read is refused with the place, the value and what would do.
 
-mod census;
-pub mod choices;
 pub mod counts;
-mod date;
-mod date_list;
 pub mod findings;
 pub mod holidays;
-pub mod hours;
 pub mod import;
-pub mod need;
+mod location;
 mod plain;
 pub mod policy;
 pub mod service;
-mod shift_hours;
 pub mod shifts;
-mod state;
 pub mod table;
-pub mod text;
-pub mod time;
-pub mod units;
 pub mod values;
-mod weekdays;

@@ -3,7 +3,7 @@
 use crate::plain::plain;
 use crate::table::Warnings;
 use crate::values;
-use ledger::words::ServiceCode;
+use ledger::model::ServiceCode;
 
 /// Words that a name may have and its code may omit.
 const CONNECTORS: [&str; 7] = ["de", "del", "la", "el", "y", "e", "and"];

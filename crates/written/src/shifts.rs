@@ -1,20 +1,21 @@
 //! A clinic's hours as it writes them: in a command, a form, or a table with one row a shift.
 
-use crate::counts::{at, service};
-use crate::date::{Order, is_no_end, readings};
+use crate::counts::service;
 use crate::plain::plain;
+use crate::table::error::at;
 use crate::table::{self, Broken, Faults, TableError, Warnings};
-use crate::values::{ValueError, wrong};
-use crate::{shift_hours, units};
+use crate::values::date::{Order, is_no_end, readings};
+use crate::values::error::{ValueError, wrong};
+use crate::values::{shift_hours, units};
 use client::records;
-use ledger::words::Clues;
+use ledger::model::Clues;
 use std::collections::BTreeMap;
 use terminal::language::Texts;
 use wire::FieldError;
 use wire::v1::{Quotas, ScheduleException, Shift};
 
-pub use crate::shift_hours::{Hour, hour, minute, span};
-pub use crate::weekdays::{Days, days};
+pub use crate::values::shift_hours::{Hour, hour, minute, span};
+pub use crate::values::weekdays::{Days, days};
 
 /// The columns of a table of shifts, and the fields of a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -197,7 +198,7 @@ pub fn read_shifts(
 fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String>> {
     let shift = Cells { of: &|column| row.of(column), order }.shift();
     let shift = shift.map_err(|(column, error)| at(column, &error))?;
-    wire::schedule::shift(&shift).map_err(|FieldError { field, problem }| Texts {
+    wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| Texts {
         es: format!("{field}: {}", problem.es()),
         en: format!("{field}: {}", problem.en()),
     })?;
@@ -403,7 +404,7 @@ mod tests {
 
     #[test]
     fn time_cells_are_as_ambiguous_as_their_text() {
-        use crate::table::sheet_test::{Value, xlsx};
+        use crate::table::sheet::tests::{Value, xlsx};
         let read = |from: f64, to: f64| {
             let heading = ["servicio", "días", "desde", "hasta", "minutos"].map(Value::Text);
             let [from, to, length] = [from, to, 0.5].map(|hours| Value::Time(hours / 24.0));

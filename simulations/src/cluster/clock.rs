@@ -1,6 +1,6 @@
 //! A node's clock: simulated time, and how wrong it is.
 
-use ledger::words::Moment;
+use ledger::model::Moment;
 use replica::{Clock, Instant};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;

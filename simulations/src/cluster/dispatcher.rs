@@ -3,7 +3,7 @@
 
 use super::tally::{Fate, Tally};
 use super::trace::Trace;
-use ledger::words::ReferralId;
+use ledger::model::ReferralId;
 use ledger::{Act, Command, Outcome};
 use replica::{Instant, Replica, Role};
 use router::{Atlas, Planned, Turns};

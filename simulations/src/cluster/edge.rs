@@ -1,10 +1,10 @@
 //! The edge of a run: what people are called outside, and what of it may go further. Everybody's
 //! names are planted texts, for which every disk and every message is searched.
 
+use super::clients::people::PEOPLE;
 use super::nation::clues;
-use super::people::PEOPLE;
 use identity::{Curp, Destination, FacilityKey, Fresh, Identifier, Keys, seal};
-use ledger::words::{CommitmentId, Link, PersonId, Sealed};
+use ledger::model::{CommitmentId, Link, PersonId, Sealed};
 use std::num::{NonZeroU8, NonZeroU128};
 use std::sync::OnceLock;
 
@@ -79,7 +79,7 @@ pub fn planted(bytes: &[u8]) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::{INITIALS, NAME, curp, envelope, link, planted};
-    use crate::cluster::people::PEOPLE;
+    use crate::cluster::clients::people::PEOPLE;
     use identity::Curp;
     use std::collections::BTreeSet;
 

@@ -6,8 +6,8 @@ use super::nation::{founding, places};
 use super::seed::Seed;
 use super::trace::Trace;
 use super::world::World;
-use ledger::acts::{Cancel, Hold, Leg, Terms};
-use ledger::words::{Author, Place, RequestId, Role};
+use ledger::model::{Author, Place, RequestId, Role};
+use ledger::operations::{Cancel, Hold, Leg, Terms};
 use ledger::{Act, Command, Done, Outcome};
 use rand::Rng;
 use rand::seq::IndexedRandom;
@@ -161,7 +161,7 @@ async fn work(number: u32, mesh: Arc<Mesh>, told: Told, mut chance: ChaCha8Rng) 
                 person: None,
                 triage: None,
                 asks: false,
-                another: ledger::words::Added(None),
+                another: ledger::model::Added(None),
                 overcapacity: None,
             }),
         };

@@ -5,7 +5,7 @@ use super::dispatcher::dispatch;
 use super::mesh::{Link, Mesh, Node};
 use super::seed::Seed;
 use super::trace::Trace;
-use ledger::words::FeatureLevel;
+use ledger::model::FeatureLevel;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,8 +1,8 @@
 //! The network between nodes: messages take time, are lost, come twice, and links break in one
 //! direction or both.
 
+use super::clients::forwarded::may_come_twice;
 use super::edge::planted;
-use super::forwarded::may_come_twice;
 use super::mutant::Mutant;
 use super::tally::{Deed, Fate, Tally};
 use super::trace::Trace;

@@ -8,40 +8,29 @@
 //! Invariants: the same seed gives the same trace, bit for bit; no task of a node that lost its
 //! power does another step; a client retries under the same request id, at any node.
 
-mod callers;
-mod citizens;
-mod clinic;
+pub mod checkers;
+pub(crate) mod clients;
 mod clock;
-mod desk;
 mod dispatcher;
 mod edge;
 mod failover;
-mod forwarded;
-pub mod judges;
 mod lookout;
 mod machine;
 mod mesh;
 mod mutant;
 mod nation;
 mod nemesis;
-mod operator;
 mod panics;
-mod people;
 mod record;
-mod referrals;
-mod registry;
 mod run;
 mod seed;
 mod tally;
 mod trace;
 mod trial;
-mod visitor;
-mod ward;
-mod watcher;
 mod world;
 
+pub use checkers::{Judge, Violation};
 pub use failover::{Loss, Lost, PATIENCE, lose_a_leader};
-pub use judges::{Judge, Violation};
 pub use mutant::Mutant;
 pub use nemesis::{Fault, Struck};
 pub use run::{Plan, Verdict, run};

@@ -1,9 +1,9 @@
 //! Bugs that can be switched on: a judge that lets one pass is no judge.
 
+use super::checkers::Judge;
 use super::clock::START_SECONDS;
-use super::judges::Judge;
 use bytes::Bytes;
-use ledger::words::FeatureLevel;
+use ledger::model::FeatureLevel;
 use replica::PeerCall;
 use std::ops::Range;
 

@@ -1,12 +1,12 @@
 //! The little nation of a run: few places, so that everybody wants the same ones.
 
+use super::clients::people::{self, institution};
 use super::clock::START_SECONDS;
-use super::people::{self, institution};
-use ledger::acts::{PublishAgenda, PutFacility, PutInstitution, PutService};
-use ledger::words::{
+use ledger::model::{
     AgendaId, AgendaShape, Author, BedArea, BedType, Clues, FacilityId, Institution,
     InstitutionCode, Moment, Place, Role, ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
+use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService};
 use ledger::{Act, Command};
 
 /// Facilities of a run.

@@ -6,7 +6,7 @@ use super::mesh::{FAIR, Weather};
 use super::mutant::Mutant;
 use super::tally::{Deed, Fate};
 use super::world::World;
-use ledger::words::{Author, FeatureLevel};
+use ledger::model::{Author, FeatureLevel};
 use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
@@ -145,7 +145,7 @@ enum Meets {
 }
 
 /// Who wants the feature level raised.
-const OPERATOR: Author = Author { principal: 1, role: ledger::words::Role::Operator };
+const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
 /// How long they wait.
 const RAISE: Duration = Duration::from_secs(3);
 /// Within this all nodes that are well know who leads, and how far each of them is.

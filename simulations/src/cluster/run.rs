@@ -1,26 +1,26 @@
 //! One run: everything from one seed.
 
-use super::citizens::CITIZENS;
-use super::clinic::CLINIC;
+use super::checkers::{Evidence, Judge, Violation, judge};
+use super::clients::citizens::CITIZENS;
+use super::clients::clinic::CLINIC;
+use super::clients::desk::{Counter, Desk};
+use super::clients::referrals::REFERRERS;
+use super::clients::registry::{make_room, register};
+use super::clients::visitor::visit;
+use super::clients::ward::Ward;
+use super::clients::watcher::{Diary, watch};
 use super::clock::right;
-use super::desk::{Counter, Desk};
-use super::judges::{Evidence, Judge, Violation, judge};
 use super::mutant::Mutant;
 use super::nation::{FACILITIES, founding, operator};
 use super::nemesis::{Fault, Nemesis, Struck};
 use super::panics;
 use super::record::Record;
-use super::referrals::REFERRERS;
-use super::registry::{make_room, register};
 use super::seed::Seed;
 use super::tally::Deed;
 use super::trace::Trace;
 use super::trial::try_everything;
-use super::visitor::visit;
-use super::ward::Ward;
-use super::watcher::{Diary, watch};
 use super::world::World;
-use ledger::words::{Moment, ReferralId, Revision, Stage};
+use ledger::model::{Moment, ReferralId, Revision, Stage};
 use ledger::{Event, View};
 use rand::Rng;
 use replica::{CheckpointPolicy, Consistency, Instant, LogStatus, Replica, Soundness};
@@ -277,7 +277,8 @@ fn still_wait(world: &World) -> BTreeSet<(ReferralId, u32)> {
     let Some(view) = replicas.first().map(Replica::view) else { return BTreeSet::new() };
     let (atlas, now) = (Atlas::draw(&view), view.moment());
     let found = |id| {
-        router::plan(&atlas, &view, id, now).filter(|made| !made.offering.candidates.is_empty())
+        router::referrals::plan(&atlas, &view, id, now)
+            .filter(|made| !made.offering.candidates.is_empty())
     };
     let waiting = view.referrals_at(Stage::Searching).filter(|(id, _)| found(*id).is_some());
     waiting.map(|(id, referral)| (id, referral.round)).collect()

@@ -1,6 +1,6 @@
 //! What happened in a run, counted by kind: a kind of thing that never happens is not judged.
 
-use ledger::words::BasisKind;
+use ledger::model::BasisKind;
 use ledger::{Act, Event, Happening, Outcome};
 use replica::{Consistency, PeerCall};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,12 +1,12 @@
 //! When all is well every node serves every kind of request, and a leader hands over when asked.
 
-use super::desk::Counter;
-use super::judges::Judge;
-use super::judges::Violation;
+use super::checkers::Judge;
+use super::checkers::Violation;
+use super::clients::desk::Counter;
+use super::clients::visitor::Visitor;
 use super::tally::{Deed, Fate};
-use super::visitor::Visitor;
 use super::world::World;
-use ledger::words::Revision;
+use ledger::model::Revision;
 use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant, Replica, Role};
 use std::time::Duration;

@@ -1,15 +1,15 @@
 //! The machines of a run, and what can be done to them.
 
+use super::checkers::{Judge, Violation};
+use super::clients::operator::{Operator, member};
 use super::clock::NodeClock;
-use super::judges::{Judge, Violation};
 use super::lookout::Lookout;
 use super::machine::{HEALTHY_SYNC, Machine};
 use super::mesh::{FAIR, Mesh};
 use super::mutant::Mutant;
-use super::operator::{Operator, member};
 use super::seed::Seed;
 use super::trace::Trace;
-use ledger::words::FeatureLevel;
+use ledger::model::FeatureLevel;
 use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use replica::{Fatal, Instant, Replica, Role, StartError};

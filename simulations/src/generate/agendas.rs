@@ -3,11 +3,11 @@
 use super::draft::Draft;
 use crate::model::Agenda;
 use ledger::Act;
-use ledger::acts::{BlockSlots, PublishAgenda, WithdrawAgenda};
 use ledger::limits::{
     AGENDA_AHEAD_SECONDS_MAX, ARRIVAL_EARLY_SECONDS_MAX, SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX,
 };
-use ledger::words::{AgendaId, AgendaShape, Moment};
+use ledger::model::{AgendaId, AgendaShape, Moment};
+use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
 
 impl Agenda {
     /// When its last slot begins.

@@ -3,15 +3,15 @@
 use super::draft::{Draft, has_arrived, is_booked, is_held};
 use crate::model::Commitment;
 use ledger::Act;
-use ledger::acts::{
-    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, Leg,
-    NoShow, RaiseLevel, RecordDeath, Release, Terms, Transfer,
-};
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, LEGS_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     Added, CommitmentId, Ending, Feature, PersonId, Place, Revision, Status, Triage,
+};
+use ledger::operations::{
+    Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, Leg,
+    NoShow, RaiseLevel, RecordDeath, Release, Terms, Transfer,
 };
 
 impl Draft<'_> {

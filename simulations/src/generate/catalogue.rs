@@ -1,14 +1,14 @@
 //! Drawing the acts of the catalogue.
 
 use super::draft::Draft;
-use ledger::acts::{
-    CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PublishAgenda, PutFacility,
-    PutInstitution, PutService, ReopenFacility, ReopenService, Report,
-};
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, SERVICES_PER_FACILITY_MAX};
-use ledger::words::{
+use ledger::model::{
     Alias, BedArea, BedType, Clues, FacilityProfile, Institution, InstitutionCode, ServiceKind,
     Specialty, Text,
+};
+use ledger::operations::{
+    CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PublishAgenda, PutFacility,
+    PutInstitution, PutService, ReopenFacility, ReopenService, Report,
 };
 use ledger::{Act, Command};
 

@@ -5,20 +5,20 @@ use super::catalogue::put_institution;
 use super::people::{link, number};
 use super::policies::{asking, rule};
 use super::{Entry, draft::Draft};
-use ledger::acts::{
-    AffiliationLine, Answer, AnswerConsentRequest, EnterOrder, FeedAffiliations, GrantConsent,
-    Hold, Leg, LinkPerson, MergePersons, PutFacility, PutPolicy, PutService, RegisterPerson,
-    Report, RevokeConsent, Terms,
-};
 use ledger::limits::{
     COMMITMENTS_PER_BASIS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, CONSENTS_PER_PERSON_MAX,
     LINKS_PER_PERSON_MAX, MERGED_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     Added, Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId, ConsentRequestId,
     Coverage, Day, Disposal, InstitutionCode, JournalDays, Moment, PersonId, Place, Policy,
     PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Scope, ServiceId,
     ServiceKind, Standing, Text, Triage,
+};
+use ledger::operations::{
+    AffiliationLine, Answer, AnswerConsentRequest, EnterOrder, FeedAffiliations, GrantConsent,
+    Hold, Leg, LinkPerson, MergePersons, PutFacility, PutPolicy, PutService, RegisterPerson,
+    Report, RevokeConsent, Terms,
 };
 use ledger::{Act, Command};
 

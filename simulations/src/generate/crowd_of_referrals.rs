@@ -3,15 +3,15 @@
 
 use super::referrals::decision;
 use super::{Entry, draft::Draft};
-use ledger::acts::{
+use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
+use ledger::model::{
+    Added, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
+    Place, ReferralId, Role, Sealed, ServiceId, Sex, Standing, Triage,
+};
+use ledger::operations::{
     Advice, AnswerOffer, Arrive, AttachEnvelope, CloseFacility, CloseService, Discharge,
     ErasePerson, MakeOffers, OfferMode, OfferReply, Offering, RegisterPerson, ReleaseEnvelope,
     RequestReferral, Return, ReturnReferral,
-};
-use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
-use ledger::words::{
-    Added, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
-    Place, ReferralId, Role, Sealed, ServiceId, Sex, Standing, Triage,
 };
 use ledger::{Act, Command};
 use std::sync::Arc;

@@ -4,18 +4,18 @@
 use super::catalogue::{clues, facility_profile, put_institution};
 use super::people::number;
 use super::{Entry, draft::Draft};
-use ledger::acts::{
-    AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, Leg,
-    PublishAgenda, PutFacility, PutService, RegisterPerson, Report, Terms, WithdrawAgenda,
-};
 use ledger::limits::{
     AGENDAS_PER_SERVICE_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, HOLD_SECONDS_MAX,
     INSTITUTIONS_MAX, LEGS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     Added, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage, Day,
     InstitutionCode, Moment, Place, RequestId, Revision, Role, Sealed, ServiceId, ServiceKind,
     SlotId, Specialty, Standing, Text,
+};
+use ledger::operations::{
+    AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, Leg,
+    PublishAgenda, PutFacility, PutService, RegisterPerson, Report, Terms, WithdrawAgenda,
 };
 use ledger::{Act, Command};
 

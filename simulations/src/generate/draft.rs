@@ -3,7 +3,7 @@
 use super::{Chance, INCARNATION};
 use crate::model::{Commitment, Model};
 use ledger::Act;
-use ledger::words::{
+use ledger::model::{
     Added, Author, CommitmentId, Ending, FacilityId, Feature, Moment, Place, Presence, Role,
     ServiceId, SlotId, Status, Text,
 };
@@ -63,7 +63,7 @@ impl Draft<'_> {
         let from = if self.chance.once_in(10) { &all } else { &ahead };
         let agenda = self.chance.pick(from).filter(|_| !self.chance.once_in(40));
         let Some(agenda) = agenda else {
-            let agenda = ledger::words::AgendaId(self.model.next_agenda);
+            let agenda = ledger::model::AgendaId(self.model.next_agenda);
             return SlotId { agenda, index: 0 };
         };
         let slots = self.model.agendas[&agenda].slots() as u32;

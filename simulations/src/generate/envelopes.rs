@@ -3,8 +3,10 @@
 use super::catalogue::clues;
 use super::draft::{Draft, is_booked};
 use ledger::Act;
-use ledger::acts::{AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope};
-use ledger::words::{Added, CommitmentId, Fingerprint, Purpose, Sealed};
+use ledger::model::{Added, CommitmentId, Fingerprint, Purpose, Sealed};
+use ledger::operations::{
+    AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
+};
 
 impl Draft<'_> {
     pub fn attach_envelope(&mut self) -> Act {

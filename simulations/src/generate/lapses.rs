@@ -7,13 +7,13 @@ use super::crowds::{OWN, PATIENT, TELE, facility, holding, one_slot};
 use super::people::number;
 use super::policies::rule;
 use super::{Entry, draft::Draft};
-use ledger::acts::{
-    AffiliationLine, DecideBooking, FeedAffiliations, Hold, PublishAgenda, PutFacility, PutPolicy,
-    PutService, RegisterPerson, ReviewBooking, Terms,
-};
-use ledger::words::{
+use ledger::model::{
     AgendaId, Author, BasisKind, Channel, CommitmentId, Coverage, Day, Disposal, InstitutionCode,
     Moment, Place, Policy, PolicyVersion, Role, SlotId, Standing,
+};
+use ledger::operations::{
+    AffiliationLine, DecideBooking, FeedAffiliations, Hold, PublishAgenda, PutFacility, PutPolicy,
+    PutService, RegisterPerson, ReviewBooking, Terms,
 };
 use ledger::{Act, Command};
 

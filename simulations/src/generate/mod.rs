@@ -30,7 +30,7 @@ pub use crowds::KINDS;
 use crate::model::Model;
 use draft::Draft;
 use ledger::limits::SILENT_AFTER_SECONDS;
-use ledger::words::{Feature, Moment};
+use ledger::model::{Feature, Moment};
 use ledger::{Act, Command};
 use requests::Sender;
 use std::collections::VecDeque;

@@ -3,13 +3,13 @@
 use super::catalogue::institution_code;
 use super::draft::Draft;
 use ledger::Act;
-use ledger::acts::{
+use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
+use ledger::model::{
+    Coverage, Day, InstitutionCode, Link, PersonId, Representation, RepresentationKind, Standing,
+};
+use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, EndRepresentation, ErasePerson,
     FeedAffiliations, LinkPerson, MergePersons, RegisterPerson, UnlinkPerson,
-};
-use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
-use ledger::words::{
-    Coverage, Day, InstitutionCode, Link, PersonId, Representation, RepresentationKind, Standing,
 };
 use std::num::{NonZeroU8, NonZeroU128};
 

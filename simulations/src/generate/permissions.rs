@@ -2,15 +2,15 @@
 
 use super::draft::{Draft, is_booked};
 use ledger::Act;
-use ledger::acts::{
+use ledger::limits::SCOPE_INSTITUTIONS_MAX;
+use ledger::model::{
+    Added, BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposal, Evidence, Feature,
+    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
+};
+use ledger::operations::{
     Answer, AnswerConsentRequest, CloseConsentDispute, CountersignConsent, CountersignOrder,
     DecideBooking, DisputeConsent, EndOrder, EnterOrder, GrantConsent, Justify, ReviewBooking,
     RevokeConsent,
-};
-use ledger::limits::SCOPE_INSTITUTIONS_MAX;
-use ledger::words::{
-    Added, BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposal, Evidence, Feature,
-    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
 };
 
 impl Draft<'_> {
@@ -167,7 +167,7 @@ impl Draft<'_> {
         Act::EnterOrder(EnterOrder { person, scope, issuer, case })
     }
 
-    fn order(&mut self, fits: impl Fn(&ledger::words::Order) -> bool) -> OrderId {
+    fn order(&mut self, fits: impl Fn(&ledger::model::Order) -> bool) -> OrderId {
         let all = self.model.orders.iter();
         let spare = self.chance.once_in(4);
         let now = self.now;

@@ -2,16 +2,16 @@
 
 use super::draft::Draft;
 use ledger::Act;
-use ledger::acts::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 use ledger::limits::{
     COHORTS_MAX, POLICY_SECONDS_MAX, POLICY_SECONDS_MIN, REACH_SECONDS_MAX, RULES_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     Added, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Deed, Deeds, Disposal,
     EvidenceRules, Feature, FeatureLevel, InstitutionTimes, JournalDays, Moment, Overcapacity,
     Policy, PolicyVersion, Purpose, Purposes, Reach, ReferralTimes, Role, Roles, Routing, Rule,
     Text, Triage,
 };
+use ledger::operations::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 
 /// A search that goes farther every minute.
 const REACH: Reach =

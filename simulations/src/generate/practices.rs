@@ -3,13 +3,13 @@
 
 use super::Entry;
 use super::draft::Draft;
-use ledger::acts::{
-    BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, JoinWaiting, Leg, PutSchedule, Terms,
-    Transfer, TransferSeries,
-};
-use ledger::words::{
+use ledger::model::{
     Added, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, Offset, PersonId,
     Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status, Timetable,
+};
+use ledger::operations::{
+    BookSeries, Cancel, CancelSeries, Confirm, Correct, Hold, JoinWaiting, Leg, PutSchedule, Terms,
+    Transfer, TransferSeries,
 };
 use ledger::{Act, Command};
 use std::collections::BTreeSet;

@@ -3,19 +3,19 @@
 
 use super::catalogue::facility_profile;
 use super::{Entry, draft::Draft};
-use ledger::acts::{
-    AdvanceReferral, Advice, AnswerOffer, Arrive, CloseReferral, Discharge, Exit, Fulfil,
-    Heartbeat, MakeOffers, OfferMode, OfferReply, Offering, Progress, RequestReferral, Return,
-    ReturnReferral, SetIntake, TriageReferral,
-};
 use ledger::limits::{
     ARRIVAL_SECONDS_MAX, BEDS_PER_SERVICE_MAX, DECISION_ROWS_MAX, HOLD_SECONDS_MAX,
     OFFER_CANDIDATES_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     Acceptance, Added, AgeGroup, Author, Decision, FacilityId, Intake, Level, Moment, Need,
     NeedKind, Place, Position, Referral, ReferralId, RefusalReason, ReturnReason, Revision, Role,
     Row, ServiceId, ServiceKind, Sex, Stage, Suggestion, Triage,
+};
+use ledger::operations::{
+    AdvanceReferral, Advice, AnswerOffer, Arrive, CloseReferral, Discharge, Exit, Fulfil,
+    Heartbeat, MakeOffers, OfferMode, OfferReply, Offering, Progress, RequestReferral, Return,
+    ReturnReferral, SetIntake, TriageReferral,
 };
 use ledger::{Act, Command};
 use std::sync::Arc;
@@ -72,7 +72,7 @@ impl Draft<'_> {
                 let (area, age) = (bed.area, AgeGroup::Any);
                 NeedKind::Bed { area, age, isolation: false, ventilator: false }
             }
-            None => slot(ledger::words::Specialty(1), false),
+            None => slot(ledger::model::Specialty(1), false),
         };
         let near: Position = facility_profile("IMB").position;
         let near = (!self.chance.once_in(30)).then_some(near);
@@ -288,7 +288,7 @@ impl Draft<'_> {
     }
 
     fn onward(&mut self, id: ReferralId, referral: &Referral) -> (Role, Act) {
-        let commitment = referral.commitment.unwrap_or(ledger::words::CommitmentId(0));
+        let commitment = referral.commitment.unwrap_or(ledger::model::CommitmentId(0));
         let place = self.model.commitments.get(&commitment).map(|booking| booking.place);
         let done = match place {
             Some(Place::Slot(_)) => Act::Fulfil(Fulfil { commitment }),

@@ -4,7 +4,7 @@ use super::draft::Draft;
 use ledger::limits::{
     REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_SEQUENCE_MAX, STREAM_WINDOW, STREAMS_MAX,
 };
-use ledger::words::RequestId;
+use ledger::model::RequestId;
 use ledger::{Act, Command};
 
 /// Commands that may be sent again.

@@ -4,15 +4,15 @@
 use super::people::number;
 use super::policies::{asking, rule};
 use super::{Entry, draft::Draft};
-use ledger::acts::{
-    Answer, AnswerConsentRequest, Arrive, AttachEnvelope, Confirm, CountersignOrder, DecideBooking,
-    Disclose, EndOrder, EnterOrder, ErasePerson, Extend, GrantConsent, Hold, Leg, PutPolicy,
-    RegisterPerson, ReleaseEnvelope, RevokeConsent, Terms, Transfer,
-};
-use ledger::words::{
+use ledger::model::{
     Added, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposal, Moment,
     OrderId, PersonId, Place, PolicyVersion, Purpose, Purposes, Revision, Role, Rule, Scope,
     Sealed, Standing, Text, Triage,
+};
+use ledger::operations::{
+    Answer, AnswerConsentRequest, Arrive, AttachEnvelope, Confirm, CountersignOrder, DecideBooking,
+    Disclose, EndOrder, EnterOrder, ErasePerson, Extend, GrantConsent, Hold, Leg, PutPolicy,
+    RegisterPerson, ReleaseEnvelope, RevokeConsent, Terms, Transfer,
 };
 use ledger::{Act, Command};
 
@@ -107,7 +107,7 @@ impl Draft<'_> {
         let usual = self.policy();
         let replaces = (scene.policies > 0).then_some(PolicyVersion(scene.policies));
         scene.policies += 1;
-        let policy = ledger::words::Policy { rules, person_required, unaffiliated: None, ..usual };
+        let policy = ledger::model::Policy { rules, person_required, unaffiliated: None, ..usual };
         scene.tell(Some(Role::Operator), Act::PutPolicy(PutPolicy { replaces, policy }));
     }
 

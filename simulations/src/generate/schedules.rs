@@ -2,15 +2,15 @@
 
 use super::draft::Draft;
 use ledger::Act;
-use ledger::acts::{
-    Attend, BookSeries, Exchange, Hold, JoinWaiting, LeaveWaiting, Leg, OfferPlace, PutSchedule,
-    RaiseLevel, RollSchedule, SetModality, Terms, Transfer,
-};
 use ledger::limits::WEEK_SECONDS;
-use ledger::words::{
+use ledger::model::{
     Added, AgendaShape, FacilityId, Feature, FeatureLevel, Horizon, Modality, Moment, PersonId,
     Place, Quotas, Revision, Schedule, ServiceId, ServiceKind, Session, Sessions, Status,
     Timetable,
+};
+use ledger::operations::{
+    Attend, BookSeries, Exchange, Hold, JoinWaiting, LeaveWaiting, Leg, OfferPlace, PutSchedule,
+    RaiseLevel, RollSchedule, SetModality, Terms, Transfer,
 };
 use std::sync::Arc;
 

@@ -3,9 +3,9 @@
 use super::{INCARNATION, draft::Draft};
 use crate::model::Ward;
 use ledger::Act;
-use ledger::acts::{Acknowledge, CountBeds, Heartbeat, Report};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, COUNTED_SKEW_SECONDS, EXCEPTIONS_MAX};
-use ledger::words::{Added, BedCount, Moment, Registered, ServiceId};
+use ledger::model::{Added, BedCount, Moment, Registered, ServiceId};
+use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
 impl Draft<'_> {
     pub fn heartbeat(&mut self) -> Act {

@@ -3,61 +3,30 @@
 //!
 //! Enter at [`Model::apply`].
 
-mod affiliations;
-mod agendas;
-mod appointments;
-mod belonging;
 mod bookings;
 mod catalogue;
-mod clocks;
-mod commitments;
-mod consents;
-mod corrections;
-mod credentials;
-mod elsewhere;
-mod envelopes;
-mod evidence;
-mod exchanges;
-mod facilities;
-mod holding;
-mod intakes;
-mod invitations;
-mod law;
+pub(crate) mod consent;
 mod mistake;
-mod needs;
-mod offers;
-mod orders;
 mod people;
 mod places;
-mod policies;
-mod practitioners;
-mod quotas;
 mod records;
 mod referrals;
-mod representations;
 mod requests;
 mod schedules;
-mod searches;
-mod series;
-mod sides;
 mod time;
-mod urgency;
-mod waiting;
 mod wards;
-mod ways;
-mod withdrawals;
 
-pub use affiliations::Feed;
 pub use ledger::Applied;
 pub use mistake::Mistake;
 pub use people::Person;
+pub use people::affiliations::Feed;
 pub use places::FreePlaces;
 pub use records::{Agenda, Commitment, Facility, Service, Statement, Ward};
 pub use requests::{Remembered, Requests, Stream};
 
 use ledger::limits::LOGIN_SECONDS;
-use ledger::words::Institution;
-use ledger::words::{
+use ledger::model::Institution;
+use ledger::model::{
     AgendaId, Author, Calendar, CalendarOwner, Clues, CommitmentId, Consent, ConsentId,
     ConsentRequest, ConsentRequestId, Day, Envelope, Extract, FacilityId, FeatureLevel,
     InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, PersonId, Policy,
@@ -312,7 +281,7 @@ impl Model {
 const fn level_of(act: &Act) -> u16 {
     match act {
         Act::CancelSeries(_) | Act::TransferSeries(_) => 9,
-        Act::Correct(act) if matches!(act.ended, Some(ledger::words::Ending::Cancelled)) => 9,
+        Act::Correct(act) if matches!(act.ended, Some(ledger::model::Ending::Cancelled)) => 9,
         Act::BookSeries(act) if act.practitioner.0.is_some() => 9,
         Act::PutSchedule(act) if act.practitioners.0.is_some() => 9,
         Act::RollSchedule(act) if act.practitioners.0.is_some() => 9,

@@ -3,7 +3,7 @@
 use super::{Agenda, Commitment, Mistake, Model, Ward};
 use ledger::Refusal;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, LIVE_PER_WARD_MAX, SILENT_AFTER_SECONDS};
-use ledger::words::{
+use ledger::model::{
     AgendaId, Basis, Booker, CommitmentId, Ending, Moment, Place, Registered, ServiceId, SlotId,
     Status,
 };

@@ -1,6 +1,6 @@
 //! What the model remembers, as plain structs: nothing is counted in advance.
 
-use ledger::words::{
+use ledger::model::{
     AgendaShape, Alias, Attendance, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey,
     FacilityId, FacilityProfile, FacilityStatus, Intake, Joint, Moment, PersonId, Place, Rare,
     Registered, Revision, ServiceCode, ServiceId, ServiceProfile, Sessions, Status, Timetable,

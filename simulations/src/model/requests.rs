@@ -5,7 +5,7 @@ use ledger::limits::{
     REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, STREAM_RECEIPTS_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
-use ledger::words::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
+use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
 use ledger::{Act, Command, Outcome, Refusal};
 use std::collections::BTreeMap;
 

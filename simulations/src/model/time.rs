@@ -4,7 +4,7 @@ use super::{Mistake, Model};
 use ledger::limits::{
     CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, LEGS_MAX,
 };
-use ledger::words::{
+use ledger::model::{
     AgendaId, CommitmentId, ConsentRequestId, Ending, JustificationId, Moment, Place, ReferralId,
     Status,
 };

@@ -1,9 +1,9 @@
 //! What wards say: reports, heartbeats, acknowledgements, and how many beds there are.
 
 use super::{Commitment, Mistake, Model, Statement, Ward};
-use ledger::acts::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, EXCEPTIONS_MAX};
-use ledger::words::{Added, Claim, Moment, Place, Registered, ServiceId, Status};
+use ledger::model::{Added, Claim, Moment, Place, Registered, ServiceId, Status};
+use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::{Bound, Done, Refusal};
 
 impl Ward {

@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use ledger::words::Moment;
+use ledger::model::Moment;
 use ledger::{Command, Ledger};
 use libfuzzer_sys::fuzz_target;
 use replica::codec::{

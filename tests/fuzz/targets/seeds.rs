@@ -1,7 +1,7 @@
 //! Writes examples of what is right, for the fuzzer to begin with: `seeds DIRECTORY`.
 
-use ledger::acts::{Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Terms};
-use ledger::words::{AgendaId, AgendaShape, BedArea, BedType, Institution, InstitutionCode, Moment, Place, ServiceId, ServiceKind, SlotId, Specialty, Text};
+use ledger::operations::{Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Terms};
+use ledger::model::{AgendaId, AgendaShape, BedArea, BedType, Institution, InstitutionCode, Moment, Place, ServiceId, ServiceKind, SlotId, Specialty, Text};
 use ledger::{Act, Command, Ledger};
 use replica::checkpoint;
 use replica::codec::{encode_applied, encode_command, encode_entry, encode_events};

@@ -6,7 +6,8 @@ use ledger::View;
 use libfuzzer_sys::fuzz_target;
 use prost::Message;
 use std::sync::LazyLock;
-use wire::{InputError, agenda, booking, bulk, capacity, catalogue, names, request, service, v1};
+use wire::{InputError, names, v1};
+use wire::convert::{agenda, booking, bulk, capacity, catalogue, request, service};
 
 static VIEW: LazyLock<View> = LazyLock::new(|| View::new(1));
 

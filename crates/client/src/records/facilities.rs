@@ -1,7 +1,7 @@
 //! Facilities, their services and beds.
 
 use super::{code, times, words};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use terminal::output::{Cell, Row};
 use terminal::sheet;
 use wire::v1;

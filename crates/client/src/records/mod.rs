@@ -18,7 +18,7 @@ mod times;
 mod wards;
 pub mod words;
 
-pub use audit::{EXPORT, HEAD, PROOF, SEEN, export, head, proof, seen};
+pub use crate::records::audit::{EXPORT, HEAD, PROOF, SEEN, export, head, proof, seen};
 pub use bookings::{
     COMMITMENT, CONFIRMED, GRANT, STRANDED, commitment, commitment_among, confirmed, grant,
     stranded,
@@ -73,4 +73,4 @@ pub fn refusal(outcome: &Outcome) -> Option<Texts<String>> {
 }
 
 #[cfg(test)]
-mod records_test;
+mod tests;

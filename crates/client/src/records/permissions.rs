@@ -115,5 +115,5 @@ pub(super) fn purposes(purposes: &[i32]) -> Cell {
 
 /// Who did something, as `--author` takes it: `desk:17`.
 pub(super) fn author(author: Option<&v1::Author>) -> Cell {
-    author.map_or(Cell::Nothing, |author| Cell::Text(wire::request::author_text(author)))
+    author.map_or(Cell::Nothing, |author| Cell::Text(wire::convert::request::author_text(author)))
 }

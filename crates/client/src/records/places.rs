@@ -4,7 +4,7 @@ use super::referrals::records;
 use super::schedules::{given, quota};
 use super::slots::{FREE_DAY, free_day};
 use super::{code, times, words};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use terminal::language::Texts;
 use terminal::output::{Cell, Row};
 use terminal::sheet;

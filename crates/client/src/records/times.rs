@@ -3,7 +3,7 @@
 //! There is no way to show people UTC: a column says whose clocks, or that there is [`NO_PLACE`].
 
 use calendar::{LocalDate, Zone, rfc3339};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use prost_types::Timestamp;
 use terminal::language::Texts;
 use terminal::output::Cell;

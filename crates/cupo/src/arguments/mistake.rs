@@ -1,9 +1,9 @@
 //! What the grammar alone cannot refuse.
 
 use super::Arguments;
-use crate::command::{Cluster, ClusterChange, Command, Kind, Needed, Place, Question, Referral};
+use crate::commands::{Cluster, ClusterChange, Command, Kind, Needed, Place, Question, Referral};
 use calendar::Zone;
-use written::values::ValueError;
+use written::values::error::ValueError;
 
 /// What is wrong with a command line.
 #[derive(Debug)]

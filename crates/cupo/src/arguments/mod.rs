@@ -9,7 +9,7 @@ mod usage;
 pub use mistake::Mistake;
 pub use usage::translated_help;
 
-use crate::command::{Command, Common};
+use crate::commands::{Command, Common};
 use crate::messages::Help;
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
 use terminal::say;
@@ -94,4 +94,4 @@ fn translated(command: clap::Command) -> clap::Command {
 }
 
 #[cfg(test)]
-mod arguments_test;
+mod tests;

@@ -1,7 +1,7 @@
 //! What is wrong with a command line, in the language of the process.
 
 use super::mistake::Mistake;
-use crate::command::unrepeated;
+use crate::commands::unrepeated;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use terminal::Exit;
 use terminal::language::{Language, Texts};

@@ -10,4 +10,4 @@ pub use help::Help;
 pub use notice::Notice;
 
 #[cfg(test)]
-mod messages_test;
+mod tests;

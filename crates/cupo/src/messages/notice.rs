@@ -1,6 +1,6 @@
 //! What is said on stderr on the way.
 
-use ledger::words::Clues;
+use ledger::model::Clues;
 use terminal::language::{Language, Texts};
 use terminal::tell;
 

@@ -10,7 +10,5 @@ mod page;
 mod regional;
 pub mod slip;
 pub mod transfer;
-#[cfg(test)]
-mod transfer_test;
 
 pub use regional::{Regional, Ward};

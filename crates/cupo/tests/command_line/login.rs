@@ -6,7 +6,7 @@ use axum::Router;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
-use ledger::words::{Author, Role};
+use ledger::model::{Author, Role};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use std::collections::HashMap;

@@ -6,10 +6,10 @@
 use super::Proof;
 use super::bucket::{Buckets, RetryAfter, with_burst};
 use super::origin::Origin;
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use crate::limits::CALLERS_TIDY_INTERVAL;
 use crate::settings::Settings;
-use ledger::words::{Author, InstitutionCode, Role};
+use ledger::model::{Author, InstitutionCode, Role};
 use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::sync::Mutex;

@@ -1,11 +1,11 @@
 //! Until when a caller waits, and in which language it reads.
 
 use super::Who;
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use crate::language;
 use crate::limits::{WAY_BACK_MAX, WAY_BACK_SHARE};
 use crate::settings::Settings;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use reasons::Language;
 use replica::{Clock, Instant};
 use std::fmt::Display;

@@ -5,9 +5,9 @@
 //! app stand behind each other and not before everybody else.
 
 use super::budget::Counted;
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use crate::limits::{CITIZEN_CALLS_MAX, LANE_CALLS_MIN, LANES_MIN};
-use ledger::words::{Author, Role};
+use ledger::model::{Author, Role};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;

@@ -12,6 +12,7 @@ mod layer;
 mod line;
 mod origin;
 mod proof;
+pub(crate) mod rights;
 mod shares;
 mod who;
 

@@ -1,11 +1,11 @@
 //! Who calls, as they prove it: by a token, or by the certificate of their connection.
 
 use super::origin::Origin;
-use crate::complaint::Complaint;
 use crate::connections::Visitor;
+use crate::errors::Complaint;
 use crate::settings::Settings;
 use access::{Caller, Certificate, Certified, Target, Unproven};
-use ledger::words::{Author, Moment, Role};
+use ledger::model::{Author, Moment, Role};
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;

@@ -4,11 +4,11 @@
 //! are counted in the ledger, so that neither another node nor a restart gives a new share. Only
 //! what is on its way through other nodes at this moment is not seen.
 
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use crate::limits::{CALLERS_TIDY_INTERVAL, SHARES_STEP};
 use crate::settings::Settings;
-use ledger::acts::Terms;
-use ledger::words::{Author, Commitment, CommitmentId, RequestId, Role, Status};
+use ledger::model::{Author, Commitment, CommitmentId, RequestId, Role, Status};
+use ledger::operations::Terms;
 use ledger::{Act, Command, View};
 use replica::{Instant, Replica};
 use std::collections::{BTreeMap, BTreeSet};

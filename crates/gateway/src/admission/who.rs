@@ -4,18 +4,19 @@
 
 use super::Proof;
 use super::proof::{ENDED, unproven};
-use crate::complaint::Complaint;
-use crate::rights::{Reach, Right};
+use crate::admission::rights::{Reach, Right};
+use crate::errors::Complaint;
 use access::Unproven;
-use ledger::words::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
+use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
 use ledger::{Refusal, View};
 use prost::bytes::Bytes;
 use std::fmt::Display;
 use std::num::NonZeroU128;
 use tonic::Extensions;
 use tonic::metadata::MetadataMap;
+use wire::convert::request;
 use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, request, v1};
+use wire::{FieldError, Problem, v1};
 
 /// What is known of who makes a call, whatever its message is.
 #[derive(Clone, Copy, Debug, Default)]

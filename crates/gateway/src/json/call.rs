@@ -4,10 +4,10 @@
 use super::paths::Found;
 use super::{HttpServer, events, idempotency, read, refusal, write};
 use crate::admission::{Proof, ProofSlot, timeout};
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::language;
 use crate::limits::{EVENTS_LENGTH_MAX, JSON_BYTES_MAX, WAY_BACK_MAX, WAY_BACK_SHARE};
+use crate::state::Edge;
 use futures::stream;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use percent_encoding::percent_decode_str;

@@ -13,11 +13,11 @@
 //! This adds no state to the ledger and works at every feature level.
 
 use crate::admission::{Proof, Who};
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
+use crate::state::Edge;
 use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_SECONDS};
-use ledger::words::{Author, Moment, RequestId, Role, is_uuid_v7};
+use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
 use ledger::{Act, Command, Outcome, Refusal, View};
 use replica::{Consistency, Instant};
 use sha2::{Digest, Sha256};

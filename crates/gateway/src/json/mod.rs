@@ -14,19 +14,19 @@ mod description;
 mod drain;
 mod events;
 mod idempotency;
-#[cfg(test)]
-mod json_test;
 mod origin;
 mod paths;
 mod read;
 mod refusal;
+#[cfg(test)]
+mod tests;
 mod write;
 
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::language;
 use crate::limits::HEADER_BYTES_MAX;
 use crate::site::Site;
+use crate::state::Edge;
 use access::Target;
 use futures::future::Either;
 use paths::Paths;

@@ -1,6 +1,6 @@
 //! Refusals as AIP-193 has them in HTTP: the same code, texts and details as by gRPC.
 
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use crate::limits::HEADER_BYTES_MAX;
 use reasons::Language;
 use serde_json::{Value, json};

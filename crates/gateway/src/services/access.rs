@@ -2,14 +2,15 @@
 
 use super::{calendars, sign_in};
 use crate::admission::{Call, Proof};
-use crate::edge::Edge;
-use ledger::acts::EndLogins;
-use ledger::words::Moment;
+use crate::state::Edge;
+use ledger::model::Moment;
+use ledger::operations::EndLogins;
 use ledger::{Act, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::access_service_server::AccessService;
-use wire::{FieldError, Problem, request, time, v1};
+use wire::convert::request;
+use wire::{FieldError, Problem, time, v1};
 
 /// The access service.
 pub(crate) struct Access(pub Arc<Edge>);
@@ -73,7 +74,11 @@ fn caller(edge: &Edge, call: &Call) -> v1::GetCallerResponse {
         facility: who.facility.map_or_else(String::new, |own| format!("facilities/{own}")),
         institution_code: institution.map_or_else(String::new, |code| code.to_string()),
         person: request::person_bytes(who.person),
-        represents: represents.iter().flatten().map(wire::person::representation).collect(),
+        represents: represents
+            .iter()
+            .flatten()
+            .map(wire::convert::person::representation)
+            .collect(),
         proof: proof.into(),
         verified: login.is_some_and(|login| login.verified),
         issue_time: login.filter(|login| login.issued > 0).and_then(|login| moment(login.issued)),

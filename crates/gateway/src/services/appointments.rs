@@ -2,18 +2,19 @@
 
 use super::booking::taken;
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
-use crate::relation::Touched;
-use crate::slots::zone_of;
-use crate::touched;
+use crate::errors::Complaint;
+use crate::ownership::relation::Touched;
+use crate::ownership::touched;
+use crate::search::slots::zone_of;
+use crate::state::Edge;
 use calendar::{DAY_MINUTES, Zone};
-use ledger::acts::{Attend, Cancel, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::limits::WAITER_OFFERS_MAX;
-use ledger::words::{CommitmentId, Moment, PersonId, ServiceId, Waiter};
+use ledger::model::{CommitmentId, Moment, PersonId, ServiceId, Waiter};
+use ledger::operations::{Attend, Cancel, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::{Act, Refusal, View};
 use prost::bytes::Bytes;
-use wire::{FieldError, InputError, Problem, commitment, names, request, time, v1};
+use wire::convert::{commitment, request};
+use wire::{FieldError, InputError, Problem, names, time, v1};
 
 /// Records that a patient will come, or frees their place.
 pub(super) async fn attend(

@@ -1,23 +1,24 @@
 //! The journal for auditors: signed heads, proofs, and who saw whom.
 
-use super::history;
+use super::booking::history;
 use crate::admission::Call;
-use crate::complaint::Complaint;
 use crate::disclosure::Looker;
-use crate::edge::Edge;
-use crate::pages;
+use crate::errors::Complaint;
+use crate::pagination;
 use crate::standing::{OfTree, ahead, end_of};
+use crate::state::Edge;
 use crate::streams::audit::{self as streams, Events, Export};
 use ::audit::SignedHead;
-use ledger::acts::HandOut;
-use ledger::words::{Extract, Moment, Revision, Role, Text};
+use ledger::model::{Extract, Moment, Revision, Role, Text};
+use ledger::operations::HandOut;
 use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Standing, Trail, Tree};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::audit_service_server::AuditService;
 use v1::search_events_request::Of;
+use wire::convert::{event, request};
 use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, event, names, request, time, v1};
+use wire::{FieldError, Problem, names, time, v1};
 
 /// The auditors' service.
 pub(crate) struct Audit(pub Arc<Edge>);
@@ -87,7 +88,7 @@ async fn search(
         Some(Of::Withdrawals(true)) => Trail::Withdrawals,
         _ => return Err(FieldError::new("of", Problem::Missing).into()),
     };
-    let limit = pages::size(asked.page_size, PAGE_ENTRIES_MAX)?;
+    let limit = pagination::size(asked.page_size, PAGE_ENTRIES_MAX)?;
     let (after, last) = (history::after(&asked.page_token)?, Revision(asked.last.unwrap_or(!0)));
     let (extract, first, to) = (Extract::Events, Revision::ZERO, Text::default());
     let what = HandOut { extract, first, last: last.min(view.revision()), to };
@@ -113,7 +114,7 @@ async fn who_saw(
 ) -> Result<v1::WhoSawResponse, Complaint> {
     let person = request::person("person", &asked.person)?
         .ok_or_else(|| FieldError::new("person", Problem::Missing))?;
-    let limit = pages::size(asked.page_size, PAGE_ENTRIES_MAX)?;
+    let limit = pagination::size(asked.page_size, PAGE_ENTRIES_MAX)?;
     let after = history::after(&asked.page_token)?;
     let (author, institution_code) = (asked.author.as_ref(), &asked.institution_code);
     let asked_at = edge.replica.look_up(|view| view.revision());

@@ -1,27 +1,28 @@
 //! Beds and slots as they stand, and the facilities' own acts.
 
+use super::booking::stranded;
 use super::catalogue::{next_page, read_institution};
 use super::counts;
 use super::schedules;
-use super::stranded;
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
-use crate::pages;
-use crate::slots::{self, Suiting};
+use crate::pagination;
+use crate::search::slots::{self, Suiting};
+use crate::state::Edge;
 use crate::streams;
 use crate::streams::facility::{self, FacilityStream};
 use crate::streams::watch::{self, CapacityWatch};
 use calendar::Hours;
-use ledger::acts::{PublishAgenda, WithdrawAgenda};
-use ledger::words::{AgendaId, Booker, Moment, Place, ServiceId, SlotId};
+use ledger::model::{AgendaId, Booker, Moment, Place, ServiceId, SlotId};
+use ledger::operations::{PublishAgenda, WithdrawAgenda};
 use ledger::{Act, Done, Refusal, View};
 use router::Suits;
 use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::capacity_service_server::CapacityService;
-use wire::{InputError, agenda, capacity, names, place, time, v1};
+use wire::convert::{agenda, capacity, place};
+use wire::{InputError, names, time, v1};
 
 /// The capacity service.
 pub(crate) struct Capacity(pub Arc<Edge>);
@@ -114,8 +115,9 @@ async fn list_capacities(
     asked: v1::ListCapacitiesRequest,
 ) -> Result<v1::ListCapacitiesResponse, Complaint> {
     let institution = read_institution(&asked.institution_code)?;
-    let (size, consistency) = (pages::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
-    let filter = pages::filter(&v1::ListCapacitiesRequest {
+    let (size, consistency) =
+        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
+    let filter = pagination::filter(&v1::ListCapacitiesRequest {
         parent: asked.parent.clone(),
         institution_code: asked.institution_code.clone(),
         state: asked.state.clone(),
@@ -155,7 +157,8 @@ async fn list_slots(
     call: &Call,
     asked: v1::ListSlotsRequest,
 ) -> Result<v1::ListSlotsResponse, Complaint> {
-    let (size, consistency) = (pages::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
+    let (size, consistency) =
+        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
     let (token, asked) = (
         asked.page_token.clone(),
         v1::ListSlotsRequest {
@@ -165,7 +168,7 @@ async fn list_slots(
             ..asked
         },
     );
-    let filter = pages::filter(&asked);
+    let filter = pagination::filter(&asked);
     let page = edge.page::<[u64; 2]>(call, &token, filter, consistency);
     let (view, from) = page.await?;
     let service = match names::place(&view, "parent", &asked.parent)? {

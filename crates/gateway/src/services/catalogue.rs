@@ -2,17 +2,17 @@
 
 use super::envelopes;
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{IMPORT_ROWS_MAX, PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
-use crate::pages::{self, Key, Room, Token};
+use crate::pagination::{self, Key, Room, Token};
+use crate::state::Edge;
 use calendar::Zone;
-use ledger::acts::{
+use ledger::model::{
+    Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, RequestId, ServiceKind,
+};
+use ledger::operations::{
     CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility, ReopenFacility,
     ReopenService,
-};
-use ledger::words::{
-    Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, RequestId, ServiceKind,
 };
 use ledger::{Act, Command, View};
 use replica::Consistency;
@@ -20,7 +20,8 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
 use wire::Changing;
-use wire::{FieldError, Problem, catalogue, names, outcome, request, v1};
+use wire::convert::{catalogue, outcome, request};
+use wire::{FieldError, Problem, names, v1};
 
 /// The catalogue's service.
 pub(crate) struct Catalogue(pub Arc<Edge>);
@@ -195,7 +196,8 @@ async fn list_facilities(
     asked: v1::ListFacilitiesRequest,
 ) -> Result<v1::ListFacilitiesResponse, Complaint> {
     let institution = read_institution(&asked.institution_code)?;
-    let (size, consistency) = (pages::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
+    let (size, consistency) =
+        (pagination::size(asked.page_size, PAGE_SIZE_MAX)?, asked.consistency);
     let (text, asked) = (
         asked.page_token.clone(),
         v1::ListFacilitiesRequest {
@@ -205,7 +207,7 @@ async fn list_facilities(
             ..asked
         },
     );
-    let filter = pages::filter(&asked);
+    let filter = pagination::filter(&asked);
     let (view, from) = edge.page::<u64>(call, &text, filter, consistency).await?;
     let from = FacilityId(u32::try_from(from).unwrap_or(u32::MAX));
     let (mut facilities, mut next, mut room) = (Vec::new(), None, Room::new(size));
@@ -257,8 +259,8 @@ async fn list_institutions(
     call: &Call,
     asked: v1::ListInstitutionsRequest,
 ) -> Result<v1::ListInstitutionsResponse, Complaint> {
-    let size = pages::size(asked.page_size, PAGE_SIZE_MAX)?;
-    let filter = pages::filter(&"institutions".to_owned());
+    let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;
+    let filter = pagination::filter(&"institutions".to_owned());
     let page = edge.page::<u64>(call, &asked.page_token, filter, asked.consistency);
     let (view, from) = page.await?;
     let key = |code: InstitutionCode| {

@@ -1,14 +1,14 @@
 //! The cluster itself.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::PAGE_SIZE_MAX;
-use crate::pages;
+use crate::pagination;
+use crate::state::Edge;
 use crate::streams::copy::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
 use ledger::Digest;
-use ledger::words::{FeatureLevel, Moment};
+use ledger::model::{FeatureLevel, Moment};
 use replica::{Member, MemberLevel, MemberStatus, MembershipError, NodeId, Role, TaskFailure};
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -256,13 +256,13 @@ fn list_members(
 ) -> Result<v1::ListMembersResponse, Complaint> {
     let status = edge.replica.status();
     // Members are few and change rarely: a page is of the present ones, and says so.
-    let token = pages::Token::<u64>::read(&asked.page_token, 0)?;
+    let token = pagination::Token::<u64>::read(&asked.page_token, 0)?;
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
-    let size = pages::size(asked.page_size, PAGE_SIZE_MAX)?;
+    let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;
     let mut rest = status.members.iter().skip(from);
     let members: Vec<_> = rest.by_ref().take(size).map(member).collect();
     let next = rest.next().map(|_| (from + members.len()) as u64);
-    let token = next.map(|from| pages::Token::new(status.revision, from, 0).text());
+    let token = next.map(|from| pagination::Token::new(status.revision, from, 0).text());
     Ok(v1::ListMembersResponse {
         members,
         next_page_token: token.unwrap_or_default(),

@@ -1,13 +1,14 @@
 //! Counts of beds by people, and by programs without a stream.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::COUNTS_MAX;
-use ledger::words::RequestId;
+use crate::state::Edge;
+use ledger::model::RequestId;
 use ledger::{Act, Command};
 use replica::Consistency;
-use wire::{capacity, names, outcome, request, v1};
+use wire::convert::{capacity, outcome, request};
+use wire::{names, v1};
 
 /// Carries counts out, each on its own, and shows the beds as they are then.
 pub(super) async fn report(

@@ -1,16 +1,17 @@
 //! What identifies a patient, sealed: attached by a desk, handed to the facility that accepted.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
+use crate::state::Edge;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
-use ledger::acts::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
 use ledger::limits::ENVELOPE_BYTES_MAX;
-use ledger::words::{Added, Revision, Sealed};
+use ledger::model::{Added, Revision, Sealed};
+use ledger::operations::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
 use ledger::{Act, Happening, Refusal, View};
+use wire::convert::request;
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, names, request, v1};
+use wire::{FieldError, InputError, Problem, names, v1};
 
 /// Publishes a facility's key, under the code that it names.
 pub(super) fn publish(

@@ -3,26 +3,27 @@
 use super::catalogue::next_page;
 use super::{representatives, verify};
 use crate::admission::Call;
-use crate::complaint::Complaint;
 use crate::disclosure::Looker;
-use crate::edge::{Changed, Edge};
+use crate::errors::Complaint;
 use crate::identify::{Identified, Named, named};
 use crate::limits::PAGE_SIZE_MAX;
-use crate::pages;
-use ledger::acts::{
+use crate::pagination;
+use crate::state::{Changed, Edge};
+use ledger::limits::FEED_LINES_MAX;
+use ledger::model::{Day, PersonId, Purpose};
+use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, ErasePerson, FeedAffiliations, LinkPerson,
     MergePersons, RecordDeath, RegisterPerson, UnlinkPerson,
 };
-use ledger::limits::FEED_LINES_MAX;
-use ledger::words::{Day, PersonId, Purpose};
 use ledger::{Act, Done, Refusal, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::change_credential_request::Change;
 use v1::people_service_server::PeopleService;
 use wire::Changing;
+use wire::convert::{person, request};
 use wire::v1::ErrorReason;
-use wire::{FieldError, InputError, Problem, person, request, time, v1};
+use wire::{FieldError, InputError, Problem, time, v1};
 
 /// The people service.
 pub(crate) struct People(pub Arc<Edge>);
@@ -133,7 +134,7 @@ impl PeopleService for People {
             let whom = self.0.named("person", asked.person.as_ref())?;
             let mistake = match &*asked.mistake {
                 "" => None,
-                said => Some(wire::booking::reason("mistake", said)?),
+                said => Some(wire::convert::booking::reason("mistake", said)?),
             };
             let act = |view: &View, _: &v1::RecordDeathRequest| {
                 let (person, mistake) = (whom.find("person", view)?, mistake.clone());
@@ -283,7 +284,7 @@ async fn feed(
 /// A line of a feed whose identifier is forgotten already.
 struct Line {
     whom: Named,
-    coverage: ledger::words::Coverage,
+    coverage: ledger::model::Coverage,
     from: Day,
     until: Day,
 }
@@ -371,8 +372,8 @@ async fn void_credentials(
     call: &Call,
     asked: &v1::ListVoidCredentialsRequest,
 ) -> Result<v1::ListVoidCredentialsResponse, Complaint> {
-    let size = pages::size(asked.page_size, PAGE_SIZE_MAX)?;
-    let filter = pages::filter(&v1::ListVoidCredentialsRequest::default());
+    let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;
+    let filter = pagination::filter(&v1::ListVoidCredentialsRequest::default());
     let (view, from) = edge.page(call, &asked.page_token, filter, None).await?;
     let key = |(until, person, generation): &(Day, PersonId, u16)| -> [u64; 4] {
         let number = person.0.get();

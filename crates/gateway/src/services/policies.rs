@@ -2,19 +2,20 @@
 
 use super::catalogue::next_page;
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{PAGE_LOOKED_AT_MAX, PAGE_SIZE_MAX};
-use crate::pages;
-use ledger::acts::{CountersignOrder, EndOrder, EnterOrder, Justify, PutPolicy};
-use ledger::words::{
+use crate::pagination;
+use crate::state::Edge;
+use ledger::model::{
     Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Role,
 };
+use ledger::operations::{CountersignOrder, EndOrder, EnterOrder, Justify, PutPolicy};
 use ledger::{Act, Done, Refusal, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::policy_service_server::PolicyService;
-use wire::{FieldError, Problem, free_text, person, policy, v1};
+use wire::convert::{person, policy};
+use wire::{FieldError, Problem, free_text, v1};
 
 /// The policy service.
 pub(crate) struct Policies(pub Arc<Edge>);
@@ -200,8 +201,8 @@ impl Edge {
         list: &str,
         read: impl Fn(&View, u64, usize) -> Page<T>,
     ) -> Result<(Vec<T>, String, u64), Complaint> {
-        let size = pages::size(size, PAGE_SIZE_MAX)?;
-        let filter = pages::filter(&list.to_owned());
+        let size = pagination::size(size, PAGE_SIZE_MAX)?;
+        let filter = pagination::filter(&list.to_owned());
         let (view, from) = self.page(call, token, filter, None).await?;
         let (page, next) = read(&view, from, size);
         let (shown, page): (Vec<_>, Vec<T>) = page.into_iter().unzip();

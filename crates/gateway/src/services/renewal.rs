@@ -1,11 +1,11 @@
 //! Letting people go from one key of the edge to the next.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::identify::Identified;
-use ledger::acts::{LinkPerson, UnlinkPerson};
-use ledger::words::{Author, Link, PersonId, RequestId};
+use crate::state::Edge;
+use ledger::model::{Author, Link, PersonId, RequestId};
+use ledger::operations::{LinkPerson, UnlinkPerson};
 use ledger::{Act, Applied, Command, Outcome, Refusal};
 use wire::v1;
 use wire::v1::ErrorReason;

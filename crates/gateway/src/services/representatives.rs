@@ -1,11 +1,11 @@
 //! Recording who acts for whom.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::{Changed, Edge};
+use crate::errors::Complaint;
+use crate::state::{Changed, Edge};
 use calendar::LocalDate;
-use ledger::acts::EndRepresentation;
-use ledger::words::{Day, Representation, RepresentationKind as Kind};
+use ledger::model::{Day, Representation, RepresentationKind as Kind};
+use ledger::operations::EndRepresentation;
 use ledger::{Act, View};
 use wire::{FieldError, Problem, time, v1};
 

@@ -1,24 +1,25 @@
 //! A clinic's hours: local times become moments here, and a change is tried before it is proposed.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::AFFECTED_MAX;
-use crate::relation::Touched;
-use crate::slots::zone_of;
+use crate::ownership::relation::Touched;
+use crate::search::slots::zone_of;
+use crate::state::Edge;
 use calendar::schedule::{Calendar, Layout, has_slots, overlap, practitioner_overlap};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
-use ledger::acts::PutSchedule;
-use ledger::words::{
+use ledger::model::{
     Added, Closure, CommitmentId, Day, Feature, Moment, RequestId, Revision, Schedule, ServiceId,
     ServiceKind, Shift, SlotId, Text, Timetable,
 };
+use ledger::operations::PutSchedule;
 use ledger::{Act, Refusal, View};
 use replica::Consistency;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use wire::Changing;
-use wire::{FieldError, Problem, commitment, names, request, schedule, time, v1};
+use wire::convert::{commitment, request, schedule};
+use wire::{FieldError, Problem, names, time, v1};
 
 /// What every change of hours says.
 struct Terms<'a> {
@@ -242,7 +243,8 @@ fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     let mut found = BTreeSet::new();
     for id in view.service(id).into_iter().flat_map(|service| service.agendas.iter()) {
         let Some(agenda) = view.agenda(*id) else { continue };
-        let ahead = crate::slots::between(*id, agenda, now, Moment::MAX).map(|(_, slot)| slot);
+        let ahead =
+            crate::search::slots::between(*id, agenda, now, Moment::MAX).map(|(_, slot)| slot);
         found.extend(ahead.filter(|slot| !agenda.blocked.contains(&slot.index)));
     }
     found
@@ -329,7 +331,7 @@ fn message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
         zone_data: known.zone_data.to_string(),
         outdated: (&*known.zone, &*known.zone_data) != (zone.name(), TZ_DATA_VERSION)
             || lacks_practitioners(view, known),
-        blocked_times: crate::slots::blocked_times(view, service, zone, now),
+        blocked_times: crate::search::slots::blocked_times(view, service, zone, now),
         holidays: holidays.collect(),
         overbooking_percent: came.overbooking(most.unwrap_or(0)).into(),
         fulfilled: came.fulfilled.into(),

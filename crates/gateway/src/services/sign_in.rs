@@ -3,20 +3,21 @@
 //! Of what Llave MX tells only the CURP is taken, and of that only tokens are left here.
 
 use crate::admission::{Call, Proof, Who, unproven};
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::identify::{Identified, Named, named};
+use crate::state::Edge;
 use access::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
 use identity::{Presented, SignedCredential};
-use ledger::acts::RegisterPerson;
-use ledger::words::{Day, Moment, PersonId, Purpose, Role};
+use ledger::model::{Day, Moment, PersonId, Purpose, Role};
+use ledger::operations::RegisterPerson;
 use ledger::{Act, Done, Refusal, View};
 use std::sync::Arc;
 use std::time::Duration;
 use v1::person_reference::Person;
 use v1::sign_in_request::Proof as Shown;
+use wire::convert::request;
 use wire::v1::ErrorReason;
-use wire::{FieldError, Problem, request, time, v1};
+use wire::{FieldError, Problem, time, v1};
 
 /// Characters of an app's `state`.
 const STATE_MAX: usize = 256;

@@ -1,14 +1,15 @@
 //! Who takes part in a teleconsultation, and how they connect.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{CONNECT_EARLY_SECONDS, CONNECT_LATE_SECONDS};
-use ledger::acts::SetModality;
-use ledger::words::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
+use crate::state::Edge;
+use ledger::model::{CommitmentId, Contact, Modality, Moment, Place, Role, Status};
+use ledger::operations::SetModality;
 use ledger::{Act, View};
 use sha2::{Digest, Sha256};
-use wire::{FieldError, Problem, agenda, commitment, names, schedule, time, v1};
+use wire::convert::{agenda, commitment, schedule};
+use wire::{FieldError, Problem, names, time, v1};
 
 /// Says how a teleconsultation is held.
 pub(super) async fn set_modality(

@@ -4,19 +4,20 @@
 //! another's, which is journalled beside the answer.
 
 use crate::admission::Call;
-use crate::complaint::Complaint;
 use crate::disclosure::Looker;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::identify::Named;
 use crate::limits::VERIFY_MAX;
-use ledger::acts::Disclose;
-use ledger::words::{
+use crate::state::Edge;
+use ledger::model::{
     Affiliation, Basis, BasisKind, Consent, ConsentId, Day, Deed, InstitutionCode, Moment, OrderId,
     PersonId, Purpose, RequestId,
 };
+use ledger::operations::Disclose;
 use ledger::{Act, Command, Refusal, View};
+use wire::convert::{outcome, person, request};
 use wire::v1::ErrorReason;
-use wire::{outcome, person, reason, request, time, v1};
+use wire::{reason, time, v1};
 
 /// One person at one counter.
 pub(super) async fn one(

@@ -1,12 +1,13 @@
 //! One message's commands: read one by one, proposed at once, answered in order.
 
 use crate::admission::Who;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
-use ledger::words::CommitmentId;
+use crate::errors::Complaint;
+use crate::state::Edge;
+use ledger::model::CommitmentId;
 use ledger::{Act, Applied, Command, Done, Outcome};
 use replica::Instant;
-use wire::{InputError, outcome, v1};
+use wire::convert::outcome;
+use wire::{InputError, v1};
 
 /// One message's commands.
 pub(super) struct Batch {

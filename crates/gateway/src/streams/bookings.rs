@@ -3,20 +3,21 @@
 use super::batch::Batch;
 use super::{Answer, broken, until_closing};
 use crate::admission::{Call, Payer};
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{
     BATCH_MAX, BOOKING_BYTES_MAX, BULK_TIMEOUT_DEFAULT, BULK_TIMEOUT_MAX,
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
+use crate::state::Edge;
 use futures::{StreamExt, stream};
 use ledger::Command;
-use ledger::words::{Author, Moment, PolicyVersion, Presence, RequestId};
+use ledger::model::{Author, Moment, PolicyVersion, Presence, RequestId};
 use replica::Instant;
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Streaming;
-use wire::{FieldError, InputError, Problem, bulk, request, v1};
+use wire::convert::{bulk, request};
+use wire::{FieldError, InputError, Problem, v1};
 
 /// The stream's answers.
 pub(crate) type Answers = Answer<v1::StreamBookingsResponse>;

@@ -2,11 +2,11 @@
 
 use super::{Answer, destination, until_closing};
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
+use crate::state::Edge;
 use futures::{StreamExt, stream};
-use ledger::acts::HandOut;
-use ledger::words::{Extract, Revision, Text};
+use ledger::model::{Extract, Revision, Text};
+use ledger::operations::HandOut;
 use replica::CheckpointCopy;
 use std::sync::Arc;
 use v1::copy_snapshot_response::Part;

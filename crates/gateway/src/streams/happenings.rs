@@ -1,16 +1,17 @@
 //! What happens, as watchers are told it.
 
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{BOOKMARK_INTERVAL, EVENTS_PER_MESSAGE_MAX};
+use crate::state::Edge;
 use futures::Stream;
-use ledger::words::{FacilityId, Moment, Revision};
+use ledger::model::{FacilityId, Moment, Revision};
 use ledger::{Event, View};
 use replica::{Consistency, Happenings, Instant, Watch, WatchError};
 use std::cell::LazyCell;
 use std::sync::Arc;
 use tokio::time::timeout_at;
-use wire::{event, time, v1};
+use wire::convert::event;
+use wire::{time, v1};
 
 /// One message to a watcher.
 pub(super) enum Told {

@@ -11,12 +11,12 @@ mod happenings;
 pub(crate) mod watch;
 
 use crate::admission::{Call, Payer};
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::LOGIN_LOOK_INTERVAL;
-use ::audit::Jurisdiction;
+use crate::state::Edge;
+use crate::streams::audit::Jurisdiction;
 use futures::{Stream, StreamExt};
-use ledger::words::Role;
+use ledger::model::Role;
 use reasons::Language;
 use std::fmt::Display;
 use std::future::ready;

@@ -3,18 +3,19 @@
 use super::happenings::{self, Interest, Told};
 use super::{Answer, of_register, until_closing};
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::STATE_PER_MESSAGE_MAX;
-use crate::relation::Touched;
+use crate::ownership::relation::Touched;
+use crate::state::Edge;
 use futures::StreamExt;
-use ledger::acts::HandOut;
-use ledger::words::{Extract, FacilityId, Moment, Revision, ServiceId, Text};
+use ledger::model::{Extract, FacilityId, Moment, Revision, ServiceId, Text};
+use ledger::operations::HandOut;
 use ledger::{Event, Happening, View};
 use std::sync::Arc;
 use v1::watch_capacity_response::Message as Capacity;
 use v1::watch_response::Message as Anything;
-use wire::{capacity, event, names, v1};
+use wire::convert::{capacity, event};
+use wire::{names, v1};
 
 /// A watch of beds and slots.
 pub(crate) type CapacityWatch = Answer<v1::WatchCapacityResponse>;

@@ -5,7 +5,7 @@ use crate::reads::readers;
 use crate::tokens::{citizen, login};
 use crate::world::{book, leg, reason, request_id, ward};
 use access::Login;
-use ledger::words::{Clues, Role};
+use ledger::model::{Clues, Role};
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient as Access;
 use wire::v1::booking_service_client::BookingServiceClient;

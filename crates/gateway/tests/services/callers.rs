@@ -5,7 +5,7 @@ use crate::world::{World, book, reason, report, request_id, ward};
 use access::{Certificate, Certified, Issuer, Login, Logins};
 use futures::StreamExt;
 use gateway::{Gateway, Settings, Visitor};
-use ledger::words::{Author, Clues, Role};
+use ledger::model::{Author, Clues, Role};
 use prost::Message;
 use prost_types::FileDescriptorSet;
 use replica::SystemClock;

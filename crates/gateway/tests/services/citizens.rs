@@ -5,7 +5,7 @@ use crate::people::{by_curp, curp, register};
 use crate::tokens::login;
 use crate::world::{reason, request_id};
 use identity::{Credential, Day, Fresh, Issuer, PublishedKey, PublishedKeys, Verifier};
-use ledger::words::{Moment, Role};
+use ledger::model::{Moment, Role};
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::sync::Arc;
@@ -45,7 +45,7 @@ fn llave_mx(curp: &str, level: &str) -> String {
 fn day(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("it is later than 1970").as_secs();
     // Through its date, as `cupo credential sign` reads a day.
-    let today = wire::time::day_text(ledger::words::Day::of(Moment::from_seconds(now)));
+    let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
 }
 
@@ -61,7 +61,8 @@ pub fn verifier() -> Arc<Verifier> {
 
 /// The scanned code of a credential. Only signer 1 is trusted.
 pub fn credential_code(signer_seed: u8, holder: uuid::Uuid, generation: u16) -> String {
-    let person = wire::request::person("", holder.as_bytes()).ok().flatten().expect("a number");
+    let person =
+        wire::convert::request::person("", holder.as_bytes()).ok().flatten().expect("a number");
     let card = Credential { person, generation, issued: day(-1), expires: day(1) };
     signer(signer_seed).issue(card).expect("its days are in order").to_text()
 }

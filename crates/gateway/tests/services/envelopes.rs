@@ -3,7 +3,7 @@
 use crate::permission::{DESK, FACILITY, HOSPITAL, Story, story};
 use crate::world::{reason, request_id};
 use identity::{Destination, FacilityKey, Fresh, open, seal};
-use ledger::words::{Clues, CommitmentId, PersonId};
+use ledger::model::{Clues, CommitmentId, PersonId};
 use std::num::NonZeroU128;
 use wire::v1;
 

@@ -4,7 +4,7 @@ use crate::tokens::{accepting, login};
 use crate::world::{World, reason, request_id, ward};
 use access::Issuer;
 use gateway::{Budget, Settings};
-use ledger::words::Role;
+use ledger::model::Role;
 use serde_json::{Value, json};
 use std::net::SocketAddr;
 use std::num::NonZeroU32;

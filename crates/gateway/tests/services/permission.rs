@@ -2,7 +2,7 @@
 
 use crate::people::{by_curp, curp, keys, register};
 use crate::world::{World, leg, reason, request_id, ward};
-use ledger::words::{Day, Moment};
+use ledger::model::{Day, Moment};
 use prost::bytes::Bytes;
 use prost_types::{Duration, Timestamp};
 use std::time::Instant;

@@ -67,7 +67,7 @@ async fn nobody_is_shown_or_offered_what_is_kept_for_others() {
 async fn the_counter_is_shown_the_session_that_is_under_way() {
     let (world, _) = clinic(ZONE, 8).await;
     let now = world.nodes[0].replica.view().moment().seconds();
-    let start_time = wire::time::timestamp(ledger::words::Moment::from_seconds(now - 5_400));
+    let start_time = wire::time::timestamp(ledger::model::Moment::from_seconds(now - 5_400));
     let shape = v1::AgendaShape {
         start_time,
         step_seconds: 3_600,

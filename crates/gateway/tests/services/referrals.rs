@@ -1,11 +1,11 @@
 //! Referrals, from the request for a place until the patient is back.
 
 use crate::world::{World, book, reason, request_id, ward};
-use ledger::acts::{MakeOffers, OfferMode, Offering};
-use ledger::words::{
+use ledger::model::{
     Added, Clues, Decision, Excluded, Moment, Place, ReferralId, RequestId, Row, ServiceCode,
     ServiceId,
 };
+use ledger::operations::{MakeOffers, OfferMode, Offering};
 use ledger::{Act, Applied, Command, Outcome};
 use prost_types::Timestamp;
 use std::sync::Arc;

@@ -5,7 +5,7 @@ use crate::people::{by_curp, curp};
 use crate::tokens::{citizen, login};
 use crate::world::{book, reason, request_id, ward};
 use access::Login;
-use ledger::words::{InstitutionCode, Role};
+use ledger::model::{InstitutionCode, Role};
 use tonic::Request;
 use uuid::Uuid;
 use wire::v1::audit_service_client::AuditServiceClient;

@@ -3,11 +3,11 @@
 use crate::world::{World, member, reason, serve, settings};
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Attestation, Settings};
-use ledger::acts::{PutInstitution, PutPolicy};
-use ledger::words::{
+use ledger::model::{
     Added, Author, Disposal, Institution, InstitutionCode, JournalDays, Moment, Policy,
     ReferralTimes, Role, Roles, Routing, Text, Triage,
 };
+use ledger::operations::{PutInstitution, PutPolicy};
 use ledger::{Act, Command, Outcome};
 use replica::history::MemoryRoom;
 use replica::{Clock, Instant, Parts, Replica, SystemClock};

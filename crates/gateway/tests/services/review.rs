@@ -3,7 +3,7 @@
 
 use crate::permission::{DESK, HOSPITAL, OPERATOR, Story, later, policy, story};
 use crate::world::{book, request_id};
-use ledger::words::{Day, Moment};
+use ledger::model::{Day, Moment};
 use std::time::{Duration, Instant};
 use wire::v1;
 

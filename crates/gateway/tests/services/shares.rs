@@ -6,7 +6,7 @@ use crate::world::{World, book, leg, reason, report, request_id, ward};
 use access::Issuer;
 use futures::future::join_all;
 use gateway::{RateLimits, Settings};
-use ledger::words::{AgendaShape, Clues, Opening, Role};
+use ledger::model::{AgendaShape, Clues, Opening, Role};
 use std::num::NonZeroU32;
 use tonic::Request;
 use wire::v1;
@@ -111,7 +111,7 @@ async fn only_its_own_clinic_overfills_a_slot() {
     let room = format!("facilities/{LARGE}/services/room");
     let publish = v1::PublishAgendaRequest {
         service: room,
-        shape: Some(wire::agenda::shape_message(&shape)),
+        shape: Some(wire::convert::agenda::shape_message(&shape)),
         request_id: request_id(),
         ..Default::default()
     };

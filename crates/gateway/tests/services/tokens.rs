@@ -5,7 +5,7 @@ use crate::people::{curp, register};
 use crate::world::{book, reason, request_id, ward};
 use access::{Issuer, Login, Logins};
 use gateway::Settings;
-use ledger::words::{Author, InstitutionCode, PersonId, Role};
+use ledger::model::{Author, InstitutionCode, PersonId, Role};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 use std::time::Duration;

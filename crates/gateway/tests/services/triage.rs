@@ -22,7 +22,7 @@ fn sign(sign: v1::Sign) -> v1::Findings {
 async fn suggest(client: &mut Client, findings: v1::Findings) -> Option<v1::Suggestion> {
     let asked = v1::SuggestTriageRequest { findings: Some(findings) };
     let answer = client.suggest_triage(asked).await.expect("it is well said").into_inner();
-    assert_eq!(answer.rules_version, wire::findings::rules_version());
+    assert_eq!(answer.rules_version, wire::convert::findings::rules_version());
     answer.suggestion
 }
 

@@ -2,7 +2,7 @@
 
 use crate::world::World;
 use gateway::{Gateway, Settings};
-use ledger::words::Moment;
+use ledger::model::Moment;
 use replica::{Clock, Role, SystemClock};
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -20,7 +20,7 @@ use coset::CborSerializable;
 use coset::cbor::value::Value;
 use coset::iana::{CwtClaimName, EnumI64};
 use ed25519_dalek::VerifyingKey;
-use ledger::words::PersonId;
+use ledger::model::PersonId;
 use sha2::{Digest, Sha256};
 use std::fmt;
 use std::num::NonZeroU128;
@@ -197,5 +197,4 @@ impl Credential {
 }
 
 #[cfg(test)]
-#[path = "credential_test.rs"]
 mod tests;

@@ -5,7 +5,7 @@ use crate::error::FacilityKeyError;
 use crate::fresh::Fresh;
 use crate::key_text::{SecretText, hexadecimal, key_of, line_of};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
-use ledger::words::{Clues, Fingerprint};
+use ledger::model::{Clues, Fingerprint};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use std::fmt;

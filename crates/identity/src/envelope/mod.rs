@@ -4,14 +4,14 @@ mod facility_key;
 mod suite;
 
 pub use facility_key::{FacilityKey, FacilityPublicKey};
-pub use ledger::words::Fingerprint;
+pub use ledger::model::Fingerprint;
 
 use crate::error::{OpenError, SealError};
 use crate::fresh::Fresh;
 use crate::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
 use coset::CborSerializable;
 use coset::cbor::value::Value;
-use ledger::words::{Clues, CommitmentId, PersonId};
+use ledger::model::{Clues, CommitmentId, PersonId};
 use sha2::{Digest, Sha256};
 use std::fmt;
 use zeroize::Zeroizing;
@@ -199,5 +199,4 @@ fn parts<const COUNT: usize>(bytes: &[u8]) -> Option<[Value; COUNT]> {
 }
 
 #[cfg(test)]
-#[path = "envelope_test.rs"]
 mod tests;

@@ -2,7 +2,7 @@
 
 use crate::envelope::Fingerprint;
 use crate::limits::{ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX};
-use ledger::words::Clues;
+use ledger::model::Clues;
 use thiserror::Error;
 
 /// Why nothing is sealed.

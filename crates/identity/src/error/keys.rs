@@ -3,7 +3,7 @@
 use crate::credential::KeyId;
 use crate::envelope::Fingerprint;
 use crate::limits::{KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, PUBLISHED_KEYS_MAX};
-use ledger::words::CluesError;
+use ledger::model::CluesError;
 use thiserror::Error;
 
 /// Why a file of token keys is not taken.

@@ -109,5 +109,4 @@ impl Picture {
 }
 
 #[cfg(test)]
-#[path = "picture_test.rs"]
 mod tests;

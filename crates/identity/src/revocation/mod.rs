@@ -9,7 +9,7 @@ use crate::limits::{REVOCATION_LIST_BYTES_MAX, REVOCATIONS_MAX};
 use coset::CborSerializable;
 use coset::cbor::value::Value;
 use coset::iana::{CwtClaimName, EnumI64};
-use ledger::words::PersonId;
+use ledger::model::PersonId;
 use sha2::{Digest, Sha256};
 use std::fmt;
 
@@ -166,5 +166,4 @@ fn entry(person: PersonId, generation: u16) -> u64 {
 }
 
 #[cfg(test)]
-#[path = "revocation_test.rs"]
 mod tests;

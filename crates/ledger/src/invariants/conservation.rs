@@ -1,8 +1,8 @@
 //! What is taken is exactly what live commitments take: no place twice, none lost.
 
 use super::Violation;
+use crate::model::{AgendaId, CommitmentId, Moment, Place, ServiceId};
 use crate::state::State;
-use crate::words::{AgendaId, CommitmentId, Moment, Place, ServiceId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 

@@ -2,8 +2,8 @@
 //! then it is found by whom it is for.
 
 use super::Violation;
+use crate::model::{CommitmentId, ConsentRequestId, Moment, Status};
 use crate::state::{Due, State};
-use crate::words::{CommitmentId, ConsentRequestId, Moment, Status};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     let (mut due, mut ended, mut owned) = (0, 0, 0);

@@ -1,8 +1,8 @@
 //! Every code of a facility leads to it, and every code leads to a facility that has it.
 
 use super::Violation;
+use crate::model::{FacilityId, FacilityStatus};
 use crate::state::State;
-use crate::words::{FacilityId, FacilityStatus};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     let mut codes = 0;

@@ -8,8 +8,8 @@ mod permissions;
 mod referrals;
 
 use crate::digest::Digest;
+use crate::model::{AgendaId, Clues, CommitmentId, ReferralId, ServiceId};
 use crate::state::State;
-use crate::words::{AgendaId, Clues, CommitmentId, ReferralId, ServiceId};
 use core::fmt;
 
 /// A promise that does not hold.

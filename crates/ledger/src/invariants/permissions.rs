@@ -2,8 +2,8 @@
 //! there.
 
 use super::Violation;
+use crate::model::{BasisKind, CommitmentId, ConsentId, ConsentRequestId, Moment, OrderId, Status};
 use crate::state::{Paper, State};
-use crate::words::{BasisKind, CommitmentId, ConsentId, ConsentRequestId, Moment, OrderId, Status};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     if !state.people.is_sound() {

@@ -3,8 +3,8 @@
 
 use super::Violation;
 use crate::limits::OFFERS_MAX;
+use crate::model::{CommitmentId, Moment, OfferAnswer, OfferKind, Referral, ReferralId, Stage};
 use crate::state::{Due, State};
-use crate::words::{CommitmentId, Moment, OfferAnswer, OfferKind, Referral, ReferralId, Stage};
 
 pub(super) fn check(state: &State) -> Option<Violation> {
     for (number, referral) in state.referrals.records.iter_from(0) {

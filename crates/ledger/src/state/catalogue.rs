@@ -2,10 +2,10 @@
 
 use super::{State, Step};
 use crate::limits::NAMED_COMMITMENTS_MAX;
-use crate::refusal::Refusal;
-use crate::words::{
+use crate::model::{
     CommitmentId, Facility, FacilityId, FacilityStatus, Moment, Service, ServiceId, ServiceStatus,
 };
+use crate::refusal::Refusal;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 

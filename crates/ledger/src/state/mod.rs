@@ -1,62 +1,37 @@
 //! The ledger's records, and the few ways in which acts may change them.
 
-mod agendas;
-mod belonging;
-mod calendars;
+pub(crate) mod bookings;
 mod catalogue;
-mod commitments;
-mod corrections;
-mod deadlines;
-mod elsewhere;
-mod evidence;
-mod exchanges;
-mod groups;
-mod holds;
-mod invited;
-mod logins;
-mod needs;
-mod offers;
-mod papers;
+pub(crate) mod consent;
+mod expiry;
 mod people;
-mod permissions;
-mod permit;
 mod places;
-mod practitioners;
-mod prefetch;
-mod referral_steps;
 mod referrals;
-mod representations;
 mod requests;
-mod resting;
 mod restore;
-mod scheduling;
-mod series;
-mod sessions;
-mod sides;
+pub(crate) mod schedules;
 mod vacancies;
-mod waiting;
-mod waiting_bookings;
 
-pub(crate) use commitments::over;
-pub(crate) use deadlines::Due;
-pub(crate) use holds::{Booked, Kept};
-pub(crate) use invited::Comer;
-pub(crate) use logins::Logins;
-pub(crate) use papers::Paper;
+pub(crate) use bookings::commitments::over;
+pub(crate) use bookings::holds::{Booked, Kept};
+pub(crate) use consent::papers::Paper;
+pub(crate) use consent::permissions::Permissions;
+pub(crate) use consent::permit::{Patient, Wish};
+pub(crate) use expiry::Due;
 pub use people::Feed;
 pub(crate) use people::People;
-pub(crate) use permissions::Permissions;
-pub(crate) use permit::{Patient, Wish};
+pub(crate) use people::logins::Logins;
 pub(crate) use referrals::Referrals;
+pub(crate) use referrals::invited::Comer;
 pub use requests::{Receipt, Stream};
 pub(crate) use requests::{Requests, Seen};
 pub use restore::{Meta, RestoreError, Restorer};
 pub(crate) use vacancies::Vacancies;
 
+use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, stamp};
-use crate::event::{Event, Happening};
-use crate::persistent_array::PersistentArray;
-use crate::words::{
+use crate::events::{Event, Happening};
+use crate::model::{
     Agenda, AgendaId, Author, Clues, Commitment, CommitmentId, Envelope, Facility, FacilityId,
     FeatureLevel, Institution, InstitutionCode, Moment, PersonId, PolicyVersion, Presence,
     Restoration, Revision, Service, ServiceId,
@@ -109,7 +84,7 @@ pub(crate) struct State {
     pub enveloped: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
     pub logins: Logins,
-    pub calendars: calendars::Calendars,
+    pub calendars: schedules::calendars::Calendars,
     /// What falls due, and last those whose patient is overdue for as long as nobody says how long
     /// that may be. Derived.
     pub deadlines: OrdSet<(Moment, Due)>,

@@ -1,14 +1,15 @@
 //! Taking room and giving it up: the only code that writes what is taken.
 
 use super::{Due, State, Step};
-use crate::event::Happening;
+use crate::events::Happening;
+use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
-use crate::refusal::Refusal;
-use crate::words::{
+use crate::model::Registered;
+use crate::model::{
     Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Moment, Place, Service,
     ServiceId, ServiceStatus, SlotId, Status,
 };
-use crate::{limits, words::Registered};
+use crate::refusal::Refusal;
 use alloc::sync::Arc;
 
 impl State {

@@ -3,15 +3,15 @@
 //! A UUIDv7 carries its own age. What is forgotten is forgotten oldest first, and the *floor* rises
 //! to it: a request below the floor is refused, so a late retry can never be carried out twice.
 
+use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, stamp};
 use crate::limits::{
     REQUEST_AHEAD_SECONDS, REQUEST_SECONDS, REQUESTS_MAX, STREAM_RECEIPTS_MAX, STREAM_SEQUENCE_MAX,
     STREAM_WINDOW, STREAMS_MAX,
 };
+use crate::model::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
 use crate::outcome::Outcome;
-use crate::persistent_array::PersistentArray;
 use crate::refusal::Refusal;
-use crate::words::{Moment, RequestId, Revision, is_uuid_v7, uuid_millis};
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use imbl::OrdMap;

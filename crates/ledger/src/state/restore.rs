@@ -2,7 +2,7 @@
 
 use super::{Due, Feed, Journal, Paper, Permissions, Receipt, Referrals, Requests, State};
 use crate::digest::Digest;
-use crate::words::{
+use crate::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Clues, Commitment, CommitmentId, Consent,
     ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, Facility, FacilityId, FeatureLevel,
     Institution, InstitutionCode, Justification, JustificationId, Moment, Order, OrderId, Person,
@@ -145,7 +145,7 @@ impl Restorer {
         let former: Vec<Clues> = facility.aliases.iter().map(|alias| alias.clues).collect();
         for clues in former.into_iter().chain([facility.clues]) {
             // A merged facility keeps its own code as its name, but the code leads to the other.
-            if facility.status != crate::words::FacilityStatus::Merged {
+            if facility.status != crate::model::FacilityStatus::Merged {
                 self.state.directory.insert(clues, id);
             }
         }

@@ -2,8 +2,8 @@
 //! for what is rare, instead of at a nation.
 
 use super::State;
-use crate::persistent_array::PersistentArray;
-use crate::words::{Moment, ServiceClass, ServiceId, Vacancy};
+use crate::collections::persistent_array::PersistentArray;
+use crate::model::{Moment, ServiceClass, ServiceId, Vacancy};
 use imbl::{OrdMap, OrdSet};
 
 /// Services a word has room for, at four bits each.

@@ -2,7 +2,7 @@
 
 use super::check;
 use super::script::{BEGINNING, Script};
-use crate::words::{Clues, FacilityId, Moment};
+use crate::model::{Clues, FacilityId, Moment};
 use crate::{Event, Happening};
 
 #[test]

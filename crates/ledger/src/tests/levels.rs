@@ -1,9 +1,9 @@
 //! Feature levels: raised once, never back, and asked for before anything that came later.
 
 use super::check;
-use super::restoring::check_restored;
-use crate::acts::RaiseLevel;
-use crate::words::{Author, FeatureLevel, Moment, Role};
+use super::recovery::restoring::check_restored;
+use crate::model::{Author, FeatureLevel, Moment, Role};
+use crate::operations::RaiseLevel;
 use crate::{Act, Command, Happening, Ledger, Outcome, Refusal};
 use alloc::vec::Vec;
 

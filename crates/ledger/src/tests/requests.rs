@@ -83,7 +83,7 @@ fn a_sequence_that_cannot_be_real_is_refused() {
 
 #[test]
 fn a_window_slides_over_a_stream() {
-    use crate::words::{Moment, RequestId};
+    use crate::model::{Moment, RequestId};
     use crate::{Act, Command, Ledger, Outcome, Refusal, limits};
     let stream = u128::from(1_000_000_u64) << 80 | 0x7 << 76 | 0b10 << 62;
     let mut ledger = Ledger::new(1);
@@ -111,7 +111,7 @@ fn a_window_slides_over_a_stream() {
 #[test]
 fn the_idlest_stream_makes_room_and_never_repeats_itself() {
     use crate::limits::{REQUEST_AHEAD_SECONDS, STREAMS_MAX};
-    use crate::words::{Moment, RequestId};
+    use crate::model::{Moment, RequestId};
     use crate::{Act, Command, Ledger, Refusal};
     let at = |seconds: u64| Moment::from_seconds(1_000_000 + seconds);
     // Clocks differ: some of the streams are made as far ahead as they may be.

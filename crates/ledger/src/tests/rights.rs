@@ -2,8 +2,8 @@
 
 use super::check;
 use super::script::Script;
-use crate::acts::{HandOut, MergePersons};
-use crate::words::{CommitmentId, Extract, FacilityId, Feature, PersonId, Revision, Role, Text};
+use crate::model::{CommitmentId, Extract, FacilityId, Feature, PersonId, Revision, Role, Text};
+use crate::operations::{HandOut, MergePersons};
 use crate::{Act, Happening};
 use alloc::vec::Vec;
 use core::num::NonZeroU128;

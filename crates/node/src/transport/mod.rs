@@ -42,4 +42,4 @@ impl Passport {
 }
 
 #[cfg(test)]
-mod transport_test;
+mod tests;

@@ -157,9 +157,9 @@ fn near(visit: &Visit<'_>) -> Answer {
 
 /// What the answers so far ask for.
 pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
-    let near = written::values::near(visit.fields.text("near"));
+    let near = written::location::near(visit.fields.text("near"));
     let near = near.map_err(|error| visit.unread(&error))?;
-    let before = visit.fields.parsed("before").map(ledger::words::Moment::from_seconds);
+    let before = visit.fields.parsed("before").map(ledger::model::Moment::from_seconds);
     let latest = before.unwrap_or(visit.now.plus_seconds(AHEAD_DAYS * DAY_SECONDS));
     let latest_time = wire::time::timestamp(latest);
     let slot = v1::SlotNeed { specialty: visit.needs("for")?, latest_time, ..Default::default() };
@@ -269,7 +269,7 @@ pub async fn check(visit: &Visit<'_>) -> Answer {
         return frame::see(&booking::address(taken.id));
     }
     let at = visit.facility(visit.fields.text("service")).await?;
-    let start = ledger::words::Moment::from_micros(visit.needs("start")?);
+    let start = ledger::model::Moment::from_micros(visit.needs("start")?);
     let day = when::zone(&at.time_zone).local(start).date;
     let asked = visit.fields.only(&["service", "ask", "move", "following", "then", "second"]);
     let asked = asked.with("day", day);

@@ -49,7 +49,7 @@ fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Te
         let held = person.credential.as_ref()?;
         let until = Day::parse(&held.until_date).filter(|until| issued < *until)?;
         (held.status() == CredentialStatus::Active).then_some(Credential {
-            person: wire::request::person("", &person.number).ok()??,
+            person: wire::convert::request::person("", &person.number).ok()??,
             generation: held.generation.try_into().ok()?,
             expires: issued.plus(GOOD_DAYS)?.min(Day(until.0 - 1)),
             issued,

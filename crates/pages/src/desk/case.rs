@@ -175,8 +175,8 @@ struct Wanted {
 impl Wanted {
     fn read(visit: &Visit<'_>) -> Result<Self, Failure> {
         let case = remembered(visit)?;
-        let (need, triage) =
-            written::need::read(visit.fields.text("need")).map_err(|error| visit.unread(&error))?;
+        let (need, triage) = written::values::need::read(visit.fields.text("need"))
+            .map_err(|error| visit.unread(&error))?;
         Ok(Self { case, need, triage })
     }
 

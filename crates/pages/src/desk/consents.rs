@@ -90,7 +90,7 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
         Purpose::ReferralDocuments,
     ];
     // Whole days, so that a form that is sent twice is the same request.
-    let until = ledger::words::Day::of(visit.now).begins().plus_seconds((DAYS + 1) * DAY_SECONDS);
+    let until = ledger::model::Day::of(visit.now).begins().plus_seconds((DAYS + 1) * DAY_SECONDS);
     let scope = v1::Scope {
         purposes: purposes.map(Into::into).to_vec(),
         institution_codes: vec![visit.caller.institution_code.clone()],

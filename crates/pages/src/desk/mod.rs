@@ -16,7 +16,7 @@ use crate::forms::{self, Line};
 use crate::visit::Visit;
 use crate::{card, consent, live, remote, when};
 use client::records;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::v1::{self, ReferralStage as Stage};

@@ -7,7 +7,7 @@ use crate::workplace::HOME;
 use crate::{booking, forms, hours, places, when};
 use client::records;
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use maud::{Markup, html};
 use terminal::catalogue;
 use wire::time::timestamp;
@@ -63,7 +63,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         div.numbers {
             (number("count", Text::Count, SERIES_VISITS_MAX))
             label { (visit.say(Text::Days)) input name="days" value=(visit.fields.text("days")); }
-            (number("weeks", Text::Weeks, wire::schedule::YEAR_WEEKS.into()))
+            (number("weeks", Text::Weeks, wire::convert::schedule::YEAR_WEEKS.into()))
         }
         div.actions {
             button { (visit.say(Text::All)) }

@@ -165,7 +165,7 @@ mod tests {
                     available: Some(available),
                     ..Default::default()
                 };
-                let (read, _) = wire::capacity::counted(&said).unwrap().unwrap();
+                let (read, _) = wire::convert::capacity::counted(&said).unwrap().unwrap();
                 assert_eq!((read.contradiction(available), read.physical_total()), (None, 8));
                 assert_eq!(Count::of(&ward(beds, available), &[]).heaps, count.heaps);
             }

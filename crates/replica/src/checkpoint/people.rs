@@ -3,7 +3,7 @@
 use super::Cutter;
 use crate::codec::Record;
 use ledger::Ledger;
-use ledger::words::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
+use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
 
 /// People of a chunk, on average: about 60 bytes each. A nation's few million that change between
 /// two checkpoints lie everywhere, so smaller chunks would spare little and be many.

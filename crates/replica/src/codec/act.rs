@@ -5,7 +5,7 @@ use super::message::{choice_messages, choices, messages};
 use super::value::Value;
 use super::wire::{Input, write_varint};
 use ledger::Act;
-use ledger::acts::{
+use ledger::operations::{
     Acknowledge, AffiliationLine, Answer, AnswerConsentRequest, Arrive, AttachEnvelope, BlockSlots,
     Cancel, ChangeCredential, CloseFacility, CloseService, Confirm, ConfirmCapacity, Correct,
     CountBeds, CountersignOrder, CredentialChange, DecideBooking, Discharge, Disclose, Dispute,

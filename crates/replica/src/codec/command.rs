@@ -8,7 +8,7 @@ use super::value::Format;
 use super::wire::{Input, next_key, skip, write_bytes, write_key};
 use bytes::Bytes;
 use ledger::limits::COMMANDS_PER_ENTRY_MAX;
-use ledger::words::{Moment, RequestId};
+use ledger::model::{Moment, RequestId};
 use ledger::{Act, Command};
 use prost::encoding::WireType;
 use std::ops::RangeInclusive;

@@ -7,7 +7,7 @@ use super::message::{Choice, choices};
 use super::value::Format;
 use super::wire::{Input, expect, next_key, read_delimited, skip, write_delimited, write_key};
 use bytes::Bytes;
-use ledger::words::{Moment, Revision};
+use ledger::model::{Moment, Revision};
 use ledger::{Event, Happening};
 use prost::encoding::WireType;
 

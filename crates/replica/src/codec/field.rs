@@ -71,7 +71,7 @@ pub(super) mod maybe {
 pub(super) mod added {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, maybe};
-    use ledger::words::Added;
+    use ledger::model::Added;
 
     #[inline]
     pub(in crate::codec) fn put<V: Value>(number: u32, value: &Added<V>, out: &mut Vec<u8>) {

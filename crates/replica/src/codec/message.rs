@@ -71,9 +71,9 @@ macro_rules! messages {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Fields for $type {
-            fn publish_fields(fields: &mut crate::codec::codec_test::Published<'_>) {
-                $(crate::codec::codec_test::mode::$mode::publish(
+        impl crate::codec::tests::Fields for $type {
+            fn publish_fields(fields: &mut crate::codec::tests::Published<'_>) {
+                $(crate::codec::tests::mode::$mode::publish(
                     fields,
                     $number,
                     concat!(stringify!($type), ".", stringify!($field)),
@@ -81,9 +81,9 @@ macro_rules! messages {
                 );)*
             }
 
-            fn draw_fields(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw_fields(draw: &mut crate::codec::tests::Draw) -> Self {
                 Self {
-                    $($field: crate::codec::codec_test::mode::$mode::draw(draw),)*
+                    $($field: crate::codec::tests::mode::$mode::draw(draw),)*
                     $($($derived: Default::default(),)*)?
                 }
             }
@@ -122,14 +122,14 @@ macro_rules! nested {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Known for $type {
-            fn publish(types: &mut crate::codec::codec_test::Types) -> String {
-                let publish = <Self as crate::codec::codec_test::Fields>::publish_fields;
+        impl crate::codec::tests::Known for $type {
+            fn publish(types: &mut crate::codec::tests::Types) -> String {
+                let publish = <Self as crate::codec::tests::Fields>::publish_fields;
                 types.message(stringify!($type), publish)
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
-                crate::codec::codec_test::Fields::draw_fields(draw)
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
+                crate::codec::tests::Fields::draw_fields(draw)
             }
         }
     };
@@ -190,10 +190,10 @@ macro_rules! choices {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Fields for $type {
-            fn publish_fields(fields: &mut crate::codec::codec_test::Published<'_>) {
+        impl crate::codec::tests::Fields for $type {
+            fn publish_fields(fields: &mut crate::codec::tests::Published<'_>) {
                 fields.choice(stringify!($type), |choice| {$(
-                    $(crate::codec::codec_test::mode::one::publish(
+                    $(crate::codec::tests::mode::one::publish(
                         choice,
                         $number,
                         concat!(stringify!($type), ".", stringify!($variant)),
@@ -206,7 +206,7 @@ macro_rules! choices {
                         $number,
                         concat!(stringify!($type), ".", stringify!($variant)),
                         |_fields| {
-                            $(crate::codec::codec_test::mode::$mode::publish(
+                            $(crate::codec::tests::mode::$mode::publish(
                                 _fields,
                                 $inner,
                                 concat!(
@@ -224,14 +224,14 @@ macro_rules! choices {
                 )*});
             }
 
-            fn draw_fields(draw: &mut crate::codec::codec_test::Draw) -> Self {
-                let variants: &[fn(&mut crate::codec::codec_test::Draw) -> Self] = &[$(
+            fn draw_fields(draw: &mut crate::codec::tests::Draw) -> Self {
+                let variants: &[fn(&mut crate::codec::tests::Draw) -> Self] = &[$(
                     |_draw| Self::$variant
                         $(({
-                            let $value = crate::codec::codec_test::Known::draw(_draw);
+                            let $value = crate::codec::tests::Known::draw(_draw);
                             $value
                         }))?
-                        $({ $($field: crate::codec::codec_test::mode::$mode::draw(_draw)),* })?
+                        $({ $($field: crate::codec::tests::mode::$mode::draw(_draw)),* })?
                 ),*];
                 draw.one_of(variants)(draw)
             }

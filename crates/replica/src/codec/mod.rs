@@ -31,7 +31,7 @@ mod wire;
 mod word;
 
 #[cfg(test)]
-mod codec_test;
+mod tests;
 
 pub use command::{
     assemble_entry, decode_command, decode_entry, encode_command, encode_commands, encode_entry,

@@ -2,13 +2,15 @@
 
 use super::message::messages;
 use super::value::numbered;
-use ledger::acts::{CloseConsentDispute, CountersignConsent, DisputeConsent, EndRepresentation};
-use ledger::words::{
+use ledger::model::{
     Acceptance, Affiliation, Attestation, Channel, Cohort, Consent, ConsentDispute, ConsentRequest,
     ConsentReview, Coverage, Credential, CredentialStatus, Deed, Detour, Disposal, Envelope,
     Evidence, EvidenceRules, Extract, Feeders, Justification, JustificationReason, Link, Order,
     Person, Policy, Purpose, RarePerson, Representation, RepresentationKind, Representatives,
     Routing, Rule, Scope, Sex, Standing, Triage,
+};
+use ledger::operations::{
+    CloseConsentDispute, CountersignConsent, DisputeConsent, EndRepresentation,
 };
 use ledger::{Crossing, Denial, Feed};
 

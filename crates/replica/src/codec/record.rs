@@ -6,7 +6,7 @@ use super::limits::CHUNK_BYTES_MAX;
 use super::message::{Choice, Message, choices, messages, nested};
 use super::value::Format;
 use super::wire::{Input, next_key, skip};
-use ledger::words::{
+use ledger::model::{
     Agenda, AgendaId, Author, Calendar, CalendarOwner, Claim, Commitment, CommitmentId, Consent,
     ConsentId, ConsentRequest, ConsentRequestId, Day, Envelope, EnvelopeKey, EnvelopeKeys,
     Facility, FacilityId, Institution, InstitutionCode, Intake, Justification, JustificationId,

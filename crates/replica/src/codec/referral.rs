@@ -5,14 +5,14 @@ use super::message::{Message, choice_messages, choices, messages, nested};
 use super::value::{Value, listed, numbered};
 use super::wire::Input;
 use ledger::Referred;
-use ledger::acts::{
-    AdvanceReferral, Advice, AnswerOffer, CloseReferral, Exit, MakeOffers, OfferMode, OfferReply,
-    Offering, Progress, RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
-};
-use ledger::words::{
+use ledger::model::{
     ByTriage, CloseReason, Decision, Excluded, InstitutionTimes, Need, NeedKind, Offer,
     OfferAnswer, OfferKind, Overcapacity, Reach, Referral, ReferralTimes, RefusalReason,
     ReturnReason, Row, Stage, Suggestion,
+};
+use ledger::operations::{
+    AdvanceReferral, Advice, AnswerOffer, CloseReferral, Exit, MakeOffers, OfferMode, OfferReply,
+    Offering, Progress, RequestReferral, Return, ReturnReferral, SetIntake, TriageReferral,
 };
 use prost::encoding::WireType;
 

@@ -3,14 +3,14 @@
 use super::message::{choice_messages, choices, messages};
 use super::value::numbered;
 use ledger::Scheduled;
-use ledger::acts::{
-    Attend, BookSeries, CancelSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
-    RollSchedule, SetModality, TransferSeries,
-};
-use ledger::words::{
+use ledger::model::{
     Assignment, Attendance, Closure, Contact, Dropped, Horizon, Modality, Offset, Practitioners,
     Quotas, Schedule, Session, Sessions, Shift, SlotList, Staffing, Timetable, Waiter, WaitingList,
     Weekly,
+};
+use ledger::operations::{
+    Attend, BookSeries, CancelSeries, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule,
+    RollSchedule, SetModality, TransferSeries,
 };
 
 messages! {

@@ -2,8 +2,8 @@
 
 use super::message::{choice_messages, choices, messages};
 use ledger::Shown;
-use ledger::acts::{PutCalendar, ReadList};
-use ledger::words::{Calendar, CalendarOwner};
+use ledger::model::{Calendar, CalendarOwner};
+use ledger::operations::{PutCalendar, ReadList};
 
 messages! {
     Calendar { 1 one hash, 2 one author }

@@ -6,7 +6,7 @@ use super::wire::{
     Input, read_delimited, read_fixed, read_varint, write_bytes, write_fixed, write_varint,
 };
 use ledger::Digest;
-use ledger::words::{
+use ledger::model::{
     AgendaId, Clues, CommitmentId, ConsentId, ConsentRequestId, Day, Deeds, FacilityId,
     FeatureLevel, Fingerprint, InstitutionCode, JournalDays, JustificationId, Moment, OrderId,
     PersonId, PolicyVersion, Purposes, ReferralId, Revision, Roles, Sealed, ServiceCode, ServiceId,
@@ -63,12 +63,12 @@ macro_rules! numbers {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Known for $type {
-            fn publish(_: &mut crate::codec::codec_test::Types) -> String {
-                crate::codec::codec_test::number(stringify!($type), |$number: u64| $from)
+        impl crate::codec::tests::Known for $type {
+            fn publish(_: &mut crate::codec::tests::Types) -> String {
+                crate::codec::tests::number(stringify!($type), |$number: u64| $from)
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
                 draw.number(|$number: u64| $from)
             }
         }
@@ -137,12 +137,12 @@ macro_rules! listed {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Known for $type {
-            fn publish(types: &mut crate::codec::codec_test::Types) -> String {
+        impl crate::codec::tests::Known for $type {
+            fn publish(types: &mut crate::codec::tests::Types) -> String {
                 types.list(stringify!($type), |$number: u8| -> Option<Self> { $from })
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
                 let known = (0..=u8::MAX).filter_map(|$number: u8| -> Option<Self> { $from });
                 *draw.one_of(&known.collect::<Vec<_>>())
             }
@@ -185,12 +185,12 @@ macro_rules! fixed {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Known for $type {
-            fn publish(_: &mut crate::codec::codec_test::Types) -> String {
+        impl crate::codec::tests::Known for $type {
+            fn publish(_: &mut crate::codec::tests::Types) -> String {
                 "fixed64".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
                 $from(draw.number(Some))
             }
         }
@@ -291,12 +291,12 @@ macro_rules! bytes {
         }
 
         #[cfg(test)]
-        impl crate::codec::codec_test::Known for $type {
-            fn publish(_: &mut crate::codec::codec_test::Types) -> String {
+        impl crate::codec::tests::Known for $type {
+            fn publish(_: &mut crate::codec::tests::Types) -> String {
                 "bytes".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
                 draw.raw(|$bytes: &[u8]| $from)
             }
         }
@@ -361,12 +361,12 @@ macro_rules! texts {
         }
 
         #[cfg(test)]
-        impl$(<const $constant: usize>)? crate::codec::codec_test::Known for $type {
-            fn publish(_: &mut crate::codec::codec_test::Types) -> String {
+        impl$(<const $constant: usize>)? crate::codec::tests::Known for $type {
+            fn publish(_: &mut crate::codec::tests::Types) -> String {
                 "string".to_owned()
             }
 
-            fn draw(draw: &mut crate::codec::codec_test::Draw) -> Self {
+            fn draw(draw: &mut crate::codec::tests::Draw) -> Self {
                 draw.text($from)
             }
         }

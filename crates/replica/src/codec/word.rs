@@ -4,7 +4,7 @@ use super::error::DecodeError;
 use super::message::{choice_messages, choices, messages};
 use super::value::{Value, listed, numbered};
 use super::wire::{Input, read_varint, write_varint};
-use ledger::words::{
+use ledger::model::{
     AgeGroup, AgendaId, AgendaShape, Alias, Author, Basis, BasisKind, BedArea, BedCount, BedType,
     Ending, FacilityProfile, FacilityStatus, Holiday, Holidays, Institution, Joint, Level, Place,
     Position, Presence, Registered, Role, ServiceId, ServiceKind, ServiceProfile, ServiceStatus,

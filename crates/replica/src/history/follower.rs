@@ -5,7 +5,7 @@ use super::stump::Stump;
 use super::tree::Trunk;
 use super::{History, Trail, key, trail};
 use crate::codec::{decode_events, encode_events};
-use ledger::words::{Moment, Revision};
+use ledger::model::{Moment, Revision};
 use ledger::{Event, Happening};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;

@@ -5,7 +5,7 @@
 //! leaf.
 
 use super::Trail;
-use ledger::words::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
+use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
 
 /// Events: commitment, revision, place among the events of the revision.
 const EVENT: u8 = b'c';

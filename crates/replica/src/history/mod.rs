@@ -89,10 +89,4 @@ impl History {
 }
 
 #[cfg(test)]
-mod events_test;
-#[cfg(test)]
-mod history_test;
-#[cfg(test)]
-mod retire_test;
-#[cfg(test)]
-mod tree_test;
+mod tests;

@@ -4,7 +4,7 @@ use super::error::HistoryError;
 use super::{ENTRY_EVENTS_MAX, History, PAGE_ENTRIES_MAX, key};
 use crate::codec::decode_events;
 use ledger::Event;
-use ledger::words::{CommitmentId, FacilityId, Moment, PersonId, Revision};
+use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
 use std::sync::atomic::Ordering;
 use store::index::{Index, IndexError, Pair};
 

@@ -3,7 +3,7 @@
 
 use super::{History, key};
 use audit::{Frontier, Hash};
-use ledger::words::{Moment, Revision};
+use ledger::model::{Moment, Revision};
 use store::index::{Change, Index, IndexError, Mark};
 use store::journal::JournalEnd;
 

@@ -7,7 +7,7 @@ use super::follower::{placed, value_of};
 use super::stump::Stump;
 use super::{EventPage, History, HistoryError, HistoryToken, key};
 use crate::codec::decode_events;
-use ledger::words::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};
+use ledger::model::{AgendaId, Author, FacilityId, Revision, Role, ServiceId};
 use ledger::{Event, Happening, Scheduled};
 use store::index::{Change, Index};
 use store::journal::JournalReader;

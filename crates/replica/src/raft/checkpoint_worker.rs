@@ -1,10 +1,10 @@
 //! The checkpoints' one worker: writes new ones, takes others' in, restores ledgers from them.
 
-use crate::background::{Announcements, Worker};
 use crate::checkpoint::{self, Restoration, RestorationError};
-use crate::parts::Fatal;
 use crate::raft::snapshot::{AboutWord, Meta};
 use crate::raft::words::PlaceWord;
+use crate::runtime::background::{Announcements, Worker};
+use crate::runtime::fatal::Fatal;
 use bytes::Bytes;
 use ledger::{Ledger, View};
 use prost::Message;

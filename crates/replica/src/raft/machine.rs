@@ -2,18 +2,18 @@
 //! answers those who wait.
 
 use crate::codec;
-use crate::digests::Digests;
 use crate::journal::{self, Page};
-use crate::levels;
-use crate::parts::Fatal;
-use crate::published::{Last, Published};
+use crate::membership::levels;
+use crate::peers::digests::Digests;
 use crate::raft::checkpoint_worker;
 use crate::raft::config::{Entry, LogId, RaftStorageError, StoredMembership, Types, machine_error};
 use crate::raft::snapshot::{AboutWord, Builder, Meta, SnapshotHandle};
+use crate::raft::submission::Submission;
 use crate::raft::waiting::Waiting;
-use crate::ring::Happenings;
-use crate::submission::Submission;
-use ledger::words::{FeatureLevel, Revision};
+use crate::runtime::fatal::Fatal;
+use crate::views::published::{Last, Published};
+use crate::views::ring::Happenings;
+use ledger::model::{FeatureLevel, Revision};
 use ledger::{Applied, Event, Ledger};
 use openraft::EntryPayload;
 use openraft::storage::{RaftStateMachine, Snapshot};
@@ -81,7 +81,7 @@ impl Machine {
             EntryPayload::Normal(proposal) => {
                 let (moment, commands) = codec::decode_entry(&proposal.entry)
                     .map_err(|error| self.stop(&entry.log_id, &error.to_string()))?;
-                levels::check(&commands, self.around.level)
+                crate::raft::level_check::check(&commands, self.around.level)
                     .map_err(|reason| self.stop(&entry.log_id, &reason))?;
                 let carried_out = self.around.published.change(|ledger| {
                     let mut events = Vec::with_capacity(commands.len());

@@ -1,15 +1,16 @@
 //! openraft's calls to other nodes.
 
-use crate::clocks::Clocks;
 use crate::member::{Member, NodeId};
-use crate::parts::{Fatal, PeerCall, Unreachable};
 use crate::peers::Peers;
+use crate::peers::clocks::Clocks;
 use crate::raft::appends::Appends;
 use crate::raft::config::{Metrics, Node, Types, Vote};
 use crate::raft::early_send::EarlySend;
 use crate::raft::members;
 use crate::raft::snapshot::{Meta, SnapshotHandle};
 use crate::raft::words::{AppendWord, AppendedWord, AskVoteWord, PlaceWord, VoteWord, VotedWord};
+use crate::runtime::fatal::Fatal;
+use crate::runtime::parts::{PeerCall, Unreachable};
 use bytes::Bytes;
 use openraft::error::{
     Fatal as RaftFatal, NetworkError, RPCError, RaftError, ReplicationClosed, StreamingError,

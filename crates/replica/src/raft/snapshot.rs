@@ -1,10 +1,10 @@
 //! Checkpoints in openraft's hands: built beside applying, offered to others, taken from others.
 
+use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;
 use crate::raft::checkpoint_worker;
 use crate::raft::config::{Node, RaftStorageError, StoredMembership, Types, machine_error};
 use crate::raft::words::PlaceWord;
-use crate::restore::identity_keys::Fingerprints;
 use bytes::Bytes;
 use ledger::{Ledger, View};
 use openraft::{RaftSnapshotBuilder, Snapshot, SnapshotMeta};

@@ -6,7 +6,7 @@
 
 use super::config::LogId;
 use crate::error::ProposeError;
-use crate::submission::Submission;
+use crate::raft::submission::Submission;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
@@ -136,8 +136,8 @@ impl Waiting {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::submission::Waitroom;
     use crate::runtime::Instant;
-    use crate::submission::Waitroom;
     use bytes::Bytes;
     use openraft::CommittedLeaderId;
     use std::sync::Arc;

@@ -2,9 +2,9 @@
 //! tells everybody in order. Votes take the same path. Nothing is ever announced before the sync
 //! that covers it has returned.
 
-use crate::background::{Announcements, Worker};
-use crate::parts::Fatal;
 use crate::raft::config::Types;
+use crate::runtime::background::{Announcements, Worker};
+use crate::runtime::fatal::Fatal;
 use openraft::storage::LogFlushed;
 use std::io;
 use std::sync::Arc;

@@ -9,7 +9,7 @@ use crate::raft::snapshot::AboutWord;
 use crate::raft::words::{
     LogIdWord, MembershipWord, PlaceWord, RecordWord, VotersWord, store_bytes,
 };
-use ledger::words::{Moment, Restoration};
+use ledger::model::{Moment, Restoration};
 use prost::Message;
 use std::sync::Arc;
 use store::StoreError;

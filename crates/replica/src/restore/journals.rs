@@ -4,7 +4,7 @@ use super::{Opened, Recovery, RecoveryError, logs::attempt, unread};
 use crate::codec;
 use crate::journal::Page;
 use bytes::Bytes;
-use ledger::words::Revision;
+use ledger::model::Revision;
 use ledger::{Happening, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, chain};
 

@@ -6,7 +6,7 @@ use crate::journal::chained;
 use crate::raft::config::LogId;
 use crate::raft::log::{EntryReader, read_mark};
 use ledger::Ledger;
-use ledger::words::Moment;
+use ledger::model::Moment;
 use ledger::{Command, Event};
 use openraft::EntryPayload;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -8,7 +8,7 @@
 use crate::limits::{RESTORED_CLOCK_MARGIN_SECONDS, RESTORED_NUMBERS_EPOCH_SECONDS};
 use ledger::Ledger;
 use ledger::limits::RESTORED_AGENDAS_SKIPPED;
-use ledger::words::Moment;
+use ledger::model::Moment;
 
 /// Consecutive incarnations that get separate ranges of agenda numbers from one backup. The ranges
 /// then repeat, so that a large step in the incarnation cannot use up all 32 bits.

@@ -1,7 +1,7 @@
 //! Proposing: at any node, once, in order, whatever happens to leaders.
 
 use crate::world::{World, command, in_seconds, pause, propose};
-use ledger::words::{RequestId, Revision};
+use ledger::model::{RequestId, Revision};
 use ledger::{Done, Outcome};
 use replica::{ProposeError, Role};
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Nodes of different programs, and the feature level that is raised once all know it.
 
 use crate::world::{World, in_seconds, member, pause};
-use ledger::words::{Author, FeatureLevel, Role};
+use ledger::model::{Author, FeatureLevel, Role};
 use replica::{MembershipError, NodeId, RaiseError, Replica, StartError};
 use std::collections::BTreeMap;
 use store::disk::{Disk, MemoryDisk};

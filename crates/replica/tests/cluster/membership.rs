@@ -1,7 +1,7 @@
 //! Who takes part: joining, replacing, and who is not let in.
 
 use crate::world::{PACT, World, in_seconds, member, pause, propose};
-use ledger::words::Revision;
+use ledger::model::Revision;
 use replica::{Fatal, Member, MembershipError, NodeId, Pact, ProposeError, Role, Settings};
 
 #[tokio::test(start_paused = true)]

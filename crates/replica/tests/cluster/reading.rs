@@ -1,7 +1,7 @@
 //! Reading and watching.
 
 use crate::world::{World, in_seconds, pause, propose};
-use ledger::words::Revision;
+use ledger::model::Revision;
 use replica::limits::RECALLED_ENTRIES;
 use replica::{Consistency, ReadError, WatchError};
 use std::sync::atomic::Ordering;

@@ -1,7 +1,7 @@
 //! Clusters that lost their disks, and go on from what is left.
 
 use crate::world::{PACT, World, in_seconds, member, pause};
-use ledger::words::{FeatureLevel, Moment, Revision};
+use ledger::model::{FeatureLevel, Moment, Revision};
 use replica::restore::{Founding, Recovery, RecoveryError, Remains, RemainsKind, recover};
 use replica::{Consistency, NodeId, Pact, ReadError, Replica, WatchError};
 use std::sync::Arc;

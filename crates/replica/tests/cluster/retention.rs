@@ -1,11 +1,11 @@
 //! The journal is kept as long as policy says, by the log's own time, and not for ever.
 
 use crate::world::{World, in_seconds, member, pause, propose};
-use ledger::acts::PutPolicy;
-use ledger::words::{
+use ledger::model::{
     Added, Author, Disposal, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes, Revision,
     Role, Roles, Routing, Text, Triage,
 };
+use ledger::operations::PutPolicy;
 use ledger::{Act, Command, Outcome};
 use replica::history::Standing;
 use replica::{Consistency, Settings, WatchError};

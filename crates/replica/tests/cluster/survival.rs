@@ -1,7 +1,7 @@
 //! Restarts, power cuts, checkpoints, nodes that are far behind.
 
 use crate::world::{World, in_seconds, pause, propose};
-use ledger::words::Revision;
+use ledger::model::Revision;
 use replica::{Consistency, Fatal, PeerCall, ProposeError};
 
 #[tokio::test(start_paused = true)]

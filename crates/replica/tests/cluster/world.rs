@@ -1,8 +1,8 @@
 //! A cluster in one process: its network, its disks, its time.
 
 use bytes::Bytes;
-use ledger::acts::PutInstitution;
-use ledger::words::{Institution, InstitutionCode, Moment, RequestId, Text};
+use ledger::model::{Institution, InstitutionCode, Moment, RequestId, Text};
+use ledger::operations::PutInstitution;
 use ledger::{Act, Applied, Command};
 use replica::history::MemoryRoom;
 use replica::{

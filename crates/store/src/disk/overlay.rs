@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     fn whole(disk: &dyn Disk, file: &str) -> Result<Vec<u8>, String> {
-        super::super::read_whole(disk, file, 1 << 20).map_err(|error| error.to_string())
+        crate::disk::read_whole(disk, file, 1 << 20).map_err(|error| error.to_string())
     }
 
     #[test]

@@ -17,4 +17,4 @@ pub use progress::progress;
 pub use sheet::{Row, Rows, Sheet, joined};
 
 #[cfg(test)]
-mod output_test;
+mod tests;

@@ -3,8 +3,8 @@
 use super::remark::{Problem, Refusal, Skip, Warning};
 use super::row::{Reading, is_bare, read};
 use crate::table::{self, Line, TableError, Warnings};
-use ledger::acts::PutFacility;
-use ledger::words::{Clues, InstitutionCode, Moment};
+use ledger::model::{Clues, InstitutionCode, Moment};
+use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A catalogue as it was read.

@@ -1,12 +1,12 @@
 //! An institution's affiliations as a table: who, whether it answers for them, from and until when.
 
-use crate::counts::at;
-use crate::date::{self, readings};
+use crate::table::error::at;
 use crate::table::{self, Broken, Faults, TableError, Warnings};
-use crate::values::wrong;
-use crate::{choices, values};
+use crate::values::date::{self, readings};
+use crate::values::error::wrong;
+use crate::values::{self, choices};
 use calendar::LocalDate;
-use ledger::words::Day;
+use ledger::model::Day;
 use terminal::language::Texts;
 use wire::v1::{AffiliationLine, PersonReference, person_reference};
 

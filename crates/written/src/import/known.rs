@@ -5,10 +5,10 @@ use super::catalogue::{Catalogue, Finding, Remark};
 use super::remark::{Skip, Warning};
 use client::limits::PAGE_SIZE_MAX;
 use client::{ClientError, Session, call};
-use ledger::acts::PutFacility;
-use ledger::words::{Alias, Clues, FacilityProfile};
+use ledger::model::{Alias, Clues, FacilityProfile};
+use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
-use wire::catalogue::{facility_profile, service_profile};
+use wire::convert::catalogue::{facility_profile, service_profile};
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::{
@@ -165,7 +165,7 @@ pub async fn known_profile(
 mod tests {
     use super::*;
     use nation::Nation;
-    use wire::catalogue::facility_record;
+    use wire::convert::catalogue::facility_record;
 
     fn told(row: &PutFacility) -> Facility {
         let record = facility_record(row);
@@ -240,7 +240,7 @@ mod tests {
         let known = [survivor, duplicate];
         assert_eq!(held(&row, &known), (vec![skipped], 0, 0));
         // The catalogue says that it is the present code.
-        let since = ledger::words::Moment::ZERO;
+        let since = ledger::model::Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(held(&again, &known), (vec![], 1, 0));
     }

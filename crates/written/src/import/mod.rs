@@ -20,7 +20,7 @@ mod services;
 mod telephone;
 
 #[cfg(test)]
-mod import_test;
+mod tests;
 
 pub use catalogue::{Catalogue, Finding, Remark};
 pub use feed::read_feed;

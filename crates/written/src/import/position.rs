@@ -2,7 +2,7 @@
 
 use super::columns::Column;
 use super::remark::{Problem, Refusal, Warning};
-use ledger::words::Position;
+use ledger::model::Position;
 use nation::{STATES, State, Town};
 
 /// The country in micro-degrees, with its islands: south, north, west, east.

@@ -3,7 +3,7 @@
 use super::columns::Column;
 use crate::table::{self, Broken};
 use ledger::limits::ADDRESS_BYTES_MAX;
-use ledger::words::{CluesError, TextError};
+use ledger::model::{CluesError, TextError};
 use terminal::language::{Language, Texts};
 use wire::v1::ErrorReason;
 

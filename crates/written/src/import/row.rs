@@ -6,11 +6,12 @@ use super::remark::{Problem, Refusal, Skip, Warning};
 use super::services::services;
 use super::telephone::telephone;
 use crate::plain::plain;
-use crate::{state, table};
+use crate::table;
+use crate::values::state;
 use calendar::zone_of_municipality;
-use ledger::acts::PutFacility;
 use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
-use ledger::words::{Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text};
+use ledger::model::{Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text};
+use ledger::operations::PutFacility;
 
 /// INEGI's number of a municipality that is not known ("no especificado").
 const MUNICIPALITY_UNKNOWN: u16 = 999;

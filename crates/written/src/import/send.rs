@@ -2,11 +2,11 @@
 
 use super::institutions::institution_name;
 use client::{ClientError, Session, call};
-use ledger::acts::PutFacility;
-use ledger::words::InstitutionCode;
+use ledger::model::InstitutionCode;
+use ledger::operations::PutFacility;
 use std::collections::BTreeSet;
 use uuid::Uuid;
-use wire::catalogue::facility_record;
+use wire::convert::catalogue::facility_record;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ImportFacilitiesRequest, Institution, Outcome, PutInstitutionRequest};
 
@@ -68,7 +68,8 @@ mod tests {
     fn a_row_arrives_as_it_was_sent() {
         let nation = Nation { seed: 3, facilities: 500 };
         for establishment in nation.establishments() {
-            let read = wire::catalogue::put_facility(&facility_record(&establishment.record));
+            let read =
+                wire::convert::catalogue::put_facility(&facility_record(&establishment.record));
             assert_eq!(read.as_ref(), Ok(&establishment.record));
         }
     }

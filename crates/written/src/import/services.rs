@@ -8,10 +8,10 @@ use super::columns::Column;
 use super::remark::Warning;
 use super::row::{Row, is_bare};
 use crate::plain::plain;
-use crate::units;
-use ledger::acts::PutService;
+use crate::values::units;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use ledger::words::{BedArea, BedType, Level, ServiceKind, Specialty};
+use ledger::model::{BedArea, BedType, Level, ServiceKind, Specialty};
+use ledger::operations::PutService;
 
 /// The code of a hospital's general beds.
 pub const GENERAL_BEDS: &str = "bed-general";

@@ -2,7 +2,7 @@
 
 use super::remark::Warning;
 use ledger::limits::TELEPHONE_BYTES_MAX;
-use ledger::words::Text;
+use ledger::model::Text;
 
 /// Digits of a Mexican number with its area, since all are dialled alike (IFT, 2019).
 const DIGITS: usize = 10;

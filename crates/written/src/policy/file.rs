@@ -1,10 +1,11 @@
 //! What a policy's file says, and what is wrong with it.
 
 use super::referral::{self, Referral};
-use crate::choices;
-use crate::time;
-use crate::values::{self, ValueError};
-use ledger::words::Moment;
+use crate::values;
+use crate::values::choices;
+use crate::values::error::ValueError;
+use crate::values::time;
+use ledger::model::Moment;
 use prost_types::{Duration, Timestamp};
 use serde::{Deserialize, Serialize};
 use terminal::Exit;
@@ -281,7 +282,7 @@ pub fn text(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
         affiliation_feeders: policy
             .affiliation_feeders
             .iter()
-            .map(wire::request::author_text)
+            .map(wire::convert::request::author_text)
             .collect(),
         evidence: policy.evidence.as_ref().map(|rules| Evidence {
             staff_statement: rules.staff_statement().map(purpose_word).collect(),
@@ -362,8 +363,8 @@ mod tests {
     #[test]
     fn the_shipped_policy_is_one_and_is_written_as_it_is_read() {
         let policy = shipped();
-        let known = wire::policy::read(Some(&policy)).expect("the cluster takes it");
-        assert_eq!(wire::policy::message(&known), policy, "nothing is lost on the way");
+        let known = wire::convert::policy::read(Some(&policy)).expect("the cluster takes it");
+        assert_eq!(wire::convert::policy::message(&known), policy, "nothing is lost on the way");
         let again = read(&text(&policy).expect("it can be written")).expect("it can be read");
         assert_eq!(again, policy);
     }
@@ -376,7 +377,8 @@ mod tests {
         let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
         let at = at.expect("it has one for emergencies");
         rules[at].deeds.push(v1::Deed::Disclose.into());
-        let refused = wire::policy::read(Some(&policy)).expect_err("the cluster does not take it");
+        let refused =
+            wire::convert::policy::read(Some(&policy)).expect_err("the cluster does not take it");
         assert_eq!(refused.field, format!("policy.rules[{at}].deeds"));
     }
 

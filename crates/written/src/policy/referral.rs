@@ -1,7 +1,7 @@
 //! The times of referrals in a policy's file.
 
 use super::file::{PolicyFileError, seconds, value, written};
-use crate::choices;
+use crate::values::choices;
 use prost_types::Duration;
 use serde::{Deserialize, Serialize};
 use wire::v1;

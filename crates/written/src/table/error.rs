@@ -1,6 +1,8 @@
 //! Why a table is not taken.
 
 use super::limits::EXPANSION_MAX;
+use crate::table;
+use crate::values::error::ValueError;
 use std::{fmt, io};
 use terminal::language::Texts;
 use terminal::{Exit, Explain, Explanation};
@@ -292,4 +294,10 @@ impl Faults {
         }
         Texts { es, en }
     }
+}
+
+/// What is wrong in which column.
+pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
+    let (column, Texts { es, en }) = (column.heading(), problem.texts());
+    Texts { es: format!("{column}: {es}"), en: format!("{column}: {en}") }
 }

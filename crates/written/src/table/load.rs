@@ -3,7 +3,7 @@
 use super::error::TableError;
 use super::limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX, expanded_bytes_max};
 use super::sheet::is_workbook;
-use crate::text::is_json;
+use crate::table::encoding::is_json;
 use flate2::read::MultiGzDecoder;
 use std::io::Read;
 

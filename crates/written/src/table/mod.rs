@@ -10,6 +10,7 @@
 
 mod archive;
 mod cell;
+pub mod encoding;
 mod error;
 mod heading;
 mod limits;
@@ -21,9 +22,7 @@ mod sheet_value;
 mod warnings;
 
 #[cfg(test)]
-pub(crate) mod sheet_test;
-#[cfg(test)]
-mod table_test;
+mod tests;
 
 pub use error::{Broken, Faults, TableError};
 pub use heading::{Column, Row};
@@ -31,7 +30,7 @@ pub use limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX};
 pub use load::{load, load_list};
 pub use warnings::Warnings;
 
-use crate::text::text;
+use crate::table::encoding::text;
 use csv::StringRecord;
 use search::Search;
 use sheet::Workbook;

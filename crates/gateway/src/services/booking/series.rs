@@ -2,18 +2,19 @@
 
 use super::visit_problem::Visits;
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
+use crate::search::slots::{booker, zone_of};
 use crate::services::appointments::patient;
-use crate::slots::{booker, zone_of};
-use ledger::acts::{BookSeries, CancelSeries, TransferSeries};
+use crate::state::Edge;
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::words::{Added, CommitmentId, Ending, Place, Status};
+use ledger::model::{Added, CommitmentId, Ending, Place, Status};
+use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Act, Done, Refusal, View};
 use prost::bytes::Bytes;
 use replica::Consistency;
-use wire::schedule::{YEAR_WEEKS, bits, within};
-use wire::{FieldError, Problem, commitment, names, time, v1};
+use wire::convert::commitment;
+use wire::convert::schedule::{YEAR_WEEKS, bits, within};
+use wire::{FieldError, Problem, names, time, v1};
 
 /// Books visits at the same hour of a clinic's clock.
 pub(super) async fn book(

@@ -1,10 +1,10 @@
 //! Why a visit of a series cannot be booked. The ledger only names its time: holidays and closures
 //! need the calendar.
 
-use crate::complaint::Complaint;
+use crate::errors::Complaint;
 use calendar::{Zone, holiday};
 use ledger::limits::{DAILY_VISITS_MAX, SAME_DAY_SECONDS};
-use ledger::words::{Agenda, Booker, CommitmentId, Moment, PersonId, Place, Service, Status};
+use ledger::model::{Agenda, Booker, CommitmentId, Moment, PersonId, Place, Service, Status};
 use ledger::{Refusal, View};
 use wire::time;
 use wire::v1::{ErrorReason, VisitProblem};

@@ -5,10 +5,11 @@ use crate::limits::{
     CALENDAR_AHEAD_SECONDS, CALENDAR_ENTRIES_MAX, CALENDAR_PERSON_PAST_SECONDS,
     CALENDAR_SERVICE_PAST_SECONDS,
 };
-use ledger::words::{CalendarOwner, CommitmentId, Ending, Modality, Moment, Place, Status};
+use ledger::model::{CalendarOwner, CommitmentId, Ending, Modality, Moment, Place, Status};
 use replica::history::{By, HistoryError};
 use std::collections::{BTreeMap, BTreeSet};
-use wire::{commitment, time, v1};
+use wire::convert::commitment;
+use wire::{time, v1};
 
 /// The entries of a calendar, earliest first.
 pub(super) fn feed(

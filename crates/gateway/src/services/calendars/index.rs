@@ -2,7 +2,7 @@
 //! appointment was moved from, and how often it changed.
 
 use crate::limits::CALENDAR_HISTORY_PAGES_MAX;
-use ledger::words::{
+use ledger::model::{
     CommitmentId, Ending, Joint, Modality, Moment, PersonId, Place, Revision, ServiceClass,
     ServiceId, SlotId, Status,
 };

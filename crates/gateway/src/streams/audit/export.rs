@@ -1,17 +1,17 @@
 //! An export of the journal: header, batches, signed heads, end.
 
-use super::super::{Answer, destination, until_closing};
 use crate::admission::Call;
-use crate::complaint::Complaint;
-use crate::edge::Edge;
+use crate::errors::Complaint;
 use crate::limits::{EXPORT_PIECE_BYTES, JOURNAL_BATCHES_PER_STEP};
 use crate::standing::{OfTree, ahead, end_of};
+use crate::state::Edge;
+use crate::streams::{Answer, destination, until_closing};
 use audit::SignedHead;
 use audit::export::{self, Base, Header};
 use audit::limits::BATCHES_PER_HEAD;
 use futures::{StreamExt, stream};
-use ledger::acts::HandOut;
-use ledger::words::{Extract, Revision, Text};
+use ledger::model::{Extract, Revision, Text};
+use ledger::operations::HandOut;
 use replica::Leaves;
 use replica::history::{HistoryError, Standing, Tree};
 use std::sync::Arc;

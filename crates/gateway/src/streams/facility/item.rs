@@ -1,15 +1,16 @@
 //! One thing a facility says, as a command.
 
 use super::Speaker;
-use ledger::acts::{
-    Arrive, Discharge, Dispute, Fulfil, Heartbeat, NoShow, PublishAgenda, WithdrawAgenda,
-};
-use ledger::words::{
+use ledger::model::{
     Added, AgendaId, CommitmentId, FacilityId, Feature, Moment, Presence, RequestId, ServiceId,
+};
+use ledger::operations::{
+    Arrive, Discharge, Dispute, Fulfil, Heartbeat, NoShow, PublishAgenda, WithdrawAgenda,
 };
 use ledger::{Act, Command, View};
 use v1::capacity_item::Item;
-use wire::{FieldError, InputError, Problem, agenda, booking, capacity, names, v1};
+use wire::convert::{agenda, booking, capacity};
+use wire::{FieldError, InputError, Problem, names, v1};
 
 impl Speaker {
     /// The command an item stands for. What says of itself what it is about (a report by its

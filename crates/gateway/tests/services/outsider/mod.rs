@@ -9,7 +9,7 @@ use crate::permission::{OPERATOR, later, policy};
 use crate::tokens::{citizen, login};
 use crate::world::{book, leg, reason, request_id, ward};
 use access::Login;
-use ledger::words::{Clues, Role};
+use ledger::model::{Clues, Role};
 use prost::bytes::Bytes;
 use tonic::{Request, Response, Status};
 use uuid::Uuid;

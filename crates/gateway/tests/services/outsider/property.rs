@@ -9,7 +9,7 @@ use crate::callers::Asked;
 use crate::people::{by_curp, curp};
 use http_body_util::{BodyExt, Full};
 use ledger::View;
-use ledger::words::{
+use ledger::model::{
     BasisKind, CommitmentId, ConsentId, JustificationId, PersonId, ReferralId, Role, Status,
 };
 use prost::Message;
@@ -98,7 +98,7 @@ async fn readable(scene: &Scene, caller: &Asked) -> Vec<&'static str> {
 
 /// Checks the legal basis of her places at the outsider's hospital. Returns whether she is there.
 fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
-    let hospital = view.resolve(&ledger::words::Clues::parse(HOSPITAL).expect("a CLUES"));
+    let hospital = view.resolve(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
     let places = view.owned_by(ana).filter_map(|id| view.commitment(id));
     let here =
         places.filter(|one| view.service_of(one.place).map(|(_, at)| at.facility) == hospital);
@@ -127,7 +127,7 @@ async fn run(seed: u64, role: Role) -> BTreeSet<String> {
     let (scene, methods, mut rng) = (Scene::new().await, methods(), StdRng::seed_from_u64(seed));
     let (outsider, replica) =
         (scene.staff(17, role, HOSPITAL), &scene.served.world.nodes[0].replica);
-    let ana = wire::request::person("", &scene.number()).ok().flatten().expect("a number");
+    let ana = wire::convert::request::person("", &scene.number()).ok().flatten().expect("a number");
     let view = async || {
         let until = replica::Instant::now() + std::time::Duration::from_secs(30);
         replica.read(replica::Consistency::Linearizable, until).await.expect("it leads")

@@ -7,7 +7,7 @@ use crate::people::{by_curp, curp};
 use crate::permission::later;
 use crate::world::{request_id, ward};
 use ledger::View;
-use ledger::words::CommitmentId;
+use ledger::model::CommitmentId;
 use prost::Message;
 use prost::bytes::Bytes;
 use prost_reflect::{

@@ -4,7 +4,7 @@
 //! creates its world. Tests with tokens or JSON calls cannot: the token issuer and the JSON gateway
 //! read the system clock.
 
-use ledger::words::Moment;
+use ledger::model::Moment;
 use replica::{Clock, SystemClock};
 use std::cell::Cell;
 use std::sync::Arc;

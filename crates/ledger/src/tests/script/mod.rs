@@ -11,9 +11,9 @@ mod clinics;
 mod people;
 mod referrals;
 
-use super::redo::check_redone;
-use crate::acts::*;
-use crate::words::*;
+use super::recovery::replay::check_redone;
+use crate::model::*;
+use crate::operations::*;
 use crate::{Act, Command, Done, Event, Happening, Ledger, Outcome, Refusal};
 use alloc::collections::BTreeMap;
 use alloc::format;

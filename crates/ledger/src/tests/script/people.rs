@@ -5,8 +5,8 @@
 
 use super::{BEGINNING, number, referrals};
 use crate::Act;
-use crate::acts::*;
-use crate::words::*;
+use crate::model::*;
+use crate::operations::*;
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

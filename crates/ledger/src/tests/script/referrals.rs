@@ -6,8 +6,8 @@
 use super::people::{Options, institution, moment, person, triage};
 use super::{Script, number};
 use crate::Act;
-use crate::acts::*;
-use crate::words::*;
+use crate::model::*;
+use crate::operations::*;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

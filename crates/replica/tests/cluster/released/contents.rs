@@ -1,6 +1,6 @@
 //! What the level 8 data set must contain, so that its digest depends on every type of record.
 
-use ledger::words::{
+use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, FacilityId, FacilityStatus, OrderId, Place, ReferralId,
     ServiceId, ServiceKind, Stage, Standing, Status,
 };

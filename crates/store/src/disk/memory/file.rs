@@ -1,7 +1,7 @@
 //! An open file of a simulated disk.
 
-use super::super::DiskFile;
 use super::{MemoryDisk, Operation, World};
+use crate::disk::DiskFile;
 use crate::error::StoreError;
 use std::io;
 

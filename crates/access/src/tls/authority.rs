@@ -1,0 +1,342 @@
+//! A cluster's own small authority: a directory with its key, what it issued and what it revoked.
+
+use crate::tls::files::{self, Problem};
+use crate::{Certificate, Certified, FileError, Void};
+use rcgen::{
+    BasicConstraints, CertificateParams, CertificateRevocationListParams, DnType, DnValue,
+    ExtendedKeyUsagePurpose, IsCa, Issuer, KeyIdMethod, KeyPair, KeyUsagePurpose,
+    PKCS_ECDSA_P256_SHA256, RevokedCertParams, SanType, SerialNumber, date_time_ymd,
+};
+use rustls::pki_types::{CertificateDer, CertificateRevocationListDer, UnixTime};
+use std::io;
+use std::ops::RangeInclusive;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use uuid::Uuid;
+use webpki::{BorrowedCertRevocationList, EndEntityCert};
+
+/// The authority's certificate: everybody needs it.
+const CERTIFICATE: &str = "authority.pem";
+/// Its key: nobody else may have it.
+const KEY: &str = "authority.key";
+/// The list of what it revoked: every node needs it.
+const REVOKED: &str = "revoked.pem";
+/// The directory with every certificate that it issued: what is not known cannot be revoked.
+const ISSUED: &str = "issued";
+
+const DAY: Duration = Duration::from_secs(86_400);
+/// How long the authority itself lasts.
+const OWN_DAYS: u32 = 3_653;
+/// Clocks that are late take a new certificate too.
+const CLOCKS_DIFFER: Duration = Duration::from_secs(3_600);
+
+/// How those on a node's own machine call it.
+const HERE: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
+
+/// An authority, open to issue and revoke.
+#[derive(Debug)]
+pub struct Authority {
+    directory: PathBuf,
+    cluster: String,
+    issuer: Issuer<'static, KeyPair>,
+}
+
+/// A certificate that an authority issued.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Issued {
+    /// What it proves.
+    pub certificate: Certificate,
+    /// Whether it was revoked.
+    pub is_revoked: bool,
+    /// Where it lies; its key lies beside it and ends in `.key`.
+    pub file: PathBuf,
+}
+
+impl Authority {
+    /// For how many days a certificate may be issued.
+    pub const DAYS: RangeInclusive<u16> = 7..=365;
+
+    /// Makes the authority of a cluster, in a directory that has none.
+    ///
+    /// # Errors
+    /// When there is one, or the directory cannot be written.
+    pub fn make(directory: &Path, cluster: &str) -> Result<Self, FileError> {
+        let file = directory.join(KEY);
+        if file.exists() {
+            let exists = io::Error::from(io::ErrorKind::AlreadyExists);
+            return Err(Problem::System(exists).of(&file));
+        }
+        std::fs::create_dir_all(directory.join(ISSUED))
+            .map_err(|error| Problem::System(error).of(directory))?;
+        let key = new_key().map_err(|error| impossible(&file, &error))?;
+        let params = own(cluster).map_err(|error| impossible(&file, &error))?;
+        let certificate = params.self_signed(&key).map_err(|error| impossible(&file, &error))?;
+        files::write(&directory.join(CERTIFICATE), certificate.pem().as_bytes(), 0o644)?;
+        files::write(&file, key.serialize_pem().as_bytes(), 0o600)?;
+        let (directory, cluster) = (directory.to_path_buf(), cluster.to_owned());
+        let made = Self { directory, cluster, issuer: Issuer::new(params, key) };
+        made.write_revoked(Vec::new())?;
+        Ok(made)
+    }
+
+    /// Opens the authority in a directory.
+    ///
+    /// # Errors
+    /// When there is none, or others than its owner may read its key.
+    pub fn open(directory: &Path) -> Result<Self, FileError> {
+        let (file, certificate) = (directory.join(KEY), directory.join(CERTIFICATE));
+        let key = key(&file)?;
+        let own_certificate: Vec<CertificateDer<'_>> =
+            files::items(&certificate, &files::read(&certificate)?)?;
+        let cluster = own_certificate.first().and_then(|der| {
+            let read = EndEntityCert::try_from(der).ok()?;
+            let own = |name: &str| {
+                Some(name.strip_prefix("cupo://")?.strip_suffix("/authority")?.to_owned())
+            };
+            read.valid_uri_names().find_map(own)
+        });
+        let cluster = cluster.ok_or_else(|| Problem::Void(Void::OtherUse).of(&certificate))?;
+        let params = own(&cluster).map_err(|error| impossible(&certificate, &error))?;
+        let issuer = Issuer::new(params, key);
+        Ok(Self { directory: directory.to_path_buf(), cluster, issuer })
+    }
+
+    /// The cluster that it is for.
+    #[must_use]
+    pub fn cluster(&self) -> &str {
+        &self.cluster
+    }
+
+    /// The file with its certificate.
+    #[must_use]
+    pub fn file(&self) -> PathBuf {
+        self.directory.join(CERTIFICATE)
+    }
+
+    /// The file with what it revoked.
+    #[must_use]
+    pub fn revoked_file(&self) -> PathBuf {
+        self.directory.join(REVOKED)
+    }
+
+    /// Issues a certificate for so many days; a node's also says by which IP addresses and host
+    /// names it is reached. Whoever has a key keeps it, so that a renewal is one file.
+    ///
+    /// # Errors
+    /// When an address is none, the days are out of their bounds, or a file cannot be written.
+    pub fn issue(
+        &self,
+        certified: Certified,
+        reached_by: &[String],
+        days: u16,
+    ) -> Result<Issued, FileError> {
+        let file = self.place(&certified);
+        if !Self::DAYS.contains(&days) {
+            let (least, most) = (Self::DAYS.start(), Self::DAYS.end());
+            let bounds = [
+                format!("vale de {least} a {most} días, no {days}"),
+                format!("it is valid for {least} to {most} days, not {days}"),
+            ];
+            return Err(Problem::Impossible(bounds).of(&file));
+        }
+        let key_file = file.with_extension("key");
+        let key = if key_file.exists() {
+            key(&key_file)?
+        } else {
+            let made = new_key().map_err(|error| impossible(&key_file, &error))?;
+            files::write(&key_file, made.serialize_pem().as_bytes(), 0o600)?;
+            made
+        };
+        let serial = Uuid::now_v7();
+        let issued = self.sign(&certified, &key, serial, reached_by, days);
+        let issued = issued.map_err(|error| impossible(&file, &error))?;
+        let kept = format!("{}.{}.pem", stem(&certified), serial.simple());
+        files::write(&self.directory.join(ISSUED).join(kept), issued.pem().as_bytes(), 0o644)?;
+        files::write(&file, issued.pem().as_bytes(), 0o644)?;
+        let certificate = Certificate::from_der(issued.der());
+        let certificate = certificate.map_err(|void| Problem::Void(void).of(&file))?;
+        Ok(Issued { certificate, is_revoked: false, file })
+    }
+
+    /// Revokes every certificate of somebody, and forgets their key. Returns how many there were.
+    ///
+    /// # Errors
+    /// When they have none, or a file cannot be written.
+    pub fn revoke(&self, certified: &Certified) -> Result<usize, FileError> {
+        let mut revoked = self.revoked()?;
+        let before = revoked.len();
+        for der in self.all(&format!("{}.", stem(certified)))? {
+            if let Ok(read) = EndEntityCert::try_from(&der)
+                && !revoked.iter().any(|one| one.serial_number.as_ref() == read.serial())
+            {
+                revoked.push(entry(read.serial(), UnixTime::now()));
+            }
+        }
+        let count = revoked.len() - before;
+        if count == 0 {
+            let nothing = [
+                format!("no hay certificado de {certified} por revocar"),
+                format!("there is no certificate of {certified} to revoke"),
+            ];
+            return Err(Problem::Impossible(nothing).of(&self.directory));
+        }
+        self.write_revoked(revoked)?;
+        let key = self.place(certified).with_extension("key");
+        match std::fs::remove_file(&key) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                Err(Problem::System(error).of(&key))
+            }
+            _ => Ok(count),
+        }
+    }
+
+    /// Everything that it issued and that has not expired, by name and age.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn issued(&self) -> Result<Vec<Issued>, FileError> {
+        let (revoked, now) = (self.revoked()?, UnixTime::now().as_secs());
+        let read = self.all("")?.into_iter().filter_map(|der| {
+            let certificate = Certificate::from_der(&der).ok()?;
+            let serial = EndEntityCert::try_from(&der).ok()?.serial().to_vec();
+            let is_revoked = revoked.iter().any(|one| one.serial_number.as_ref() == serial);
+            let file = self.place(&certificate.certified);
+            (certificate.until >= now).then_some(Issued { certificate, is_revoked, file })
+        });
+        Ok(read.collect())
+    }
+
+    fn place(&self, certified: &Certified) -> PathBuf {
+        self.directory.join(format!("{}.pem", stem(certified)))
+    }
+
+    /// The certificates whose files begin so, by name and age.
+    fn all(&self, begins: &str) -> Result<Vec<CertificateDer<'static>>, FileError> {
+        let directory = self.directory.join(ISSUED);
+        let unreadable = |error| Problem::System(error).of(&directory);
+        let mut found = Vec::new();
+        for entry in std::fs::read_dir(&directory).map_err(unreadable)? {
+            let path = entry.map_err(unreadable)?.path();
+            let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+            if name.starts_with(begins) && name.ends_with(".pem") {
+                found.push(path);
+            }
+        }
+        found.sort_unstable();
+        let read = found.iter().map(|file| files::items(file, &files::read(file)?));
+        let read: Vec<Vec<_>> = read.collect::<Result<_, _>>()?;
+        Ok(read.into_iter().flatten().collect())
+    }
+
+    fn sign(
+        &self,
+        certified: &Certified,
+        key: &KeyPair,
+        serial: Uuid,
+        reached_by: &[String],
+        days: u16,
+    ) -> Result<rcgen::Certificate, rcgen::Error> {
+        let is_node = matches!(certified, Certified::Node { .. });
+        let here = HERE.iter().filter(|_| is_node).map(|&name| name.to_owned());
+        let names: Vec<String> = reached_by.iter().cloned().chain(here).collect();
+        let mut params = CertificateParams::new(names)?;
+        let name = certified.to_string();
+        params.subject_alt_names.push(SanType::URI(name.as_str().try_into()?));
+        params.distinguished_name = common_name(&name);
+        params.serial_number = Some(SerialNumber::from_slice(serial.as_bytes()));
+        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+        if is_node {
+            params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
+        }
+        params.use_authority_key_identifier_extension = true;
+        last(&mut params, u32::from(days));
+        params.signed_by(key, &self.issuer)
+    }
+
+    fn revoked(&self) -> Result<Vec<RevokedCertParams>, FileError> {
+        let file = self.revoked_file();
+        let lists: Vec<CertificateRevocationListDer<'_>> =
+            files::items(&file, &files::read(&file)?)?;
+        let mut revoked = Vec::new();
+        for list in &lists {
+            let damaged = |_| Problem::Void(Void::Malformed).of(&file);
+            for one in &BorrowedCertRevocationList::from_der(list).map_err(damaged)? {
+                let one = one.map_err(damaged)?;
+                revoked.push(entry(one.serial_number, one.revocation_date));
+            }
+        }
+        Ok(revoked)
+    }
+
+    fn write_revoked(&self, revoked_certs: Vec<RevokedCertParams>) -> Result<(), FileError> {
+        let (file, now) = (self.revoked_file(), UnixTime::now().as_secs());
+        let epoch = date_time_ymd(1970, 1, 1);
+        let list = CertificateRevocationListParams {
+            this_update: epoch + Duration::from_secs(now),
+            next_update: epoch + Duration::from_secs(now) + DAY * OWN_DAYS,
+            crl_number: SerialNumber::from(now),
+            issuing_distribution_point: None,
+            revoked_certs,
+            key_identifier_method: KeyIdMethod::Sha256,
+        };
+        let list = list.signed_by(&self.issuer).and_then(|list| list.pem());
+        let list = list.map_err(|error| impossible(&file, &error))?;
+        files::write(&file, list.as_bytes(), 0o644)
+    }
+}
+
+/// `node-1`, `facility-OCIMB000011`, `operator-1`.
+fn stem(certified: &Certified) -> String {
+    let name = certified.to_string();
+    let parts: Vec<&str> = name.rsplitn(3, '/').take(2).collect();
+    format!("{}-{}", parts[1], parts[0])
+}
+
+/// What an authority says of itself: the same each time it is opened.
+fn own(cluster: &str) -> Result<CertificateParams, rcgen::Error> {
+    let mut params = CertificateParams::default();
+    let name = format!("cupo://{cluster}/authority");
+    params.subject_alt_names = vec![SanType::URI(name.as_str().try_into()?)];
+    params.distinguished_name = common_name(&name);
+    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+    last(&mut params, OWN_DAYS);
+    Ok(params)
+}
+
+fn common_name(name: &str) -> rcgen::DistinguishedName {
+    let mut named = rcgen::DistinguishedName::new();
+    named.push(DnType::CommonName, DnValue::Utf8String(name.to_owned()));
+    named
+}
+
+fn last(params: &mut CertificateParams, days: u32) {
+    let now = date_time_ymd(1970, 1, 1) + Duration::from_secs(UnixTime::now().as_secs());
+    params.not_before = now - CLOCKS_DIFFER;
+    params.not_after = now + DAY * days;
+}
+
+fn entry(serial: &[u8], when: UnixTime) -> RevokedCertParams {
+    RevokedCertParams {
+        serial_number: SerialNumber::from_slice(serial),
+        revocation_time: date_time_ymd(1970, 1, 1) + Duration::from_secs(when.as_secs()),
+        reason_code: None,
+        invalidity_date: None,
+    }
+}
+
+/// A key of the kind that all programs know and that costs nodes least.
+fn new_key() -> Result<KeyPair, rcgen::Error> {
+    KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
+}
+
+fn key(file: &Path) -> Result<KeyPair, FileError> {
+    let pem = files::read_secret(file)?;
+    let text = std::str::from_utf8(&pem).map_err(|_| Problem::Empty.of(file))?;
+    KeyPair::from_pem(text).map_err(|_| Problem::Empty.of(file))
+}
+
+fn impossible(file: &Path, error: &rcgen::Error) -> FileError {
+    Problem::Impossible([error.to_string(), error.to_string()]).of(file)
+}

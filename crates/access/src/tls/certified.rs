@@ -1,0 +1,97 @@
+//! Whom a certificate names.
+
+use ledger::model::{Author, Clues, Role};
+use std::fmt;
+use std::str::FromStr;
+
+/// Whom a certificate is for, as a URI among its names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Certified {
+    /// A node: `cupo://three/node/1`, with the cluster's name.
+    Node {
+        /// The cluster.
+        cluster: String,
+        /// Its number.
+        node: u64,
+    },
+    /// A facility's systems: `cupo://three/facility/OCIMB000011`.
+    Facility {
+        /// The cluster.
+        cluster: String,
+        /// Which.
+        clues: Clues,
+    },
+    /// Somebody by number and role: `cupo://three/operator/1`.
+    Author {
+        /// The cluster.
+        cluster: String,
+        /// Who.
+        author: Author,
+    },
+}
+
+/// What a connection's other end proved by its certificate.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Certificate {
+    /// For whom it is.
+    pub certified: Certified,
+    /// SHA-256 of the certificate, to which tokens can be bound (RFC 8705).
+    pub thumbprint: [u8; 32],
+    /// Until when it holds, in seconds of Unix time.
+    pub until: u64,
+}
+
+const SCHEME: &str = "cupo://";
+
+impl fmt::Display for Certified {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Node { cluster, node } => write!(f, "{SCHEME}{cluster}/node/{node}"),
+            Self::Facility { cluster, clues } => write!(f, "{SCHEME}{cluster}/facility/{clues}"),
+            Self::Author { cluster, author } => {
+                write!(f, "{SCHEME}{cluster}/{}/{}", author.role.as_str(), author.principal)
+            }
+        }
+    }
+}
+
+impl FromStr for Certified {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let mut parts = text.strip_prefix(SCHEME).ok_or(())?.split('/');
+        let (Some(cluster), Some(kind), Some(which), None) =
+            (parts.next(), parts.next(), parts.next(), parts.next())
+        else {
+            return Err(());
+        };
+        let (cluster, number) = (cluster.to_owned(), || which.parse::<u64>().map_err(drop));
+        match kind {
+            "node" => Ok(Self::Node { cluster, node: number()? }),
+            "facility" => Ok(Self::Facility { cluster, clues: Clues::parse(which).map_err(drop)? }),
+            _ => {
+                let author = Author { principal: number()?, role: Role::parse(kind).ok_or(())? };
+                Ok(Self::Author { cluster, author })
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_read_as_they_are_written() {
+        for name in
+            ["cupo://three/node/1", "cupo://three/facility/OCIMB000011", "cupo://three/operator/1"]
+        {
+            let read: Certified = name.parse().expect("it is one");
+            assert_eq!(read.to_string(), name);
+        }
+        for name in ["", "three/node/1", "cupo://three/node/x", "cupo://three/king/1", "cupo://a/b"]
+        {
+            assert_eq!(name.parse::<Certified>(), Err(()), "{name}");
+        }
+    }
+}

@@ -1,0 +1,260 @@
+//! How connections begin: accepted at a node's ports, or made to nodes.
+
+use crate::tls::files::{self, FileError, Problem};
+use crate::tls::stream::{Stream, Unsecured, worded};
+use crate::tls::trust::{Usage, authorities};
+use crate::tls::{HTTP_2, Tls, provider};
+use crate::{Certified, PublicCertificate, Void};
+use http::Uri;
+use hyper_util::rt::TokioIo;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::{ClientConfig, ProtocolVersion, RootCertStore};
+use std::fmt;
+use std::future::Future;
+use std::io;
+use std::net::SocketAddr;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::TcpStream;
+use tokio_rustls::client::TlsStream;
+use tokio_rustls::{TlsAcceptor, TlsConnector};
+use tower::{Service, service_fn};
+
+/// With this byte begins whoever speaks TLS, and nobody else: a handshake's first.
+const TLS_BEGINS: u8 = 0x16;
+
+/// How long the other end's word on a certificate is waited for: across the country and back.
+const JUDGED_WITHIN: Duration = Duration::from_millis(500);
+
+/// One of a node's ports under TLS.
+#[derive(Clone, Debug)]
+pub struct Acceptor {
+    tls: Tls,
+    /// Whether other nodes come by it, who must say who they are.
+    is_for_peers: bool,
+    /// Whether those on the same machine may come without TLS.
+    takes_plain: bool,
+    /// The certificate for clients that request a public host name.
+    public: Option<PublicCertificate>,
+}
+
+impl Tls {
+    /// The port for callers. Those on the same machine may come without TLS.
+    #[must_use]
+    pub fn for_callers(&self) -> Acceptor {
+        Acceptor { tls: self.clone(), is_for_peers: false, takes_plain: true, public: None }
+    }
+
+    /// The port for other nodes. Where the cluster is on one machine they may come without TLS.
+    #[must_use]
+    pub fn for_peers(&self, on_one_machine: bool) -> Acceptor {
+        Acceptor {
+            tls: self.clone(),
+            is_for_peers: true,
+            takes_plain: on_one_machine,
+            public: None,
+        }
+    }
+
+    /// Connects to the node of this number at `host:port`. On the same machine it may be one that
+    /// speaks no TLS yet.
+    ///
+    /// # Errors
+    /// When nobody is there, or another.
+    pub async fn reach(&self, address: &str, number: u64) -> io::Result<Stream> {
+        let stream = connect(address).await?;
+        let other = stream.peer_addr()?;
+        let connector = TlsConnector::from(Arc::clone(&self.now().to_peers));
+        match connector.connect(other.ip().into(), stream).await {
+            Ok(mut stream) => {
+                judged(&mut stream).await.map_err(worded)?;
+                let stream = Stream::secured(stream.into(), self, Usage::Serving)?;
+                let certified = stream.certificate().map(|proven| &proven.certified);
+                match certified {
+                    Some(Certified::Node { node, .. }) if *node == number => Ok(stream),
+                    Some(found) => {
+                        let found = found.to_string();
+                        Err(Unsecured::OtherNode { found, wanted: number }.into())
+                    }
+                    None => Err(Unsecured::Theirs(Void::Missing).into()),
+                }
+            }
+            Err(error) if is_here(other) && is_plain(&error) => {
+                tracing::info!(node = number, "this node speaks no TLS yet: it is called without");
+                Ok(connect(address).await?.into())
+            }
+            Err(error) => Err(worded(error)),
+        }
+    }
+}
+
+impl Acceptor {
+    /// Also presents a public certificate, if there is one.
+    #[must_use]
+    pub fn with_public(self, public: Option<PublicCertificate>) -> Self {
+        Self { public, ..self }
+    }
+
+    /// Lets a connection in, once it has greeted.
+    ///
+    /// # Errors
+    /// When it speaks no TLS where it must, or its certificate is refused.
+    pub async fn take(&self, stream: TcpStream) -> io::Result<Stream> {
+        if self.takes_plain && is_here(stream.peer_addr()?) {
+            let mut first = [0];
+            if stream.peek(&mut first).await? == 0 || first[0] != TLS_BEGINS {
+                return Ok(stream.into());
+            }
+        }
+        let now = self.tls.now();
+        let config = if self.is_for_peers { &now.peers } else { &now.callers };
+        let config = match &self.public {
+            Some(public) => public.added_to(config),
+            None => Arc::clone(config),
+        };
+        let stream = TlsAcceptor::from(config).accept(stream).await.map_err(worded)?;
+        Stream::secured(stream.into(), &self.tls, Usage::Calling)
+    }
+}
+
+/// How a program reaches nodes under TLS.
+#[derive(Clone)]
+pub struct Outgoing {
+    config: Arc<ClientConfig>,
+    /// Whether it presents a certificate.
+    presents: bool,
+}
+
+impl fmt::Debug for Outgoing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("TLS")
+    }
+}
+
+impl Outgoing {
+    /// Trusts the authorities in a file, or those that the system trusts; and presents a
+    /// certificate with its key.
+    ///
+    /// # Errors
+    /// What is wrong with one of the files.
+    pub fn new(authority: Option<&Path>, own: Option<(&Path, &Path)>) -> Result<Self, FileError> {
+        let roots = match authority {
+            Some(file) => authorities(file, &files::read(file)?)?,
+            None => {
+                let mut roots = RootCertStore::empty();
+                roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+                roots
+            }
+        };
+        let config = ClientConfig::builder_with_provider(provider())
+            .with_safe_default_protocol_versions()
+            .map_err(|error| Problem::Impossible([error.to_string(), error.to_string()]))
+            .map_err(|problem| problem.of(Path::new("TLS")))?
+            .with_root_certificates(roots);
+        let mut config = match own {
+            None => config.with_no_client_auth(),
+            Some((certificate, key)) => {
+                let chain: Vec<CertificateDer<'static>> =
+                    files::items(certificate, &files::read(certificate)?)?;
+                let keys: Vec<PrivateKeyDer<'static>> =
+                    files::items(key, &files::read_secret(key)?)?;
+                let first = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(key))?;
+                if chain.is_empty() {
+                    return Err(Problem::Empty.of(certificate));
+                }
+                let config = config.with_client_auth_cert(chain, first);
+                config.map_err(|_| Problem::OtherKey.of(key))?
+            }
+        };
+        config.alpn_protocols = vec![HTTP_2.to_vec()];
+        Ok(Self { config: Arc::new(config), presents: own.is_some() })
+    }
+
+    /// Connects to whoever is at `host:port`.
+    ///
+    /// # Errors
+    /// When nobody is there, or nobody whom the authorities know by this host.
+    pub async fn reach(&self, address: &str) -> io::Result<Stream> {
+        let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
+        let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned());
+        let name = name.map_err(|error| io::Error::new(io::ErrorKind::InvalidInput, error))?;
+        let stream = connect(address).await?;
+        let stream = TlsConnector::from(Arc::clone(&self.config)).connect(name, stream).await;
+        let mut stream = stream.map_err(worded)?;
+        if self.presents {
+            judged(&mut stream).await.map_err(worded)?;
+        }
+        Ok(Stream::trusted(stream.into()))
+    }
+}
+
+/// Makes the connections of a channel of gRPC in this way, each within its time.
+pub fn connector<F>(
+    within: Duration,
+    reach: impl Fn() -> F + Clone + Send + 'static,
+) -> impl Service<Uri, Response = TokioIo<Stream>, Error = io::Error, Future: Send> + Clone
+where
+    F: Future<Output = io::Result<Stream>> + Send,
+{
+    service_fn(move |_: Uri| {
+        let reach = reach.clone();
+        async move {
+            let connected = tokio::time::timeout(within, reach()).await;
+            let late = |_| Err(io::Error::from(io::ErrorKind::TimedOut));
+            connected.unwrap_or_else(late).map(TokioIo::new)
+        }
+    })
+}
+
+/// Waits for what the other end says of the certificate that it was shown. With TLS 1.3 that comes
+/// after the greeting: a refusal, or the first ticket for a return. Some servers give no tickets.
+async fn judged(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
+    let (socket, session) = stream.get_mut();
+    let judged = async {
+        while session.protocol_version() == Some(ProtocolVersion::TLSv1_3)
+            && session.tls13_tickets_received() == 0
+        {
+            socket.readable().await?;
+            match session.read_tls(&mut Ready(socket)) {
+                Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
+                Ok(_) => {
+                    let read = session.process_new_packets();
+                    read.map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
+                }
+                Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(())
+    };
+    tokio::time::timeout(JUDGED_WITHIN, judged).await.unwrap_or(Ok(()))
+}
+
+/// Reads what has come, and waits for nothing.
+struct Ready<'a>(&'a TcpStream);
+
+impl io::Read for Ready<'_> {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        self.0.try_read(bytes)
+    }
+}
+
+async fn connect(address: &str) -> io::Result<TcpStream> {
+    let stream = TcpStream::connect(address).await?;
+    // Without it, small messages wait for each other's acknowledgements.
+    stream.set_nodelay(true)?;
+    Ok(stream)
+}
+
+/// Whether the other end is on this machine.
+fn is_here(other: SocketAddr) -> bool {
+    other.ip().to_canonical().is_loopback()
+}
+
+/// Whether whoever was greeted under TLS answered as those do who speak none.
+fn is_plain(error: &io::Error) -> bool {
+    use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
+    matches!(error.kind(), BrokenPipe | ConnectionReset | UnexpectedEof)
+        || Unsecured::of(error) == Some(Unsecured::Plain)
+}

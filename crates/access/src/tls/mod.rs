@@ -1,0 +1,255 @@
+//! A node's TLS, as its files say, and as they come to say while it runs.
+
+pub(crate) mod authority;
+pub(crate) mod certified;
+pub(crate) mod connecting;
+pub(crate) mod files;
+pub(crate) mod presented;
+pub(crate) mod public_certificate;
+pub(crate) mod stream;
+pub(crate) mod trust;
+
+use crate::tls::files::Problem;
+use crate::tls::trust::{Trust, Usage, Verifier};
+use crate::{Certificate, Certified, FileError, TlsFiles, Void};
+use rustls::crypto::{CryptoProvider, ring};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
+use rustls::version::{TLS12, TLS13};
+use rustls::{ClientConfig, ServerConfig, SupportedProtocolVersion};
+use std::fmt;
+use std::net::IpAddr;
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+use tokio::sync::watch;
+use webpki::EndEntityCert;
+use zeroize::Zeroizing;
+
+/// How often the files are looked at: what was revoked ends within this.
+pub(crate) const LOOK_INTERVAL: Duration = Duration::from_secs(2);
+
+/// How long before its certificate ends a node says so, and how often.
+pub(crate) const WARNED_DAYS: u64 = 14;
+pub(crate) const DAY: u64 = 86_400;
+
+/// What is spoken under TLS.
+pub(crate) const HTTP_2: &[u8] = b"h2";
+const HTTP_1: &[u8] = b"http/1.1";
+
+/// A node's TLS. It follows its files until the last copy is gone.
+#[derive(Clone)]
+pub struct Tls(Arc<watch::Sender<Arc<Loaded>>>);
+
+/// What the files said when they were last good.
+pub(crate) struct Loaded {
+    /// The node's own certificate.
+    pub own: Certificate,
+    /// Whose certificates count.
+    pub trust: Arc<Trust>,
+    /// For those who call this node, with a certificate or without.
+    pub callers: Arc<ServerConfig>,
+    /// For other nodes that call this one.
+    pub peers: Arc<ServerConfig>,
+    /// For calls to other nodes.
+    pub to_peers: Arc<ClientConfig>,
+}
+
+/// What stands in the files.
+#[derive(PartialEq, Eq)]
+struct Contents {
+    certificate: Vec<u8>,
+    key: Zeroizing<Vec<u8>>,
+    authorities: Vec<u8>,
+    revoked: Vec<u8>,
+}
+
+impl fmt::Debug for Tls {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "TLS of {}", self.0.borrow().own.certified)
+    }
+}
+
+impl Tls {
+    /// Loads the files as a starting node does, and checks what would only fail later: peers must
+    /// accept the certificate from a client, and callers for the node's address, if it is known.
+    ///
+    /// # Errors
+    /// What is wrong with one of the files.
+    pub fn check(
+        files: &TlsFiles,
+        node: &Certified,
+        address: Option<IpAddr>,
+    ) -> Result<Certificate, FileError> {
+        let (contents, file) = (Contents::read(files)?, &files.certificate);
+        let Loaded { own, trust, .. } = Loaded::new(files, &contents, node)?;
+        let chain: Vec<CertificateDer<'static>> = files::items(file, &contents.certificate)?;
+        if trust.judge(&chain, Usage::Calling, UnixTime::now()).is_err() {
+            let es = "no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth";
+            let en = "it cannot connect to other nodes: issue it with serverAuth and clientAuth";
+            return Err(Problem::Impossible([es, en].map(str::to_owned)).of(file));
+        }
+        let leaf = chain.first().and_then(|first| EndEntityCert::try_from(first).ok());
+        match address.zip(leaf) {
+            Some((ip, leaf)) if leaf.verify_is_valid_for_subject_name(&ip.into()).is_err() => {
+                let es = format!("no vale para la dirección del nodo: expídelo con --address {ip}");
+                let en =
+                    format!("it is not valid for the node's address: issue it with --address {ip}");
+                Err(Problem::Impossible([es, en]).of(file))
+            }
+            _ => Ok(own),
+        }
+    }
+
+    /// Reads the files of this node, and again whenever they change. While the new ones are wrong
+    /// the old ones count, and that is logged once. It needs tokio's runtime.
+    ///
+    /// # Errors
+    /// What is wrong with one of them.
+    pub fn open(files: TlsFiles, node: Certified) -> Result<Self, FileError> {
+        let contents = Contents::read(&files)?;
+        let loaded = Loaded::new(&files, &contents, &node)?;
+        let sender = Arc::new(watch::Sender::new(Arc::new(loaded)));
+        tokio::spawn(follow(files, node, contents, Arc::downgrade(&sender)));
+        Ok(Self(sender))
+    }
+
+    /// What the files say now.
+    pub(crate) fn now(&self) -> Arc<Loaded> {
+        Arc::clone(&self.0.borrow())
+    }
+
+    /// Waits until a certificate that was good is so no more, and says why.
+    pub(crate) fn over(
+        &self,
+        chain: Vec<CertificateDer<'static>>,
+        usage: Usage,
+        until: u64,
+    ) -> impl Future<Output = Void> + Send + use<> {
+        let mut news = self.0.subscribe();
+        async move {
+            loop {
+                let (trust, now) = (Arc::clone(&news.borrow_and_update().trust), UnixTime::now());
+                if let Err(void) = trust.judge(&chain, usage, now) {
+                    return void;
+                }
+                // A day at most: the machine's clock may be set.
+                let left = until.saturating_sub(now.as_secs()).min(DAY) + 1;
+                tokio::select! {
+                    changed = news.changed() => if changed.is_err() {
+                        return std::future::pending().await;
+                    },
+                    () = tokio::time::sleep(Duration::from_secs(left)) => {}
+                }
+            }
+        }
+    }
+}
+
+impl Contents {
+    fn read(files: &TlsFiles) -> Result<Self, FileError> {
+        Ok(Self {
+            certificate: files::read(&files.certificate)?,
+            key: files::read_secret(&files.key)?,
+            authorities: files::read(&files.authorities)?,
+            revoked: files::read(&files.revoked)?,
+        })
+    }
+}
+
+impl Loaded {
+    fn new(files: &TlsFiles, contents: &Contents, node: &Certified) -> Result<Self, FileError> {
+        let provider = provider();
+        let algorithms = provider.signature_verification_algorithms;
+        let Contents { certificate, key, authorities, revoked } = contents;
+        let trust = Trust::new(files, authorities, revoked, algorithms, node.cluster())?;
+        let trust = Arc::new(trust);
+        let chain: Vec<CertificateDer<'static>> = files::items(&files.certificate, certificate)?;
+        let keys: Vec<PrivateKeyDer<'static>> = files::items(&files.key, key)?;
+        let key = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(&files.key))?;
+        let own = trust.judge(&chain, Usage::Serving, UnixTime::now());
+        let own = own.map_err(|void| Problem::Void(void).of(&files.certificate))?;
+        if own.certified != *node {
+            let (found, wanted) = (own.certified.to_string(), node.to_string());
+            return Err(Problem::OtherName { found, wanted }.of(&files.certificate));
+        }
+        let verifier = |must| Arc::new(Verifier { trust: Arc::clone(&trust), must });
+        let server = |versions: &[&'static SupportedProtocolVersion], must, spoken: &[&[u8]]| {
+            let mut config = ServerConfig::builder_with_provider(Arc::clone(&provider))
+                .with_protocol_versions(versions)?
+                .with_client_cert_verifier(verifier(must))
+                .with_single_cert(chain.clone(), key.clone_key())?;
+            config.alpn_protocols = spoken.iter().map(|one| one.to_vec()).collect();
+            Ok(Arc::new(config))
+        };
+        let client = || {
+            let mut config = ClientConfig::builder_with_provider(Arc::clone(&provider))
+                .with_protocol_versions(&[&TLS13])?
+                .dangerous()
+                .with_custom_certificate_verifier(verifier(true))
+                .with_client_auth_cert(chain.clone(), key.clone_key())?;
+            config.alpn_protocols = vec![HTTP_2.to_vec()];
+            Ok(Arc::new(config))
+        };
+        // Whatever is wrong here is so with the key.
+        let other_key = |_: rustls::Error| Problem::OtherKey.of(&files.key);
+        Ok(Self {
+            own,
+            callers: server(&[&TLS13, &TLS12], false, &[HTTP_2, HTTP_1]).map_err(other_key)?,
+            peers: server(&[&TLS13], true, &[HTTP_2]).map_err(other_key)?,
+            to_peers: client().map_err(other_key)?,
+            trust,
+        })
+    }
+}
+
+/// What TLS computes with.
+#[expect(deprecated, reason = "ring has no post-quantum algorithms; what has needs more to build")]
+pub(crate) fn provider() -> Arc<CryptoProvider> {
+    Arc::new(ring::default_provider())
+}
+
+/// Looks at the files again and again, until nobody needs them any more.
+async fn follow(
+    files: TlsFiles,
+    node: Certified,
+    mut known: Contents,
+    sender: Weak<watch::Sender<Arc<Loaded>>>,
+) {
+    let _guard = crate::supervision::Guard("tls-reload");
+    let (mut told, mut warned) = (String::new(), u64::MAX);
+    loop {
+        tokio::time::sleep(LOOK_INTERVAL).await;
+        let Some(sender) = sender.upgrade() else {
+            return;
+        };
+        let read = Contents::read(&files).and_then(|contents| {
+            let changed = contents != known;
+            let loaded = changed.then(|| Loaded::new(&files, &contents, &node)).transpose()?;
+            Ok(loaded.map(|loaded| (contents, loaded)))
+        });
+        match read {
+            Ok(None) => told.clear(),
+            Ok(Some((contents, loaded))) => {
+                let days = loaded.own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
+                tracing::info!(days, "the files of TLS have changed, and count from now on");
+                sender.send_replace(Arc::new(loaded));
+                (known, warned) = (contents, u64::MAX);
+                told.clear();
+            }
+            Err(error) => {
+                let problem = error.to_string();
+                if problem != told {
+                    tracing::warn!(problem, "the files of TLS are wrong: the old ones still count");
+                    told = problem;
+                }
+            }
+        }
+        let days = sender.borrow().own.until.saturating_sub(UnixTime::now().as_secs()) / DAY;
+        if days < WARNED_DAYS.min(warned) {
+            tracing::warn!(days, "this node's certificate ends soon: renew it");
+            warned = days;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,142 @@
+//! A publicly trusted certificate for the callers' port, such as one from an ACME client.
+//!
+//! It is presented only to clients that request one of its host names (SNI). All others, and all
+//! peers, still get the node's own certificate. It is reloaded independently of the node's files,
+//! so that a failed renewal cannot hold back a revocation.
+
+use crate::tls::files::{self, Problem};
+use crate::tls::presented::until;
+use crate::tls::{DAY, LOOK_INTERVAL, WARNED_DAYS, provider};
+use crate::{FileError, Void};
+use rustls::ServerConfig;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
+use rustls::server::{ClientHello, ResolvesServerCert};
+use rustls::sign::CertifiedKey;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tokio::sync::watch;
+use webpki::{EndEntityCert, Error, KeyUsage};
+
+/// The newest valid version of a public certificate's files.
+#[derive(Clone, Debug)]
+pub struct PublicCertificate(watch::Receiver<Loaded>);
+
+#[derive(Clone, Debug)]
+struct Loaded {
+    key: Arc<CertifiedKey>,
+    /// The end of its validity, in seconds of Unix time.
+    until: u64,
+}
+
+impl PublicCertificate {
+    /// Checks that browsers would accept the files now, if they trust the issuing CA.
+    ///
+    /// # Errors
+    /// What is wrong with one of the files.
+    pub fn check(certificate: &Path, key: &Path) -> Result<(), FileError> {
+        Loaded::read(certificate, key)?.check_validity(certificate)
+    }
+
+    /// Loads the files, and reloads them when they change. Needs a tokio runtime. An expired
+    /// certificate is only logged: a missed renewal must not keep a node out of its cluster.
+    ///
+    /// # Errors
+    /// A file is unreadable or malformed, or the key belongs to another certificate.
+    pub fn open(certificate: &Path, key: &Path) -> Result<Self, FileError> {
+        let (sender, receiver) = watch::channel(Loaded::read(certificate, key)?);
+        tokio::spawn(reload(certificate.to_owned(), key.to_owned(), sender));
+        Ok(Self(receiver))
+    }
+
+    /// Returns `config` with this certificate added.
+    pub(crate) fn added_to(&self, config: &ServerConfig) -> Arc<ServerConfig> {
+        let mut config = config.clone();
+        let public = Arc::clone(&self.0.borrow().key);
+        config.cert_resolver = Arc::new(ByName { public, node: config.cert_resolver });
+        Arc::new(config)
+    }
+}
+
+impl Loaded {
+    fn read(certificate: &Path, key: &Path) -> Result<Self, FileError> {
+        let chain: Vec<CertificateDer<'static>> =
+            files::items(certificate, &files::read(certificate)?)?;
+        let invalid = |void| Problem::Void(void).of(certificate);
+        let first = chain.first().ok_or_else(|| Problem::Empty.of(certificate))?;
+        let leaf = EndEntityCert::try_from(first).map_err(|error| invalid(error.into()))?;
+        if leaf.valid_dns_names().next().is_none() {
+            let es = "su primer certificado no incluye ningún nombre DNS (subjectAltName)";
+            let en = "its first certificate has no DNS name (subjectAltName)";
+            return Err(Problem::Impossible([es, en].map(str::to_owned)).of(certificate));
+        }
+        let until = until(&leaf).map_err(invalid)?;
+        let keys: Vec<PrivateKeyDer<'static>> = files::items(key, &files::read_secret(key)?)?;
+        let private = keys.into_iter().next().ok_or_else(|| Problem::Empty.of(key))?;
+        let paired = CertifiedKey::from_der(chain, private, &provider());
+        Ok(Self { key: Arc::new(paired.map_err(|_| Problem::OtherKey.of(key))?), until })
+    }
+
+    /// Checks the validity period and the key usage. Which CAs to trust is the client's decision.
+    fn check_validity(&self, file: &Path) -> Result<(), FileError> {
+        let (now, usage) = (UnixTime::now(), KeyUsage::server_auth());
+        let verified = EndEntityCert::try_from(&self.key.cert[0]).and_then(|leaf| {
+            leaf.verify_for_usage(&[], &[], &[], now, usage, None, None).map(drop)
+        });
+        match verified {
+            // A self-signed certificate is usually marked as a CA.
+            Ok(()) | Err(Error::UnknownIssuer | Error::CaUsedAsEndEntity) => Ok(()),
+            Err(error) => Err(Problem::Void(Void::from(error)).of(file)),
+        }
+    }
+
+    fn days_left(&self) -> u64 {
+        self.until.saturating_sub(UnixTime::now().as_secs()) / DAY
+    }
+}
+
+/// Chooses the certificate by the host name that the client requests.
+#[derive(Debug)]
+struct ByName {
+    public: Arc<CertifiedKey>,
+    node: Arc<dyn ResolvesServerCert>,
+}
+
+impl ResolvesServerCert for ByName {
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let name = hello.server_name().and_then(|name| ServerName::try_from(name).ok());
+        let leaf = EndEntityCert::try_from(&self.public.cert[0]).ok();
+        let is_public = name
+            .zip(leaf)
+            .is_some_and(|(name, leaf)| leaf.verify_is_valid_for_subject_name(&name).is_ok());
+        if is_public { Some(Arc::clone(&self.public)) } else { self.node.resolve(hello) }
+    }
+}
+
+/// Polls the files for as long as the certificate is in use. Each problem is logged once.
+async fn reload(certificate: PathBuf, key: PathBuf, current: watch::Sender<Loaded>) {
+    let (mut logged, mut warned_days) = (String::new(), WARNED_DAYS);
+    while !current.is_closed() {
+        let read = Loaded::read(&certificate, &key);
+        match read.and_then(|loaded| loaded.check_validity(&certificate).map(|()| loaded)) {
+            Ok(loaded) => {
+                logged.clear();
+                if loaded.key.cert != current.borrow().key.cert {
+                    tracing::info!(days = loaded.days_left(), "public certificate reloaded");
+                    current.send_replace(loaded);
+                    warned_days = WARNED_DAYS;
+                }
+            }
+            Err(error) if error.to_string() == logged => {}
+            Err(error) => {
+                logged = error.to_string();
+                tracing::warn!(%error, "public certificate is invalid; keeping the loaded one");
+            }
+        }
+        let days = current.borrow().days_left();
+        if days < warned_days {
+            tracing::warn!(days, "public certificate expires soon; renew it");
+            warned_days = days;
+        }
+        tokio::time::sleep(LOOK_INTERVAL).await;
+    }
+}

@@ -1,0 +1,287 @@
+//! An authority, nodes and callers through real sockets: who is let in, who is refused, and who is
+//! let in no longer.
+
+use crate::tls::files;
+use crate::{
+    Acceptor, Authority, Certified, Outgoing, PublicCertificate, Stream, Tls, TlsFiles, Unsecured,
+    Void,
+};
+use ledger::model::{Author, Clues, Role};
+use rcgen::{CertificateParams, ExtendedKeyUsagePurpose, KeyPair, SanType, date_time_ymd};
+use std::io;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+use tempfile::TempDir;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+
+fn authority(folder: &TempDir, cluster: &str) -> Authority {
+    Authority::make(&folder.path().join(cluster), cluster).expect("the directory is empty")
+}
+
+fn node(authority: &Authority, node: u64) -> Certified {
+    Certified::Node { cluster: authority.cluster().to_owned(), node }
+}
+
+fn issue(authority: &Authority, certified: Certified) -> TlsFiles {
+    let issued = authority.issue(certified, &["10.0.0.1".into(), "node.example".into()], 30);
+    let certificate = issued.expect("it is well said").file;
+    TlsFiles {
+        key: certificate.with_extension("key"),
+        certificate,
+        authorities: authority.file(),
+        revoked: authority.revoked_file(),
+    }
+}
+
+fn open(authority: &Authority, number: u64) -> Tls {
+    let certified = node(authority, number);
+    Tls::open(issue(authority, certified.clone()), certified).expect("the files are good")
+}
+
+/// Lets everybody in and says back what they say.
+async fn listen(acceptor: Acceptor) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
+    let address = listener.local_addr().expect("it is bound").to_string();
+    tokio::spawn(async move {
+        while let Ok((stream, _)) = listener.accept().await {
+            let acceptor = acceptor.clone();
+            tokio::spawn(async move {
+                let mut stream = acceptor.take(stream).await?;
+                let mut byte = [0];
+                while stream.read(&mut byte).await? > 0 {
+                    stream.write_all(&byte).await?;
+                    stream.flush().await?;
+                }
+                io::Result::Ok(())
+            });
+        }
+    });
+    address
+}
+
+async fn speak(stream: &mut Stream) -> io::Result<()> {
+    stream.write_all(b"?").await?;
+    stream.flush().await?;
+    stream.read_exact(&mut [0]).await.map(drop)
+}
+
+async fn greet(stream: io::Result<Stream>) -> Result<(), Option<Unsecured>> {
+    let mut stream = stream.map_err(|error| Unsecured::of(&error))?;
+    speak(&mut stream).await.map_err(|error| Unsecured::of(&error))
+}
+
+#[tokio::test]
+async fn nodes_know_each_other_by_number() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let three = authority(&folder, "three");
+    let (one, two) = (open(&three, 1), open(&three, 2));
+    let address = listen(two.for_peers(false)).await;
+    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
+    let other = greet(one.reach(&address, 3).await).await.expect_err("node 2 is there");
+    let said = other.expect("it is about certificates").to_string();
+    assert_eq!(said, "cupo://three/node/2 is there, not node 3");
+    let stranger = open(&authority(&folder, "four"), 1);
+    let refused = greet(stranger.reach(&address, 2).await).await;
+    assert_eq!(refused, Err(Some(Unsecured::Theirs(Void::UnknownAuthority))));
+    let mut plain = TcpStream::connect(&address).await.expect("somebody listens");
+    plain.write_all(b"PRI * HTTP/2.0").await.expect("it is sent");
+    assert!(plain.read(&mut [0; 64]).await.is_ok_and(|read| read < 64), "an alert at most");
+}
+
+#[tokio::test]
+async fn on_one_machine_a_cluster_moves_to_tls_node_by_node() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let one = open(&authority(&folder, "three"), 1);
+    let old = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
+    let address = old.local_addr().expect("it is bound").to_string();
+    tokio::spawn(async move {
+        while let Ok((mut stream, _)) = old.accept().await {
+            let mut first = [0];
+            let read = stream.read_exact(&mut first).await;
+            if read.is_ok() && first == *b"?" {
+                stream.write_all(b"!").await.expect("it is heard");
+                let _ = stream.read_exact(&mut first).await;
+            }
+        }
+    });
+    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()), "a plain node is called plainly");
+    let address = listen(one.for_peers(true)).await;
+    let plain = TcpStream::connect(&address).await.map(Stream::from);
+    assert_eq!(greet(plain).await, Ok(()), "and may call so");
+}
+
+#[tokio::test]
+async fn callers_prove_who_they_are_if_they_will() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let three = authority(&folder, "three");
+    let address = listen(open(&three, 1).for_callers()).await;
+    let call = async |files: Option<&TlsFiles>, authority: &Path| {
+        let own = files.map(|files| (files.certificate.as_path(), files.key.as_path()));
+        let outgoing = Outgoing::new(Some(authority), own).expect("the files are good");
+        greet(outgoing.reach(&address).await).await
+    };
+    let clues = Clues::parse("OCIMB000011").expect("it is one");
+    let facility = Certified::Facility { cluster: "three".into(), clues };
+    let ward = issue(&three, facility.clone());
+    let author = Author { principal: 1, role: Role::Operator };
+    let operator = issue(&three, Certified::Author { cluster: "three".into(), author });
+    assert_eq!(call(None, &three.file()).await, Ok(()));
+    assert_eq!(call(Some(&ward), &three.file()).await, Ok(()));
+    assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
+    let four = authority(&folder, "four");
+    let unknown = Err(Some(Unsecured::Theirs(Void::UnknownAuthority)));
+    assert_eq!(call(None, &four.file()).await, unknown);
+    let kept = TlsFiles { key: folder.path().join("kept.key"), ..ward };
+    std::fs::copy(kept.certificate.with_extension("key"), &kept.key).expect("it was stolen");
+    assert_eq!(three.revoke(&facility).expect("there is one"), 1);
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(call(Some(&kept), &three.file()).await, Err(Some(Unsecured::Ours(Void::Revoked))));
+    assert_eq!(call(Some(&operator), &three.file()).await, Ok(()));
+    let again = issue(&three, facility);
+    assert_eq!(call(Some(&again), &three.file()).await, Ok(()), "a new one holds");
+}
+
+#[tokio::test]
+async fn what_is_revoked_ends_and_what_is_renewed_goes_on() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let three = authority(&folder, "three");
+    let (one, two, three_of_them) = (open(&three, 1), open(&three, 2), open(&three, 3));
+    let address = listen(two.for_peers(false)).await;
+    let mut good = one.reach(&address, 2).await.expect("it is let in");
+    let mut bad = three_of_them.reach(&address, 2).await.expect("it is let in");
+    issue(&three, node(&three, 1));
+    issue(&three, node(&three, 2));
+    assert_eq!(three.revoke(&node(&three, 3)).expect("it has one"), 1);
+    let start = Instant::now();
+    while speak(&mut bad).await.is_ok() {
+        assert!(start.elapsed() < Duration::from_secs(10), "it was revoked");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    speak(&mut good).await.expect("nothing happened to this one");
+    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
+    // Wrong files change nothing.
+    std::fs::write(three.file(), "nothing").expect("it is written");
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
+}
+
+#[test]
+fn files_are_refused_with_what_is_wrong() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let three = authority(&folder, "three");
+    let good = issue(&three, node(&three, 1));
+    let checked = Tls::check(&good, &node(&three, 1), None).expect("the files are good");
+    assert_eq!(checked.certified, node(&three, 1));
+    let refused = |files: &TlsFiles, number, says: &str| {
+        let error = Tls::check(files, &node(&three, number), None).expect_err(says).to_string();
+        assert!(error.contains(says), "{error}");
+    };
+    refused(&good, 2, "is for cupo://three/node/1, and should be for cupo://three/node/2");
+    let two = issue(&three, node(&three, 2));
+    refused(&TlsFiles { key: two.key, ..good.clone() }, 1, "node-2.key: the key is another");
+    let four = authority(&folder, "four");
+    refused(&TlsFiles { authorities: four.file(), ..good.clone() }, 1, "an unknown authority");
+    refused(&TlsFiles { revoked: good.key.clone(), ..good.clone() }, 1, "does not hold");
+    refused(&TlsFiles { certificate: "nowhere.pem".into(), ..good.clone() }, 1, "nowhere.pem");
+    three.revoke(&node(&three, 1)).expect("it has one");
+    assert!(!good.key.exists(), "what was revoked is not certified again");
+    let again = Authority::open(&folder.path().join("three")).expect("it is there");
+    let states: Vec<bool> =
+        again.issued().expect("they are known").iter().map(|one| one.is_revoked).collect();
+    assert_eq!(states, [true, false]);
+    assert!(Authority::make(&folder.path().join("three"), "three").is_err(), "it is there");
+    for days in [0, 6, 366] {
+        assert!(again.issue(node(&again, 1), &[], days).is_err(), "{days}");
+    }
+}
+
+/// Writes a self-signed certificate for `localhost` and its key, and returns both paths.
+fn self_signed(
+    folder: &TempDir,
+    name: &str,
+    change: impl FnOnce(&mut CertificateParams),
+) -> (PathBuf, PathBuf) {
+    let mut params = CertificateParams::new(["localhost".to_owned()]).expect("a host name");
+    change(&mut params);
+    let pair = KeyPair::generate().expect("randomness");
+    let pem = params.self_signed(&pair).expect("valid parameters").pem();
+    let [certificate, key] = ["pem", "key"].map(|end| folder.path().join(format!("{name}.{end}")));
+    files::write(&certificate, pem.as_bytes(), 0o644).expect("a writable directory");
+    files::write(&key, pair.serialize_pem().as_bytes(), 0o440).expect("a writable directory");
+    (certificate, key)
+}
+
+#[tokio::test]
+async fn public_certificate_is_chosen_by_host_name_and_reloaded() {
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let three = authority(&folder, "three");
+    let (certificate, key) = self_signed(&folder, "public", |_| {});
+    let public = PublicCertificate::open(&certificate, &key).expect("valid files");
+    let by_address = listen(open(&three, 1).for_callers().with_public(Some(public))).await;
+    let by_name = by_address.replace("127.0.0.1", "localhost");
+    let trusting = |file: &Path| Outgoing::new(Some(file), None).expect("a valid file");
+    let (browser, command_line) = (trusting(&certificate), trusting(&three.file()));
+    assert_eq!(greet(browser.reach(&by_name).await).await, Ok(()));
+    assert_eq!(greet(command_line.reach(&by_address).await).await, Ok(()));
+
+    let author = Author { principal: 1, role: Role::Operator };
+    let own = issue(&three, Certified::Author { cluster: "three".into(), author });
+    let operator = Outgoing::new(Some(&certificate), Some((&own.certificate, &own.key)));
+    let operator = operator.expect("valid files");
+    assert_eq!(greet(operator.reach(&by_name).await).await, Ok(()), "with a client certificate");
+
+    // A renewal replaces two files: with only the first, the old pair stays in use.
+    let (renewed, renewed_key) = self_signed(&folder, "renewed", |_| {});
+    std::fs::rename(&renewed, &certificate).expect("a writable directory");
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(greet(browser.reach(&by_name).await).await, Ok(()));
+    std::fs::rename(&renewed_key, &key).expect("a writable directory");
+    let browser = trusting(&certificate);
+    let reloaded = async {
+        while greet(browser.reach(&by_name).await).await.is_err() {
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(120), reloaded).await.expect("it is reloaded");
+}
+
+#[tokio::test]
+async fn unusable_public_certificates_are_reported() {
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let good = self_signed(&folder, "good", |_| {});
+    PublicCertificate::check(&good.0, &good.1).expect("valid files");
+    let expired = self_signed(&folder, "old", |old| old.not_after = date_time_ymd(2001, 1, 1));
+    PublicCertificate::open(&expired.0, &expired.1).expect("the node still starts");
+    let for_clients = |params: &mut CertificateParams| {
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+    };
+    for ((certificate, key), expected) in [
+        ((good.0, expired.1.clone()), "old.key: the key is another certificate's"),
+        (expired, "old.pem: it has expired"),
+        (self_signed(&folder, "bare", |bare| bare.subject_alt_names.clear()), "has no DNS name"),
+        (self_signed(&folder, "client", for_clients), "not for this use"),
+    ] {
+        let error = PublicCertificate::check(&certificate, &key).expect_err(expected).to_string();
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn check_reports_node_certificates_that_fail_on_connection() {
+    let folder = tempfile::tempdir().expect("a temporary directory");
+    let three = authority(&folder, "three");
+    let (name, good) = (node(&three, 1), issue(&three, node(&three, 1)));
+    Tls::check(&good, &name, Some([10, 0, 0, 1].into())).expect("the address is certified");
+    let error = Tls::check(&good, &name, Some([10, 0, 0, 2].into())).expect_err("it is not");
+    assert!(error.to_string().ends_with("issue it with --address 10.0.0.2"), "{error}");
+
+    let (certificate, key) = self_signed(&folder, "server", |params| {
+        params.subject_alt_names = vec![SanType::URI(name.to_string().parse().expect("ASCII"))];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+    });
+    let authorities = certificate.clone();
+    let files = TlsFiles { certificate, key, authorities, revoked: PathBuf::new() };
+    let error = Tls::check(&files, &name, None).expect_err("peers would reject it");
+    assert!(error.to_string().ends_with("serverAuth and clientAuth"), "{error}");
+}

@@ -1,0 +1,192 @@
+//! The file that says whose tokens a node takes.
+
+use crate::limits::ISSUERS_MAX;
+use crate::tokens::citizens::{self, Citizens};
+use crate::tokens::cryptography::ALGORITHMS;
+use crate::tokens::issuer::OWN;
+use crate::tokens::keyring::{Keyring, Source};
+use crate::tokens::remembered::Remembered;
+use jsonwebtoken::Algorithm;
+use ledger::model::{InstitutionCode, Role};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// Whose tokens are taken, as a file says.
+#[derive(Debug, Default)]
+pub(crate) struct Callers {
+    /// Whether those on the same machine are taken at their word when they present nothing.
+    pub trust_loopback: bool,
+    /// Who issues them, with their keys.
+    pub issuers: Vec<(Issuer, Arc<Keyring>)>,
+    /// How citizens sign in here.
+    pub citizens: Option<Arc<Citizens>>,
+    /// Tokens that were checked.
+    pub remembered: Remembered,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    audience: Option<String>,
+    #[serde(default)]
+    trust_loopback: bool,
+    #[serde(default)]
+    issuer: Vec<Issuer>,
+    citizens: Option<citizens::Settings>,
+}
+
+/// Somebody whose tokens are taken.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Issuer {
+    /// What they call themselves, to the letter.
+    pub issuer: String,
+    /// The accepted values of `aud`. If the file sets none, the file's own audience.
+    #[serde(default, rename = "audience", deserialize_with = "audiences")]
+    pub audiences: Vec<String>,
+    keys: Option<String>,
+    authorities: Option<PathBuf>,
+    /// How they sign.
+    #[serde(default = "every_algorithm")]
+    pub algorithms: Vec<Algorithm>,
+    /// Whether their access tokens do not say that they are some (`typ: at+jwt`, RFC 9068).
+    #[serde(default)]
+    pub untyped: bool,
+    /// Whose all their people are.
+    #[serde(default, deserialize_with = "institution")]
+    pub institution: Option<InstitutionCode>,
+    /// What their claims are called.
+    #[serde(default)]
+    pub claims: Names,
+    /// Their words for roles; without any they use cupo's.
+    #[serde(default)]
+    pub roles: BTreeMap<String, Word>,
+}
+
+/// The names of claims; dots lead into objects.
+#[derive(Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct Names {
+    pub role: String,
+    pub facility: String,
+    pub institution: String,
+    pub person: String,
+    /// Where it is `false`, a citizen's account is one that nobody has verified.
+    pub verified: String,
+}
+
+/// A role by cupo's word for it.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(try_from = "String")]
+pub(crate) struct Word(pub Role);
+
+impl Default for Names {
+    fn default() -> Self {
+        let [role, facility, institution, person, verified] =
+            ["role", "facility", "institution", "person", "verified"].map(str::to_owned);
+        Self { role, facility, institution, person, verified }
+    }
+}
+
+impl TryFrom<String> for Word {
+    type Error = &'static str;
+
+    fn try_from(word: String) -> Result<Self, Self::Error> {
+        Role::parse(&word).map(Self).ok_or("a role is desk, facility, citizen, operator or auditor")
+    }
+}
+
+fn every_algorithm() -> Vec<Algorithm> {
+    ALGORITHMS.to_vec()
+}
+
+fn institution<'de, D: Deserializer<'de>>(from: D) -> Result<Option<InstitutionCode>, D::Error> {
+    let code = InstitutionCode::parse(&String::deserialize(from)?);
+    code.map(Some).ok_or_else(|| D::Error::custom("an institution is three letters: IMS"))
+}
+
+fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Audiences {
+        One(String),
+        Several(Vec<String>),
+    }
+    let audiences = match Audiences::deserialize(from) {
+        Ok(Audiences::One(one)) => vec![one],
+        Ok(Audiences::Several(several)) => several,
+        Err(_) => Vec::new(),
+    };
+    if audiences.is_empty() || audiences.iter().any(String::is_empty) {
+        return Err(D::Error::custom("audience must be a non-empty string, or a list of them"));
+    }
+    Ok(audiences)
+}
+
+impl Callers {
+    /// Reads the text of a file for this cluster, and every issuer's keys from now on. Those that
+    /// are read already go on as they are.
+    ///
+    /// # Errors
+    /// What is wrong with it, and where.
+    pub fn open(text: &str, cluster: &str, before: &Self) -> Result<Self, String> {
+        let file: File = toml::from_str(text).map_err(|error| error.to_string())?;
+        let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
+        if file.issuer.len() > ISSUERS_MAX {
+            return Err(format!("at most {ISSUERS_MAX} issuers are taken"));
+        }
+        let mut issuers: Vec<(Issuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
+        for mut issuer in file.issuer {
+            if issuer.audiences.is_empty() {
+                issuer.audiences.push(audience.clone());
+            }
+            let name = &issuer.issuer;
+            let wrong = |problem: String| format!("issuer {name:?}: {problem}");
+            if issuers.iter().any(|(other, _)| other.issuer == *name) {
+                return Err(wrong("it stands there twice".to_owned()));
+            }
+            let source = issuer.source().map_err(wrong)?;
+            let known = before.issuers.iter().map(|(_, known)| known);
+            let keyring = match known.into_iter().find(|known| known.source == source) {
+                Some(known) => known.clone(),
+                None => Arc::new(Keyring::open(source).map_err(wrong)?),
+            };
+            issuers.push((issuer, keyring));
+        }
+        let wrong = |problem| format!("[citizens]: {problem}");
+        let citizens = file.citizens.map(Citizens::open).transpose().map_err(wrong)?.map(Arc::new);
+        let (trust_loopback, remembered) = (file.trust_loopback, Remembered::default());
+        Ok(Self { trust_loopback, issuers, citizens, remembered })
+    }
+}
+
+impl Issuer {
+    /// Whether this is cupo's own, which gives people their numbers.
+    pub fn is_own(&self) -> bool {
+        self.issuer.starts_with(OWN)
+    }
+
+    /// Where its keys are, if its section is one that can be kept.
+    fn source(&self) -> Result<Source, String> {
+        let weak = self.algorithms.iter().find(|one| !ALGORITHMS.contains(one));
+        if let Some(weak) = weak {
+            return Err(format!("{weak:?} is not taken; algorithms are among {ALGORITHMS:?}"));
+        }
+        let authorities = self.authorities.clone();
+        let source = match &self.keys {
+            Some(address) if address.contains("://") => {
+                Source::Address { address: address.clone(), authorities }
+            }
+            Some(file) => Source::File(file.into()),
+            None if self.issuer.contains("://") && !self.is_own() => {
+                Source::Published { issuer: self.issuer.clone(), authorities }
+            }
+            None => return Err("say where its `keys` are: a file or an https address".to_owned()),
+        };
+        source.check()?;
+        Ok(source)
+    }
+}

@@ -1,0 +1,124 @@
+//! What `jsonwebtoken` is to compute with: ring.
+
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use jsonwebtoken::crypto::{CryptoProvider, JwtSigner, JwtVerifier, KeyUtils};
+use jsonwebtoken::decode;
+use jsonwebtoken::errors::{ErrorKind, Result};
+use jsonwebtoken::jwk::ThumbprintHash;
+use jsonwebtoken::signature::{Error as Refused, Signer, Verifier};
+use jsonwebtoken::{Algorithm, DecodingKey, DecodingKeyKind, EncodingKey};
+use ring::signature::{
+    ECDSA_P256_SHA256_FIXED, ECDSA_P384_SHA384_FIXED, ED25519, Ed25519KeyPair,
+    RSA_PKCS1_2048_8192_SHA256, RSA_PSS_2048_8192_SHA256, RsaParameters, RsaPublicKeyComponents,
+    UnparsedPublicKey, VerificationAlgorithm,
+};
+use serde::de::DeserializeOwned;
+
+/// How tokens may be signed: only so that whoever checks cannot sign.
+pub(crate) const ALGORITHMS: [Algorithm; 5] =
+    [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::ES384, Algorithm::EdDSA];
+
+static PROVIDER: CryptoProvider = CryptoProvider {
+    signer_factory: |_, key| Ok(Box::new(Signing::new(key)?)),
+    verifier_factory: |algorithm, key| {
+        Ok(Box::new(Verifying {
+            how: How::of(*algorithm)?,
+            algorithm: *algorithm,
+            key: key.clone(),
+        }))
+    },
+    key_utils: KeyUtils { compute_digest: digest, ..KeyUtils::new_unimplemented() },
+};
+
+/// Has `jsonwebtoken` compute with ring in this process; once is enough.
+pub(crate) fn install() {
+    // An error says that it is installed already.
+    let _ = PROVIDER.install_default();
+}
+
+fn digest(bytes: &[u8], hash: ThumbprintHash) -> Result<Vec<u8>> {
+    match hash {
+        ThumbprintHash::SHA256 => {
+            Ok(ring::digest::digest(&ring::digest::SHA256, bytes).as_ref().to_vec())
+        }
+        _ => Err(ErrorKind::UnsupportedAlgorithm.into()),
+    }
+}
+
+/// How ring checks a signature.
+enum How {
+    Rsa(&'static RsaParameters),
+    Other(&'static dyn VerificationAlgorithm),
+}
+
+impl How {
+    fn of(algorithm: Algorithm) -> Result<Self> {
+        Ok(match algorithm {
+            Algorithm::RS256 => Self::Rsa(&RSA_PKCS1_2048_8192_SHA256),
+            Algorithm::PS256 => Self::Rsa(&RSA_PSS_2048_8192_SHA256),
+            Algorithm::ES256 => Self::Other(&ECDSA_P256_SHA256_FIXED),
+            Algorithm::ES384 => Self::Other(&ECDSA_P384_SHA384_FIXED),
+            Algorithm::EdDSA => Self::Other(&ED25519),
+            _ => return Err(ErrorKind::UnsupportedAlgorithm.into()),
+        })
+    }
+}
+
+struct Verifying {
+    how: How,
+    algorithm: Algorithm,
+    key: DecodingKey,
+}
+
+impl Verifier<Vec<u8>> for Verifying {
+    fn verify(&self, message: &[u8], signature: &Vec<u8>) -> std::result::Result<(), Refused> {
+        let checked = match (&self.how, self.key.kind()) {
+            (How::Rsa(how), DecodingKeyKind::RsaModulusExponent { n, e }) => {
+                RsaPublicKeyComponents { n, e }.verify(how, message, signature)
+            }
+            (How::Other(how), DecodingKeyKind::SecretOrDer(key)) => {
+                UnparsedPublicKey::new(*how, key).verify(message, signature)
+            }
+            _ => return Err(Refused::new()),
+        };
+        checked.map_err(|_| Refused::new())
+    }
+}
+
+impl JwtVerifier for Verifying {
+    fn algorithm(&self) -> Algorithm {
+        self.algorithm
+    }
+}
+
+/// Signs as cupo's own issuer does. The key is the 32 bytes of an Ed25519 seed.
+struct Signing(Ed25519KeyPair);
+
+impl Signing {
+    fn new(key: &EncodingKey) -> Result<Self> {
+        let pair = Ed25519KeyPair::from_seed_unchecked(key.as_bytes());
+        Ok(Self(pair.map_err(|_| ErrorKind::InvalidEddsaKey)?))
+    }
+}
+
+impl Signer<Vec<u8>> for Signing {
+    fn try_sign(&self, message: &[u8]) -> std::result::Result<Vec<u8>, Refused> {
+        Ok(self.0.sign(message).as_ref().to_vec())
+    }
+}
+
+impl JwtSigner for Signing {
+    fn algorithm(&self) -> Algorithm {
+        Algorithm::EdDSA
+    }
+}
+
+/// The first two parts of a token, as whoever made it wrote them.
+pub(crate) fn unchecked<H: DeserializeOwned, C: DeserializeOwned>(token: &str) -> Option<(H, C)> {
+    let mut parts = token.split('.');
+    let (header, claims, _) = (parts.next()?, parts.next()?, parts.next()?);
+    let read = |part: &str| URL_SAFE_NO_PAD.decode(part).ok();
+    let header = serde_json::from_slice(&read(header)?).ok()?;
+    let claims = serde_json::from_slice(&read(claims)?).ok()?;
+    parts.next().is_none().then_some((header, claims))
+}

@@ -1,0 +1,333 @@
+//! cupo's own issuer, for whoever has no provider at hand.
+
+use crate::Binding;
+use crate::caller::NAMED_ELSEWHERE;
+use crate::limits::{ANSWER_BYTES_MAX, OWN_KEYS_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use crate::tokens::cryptography;
+use base64::Engine;
+use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use jsonwebtoken::jwk::{Jwk, PublicKeyUse, ThumbprintHash};
+use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, get_current_timestamp};
+use ledger::model::{Author, Clues, InstitutionCode, PersonId};
+use ring::rand::{SecureRandom, SystemRandom};
+use ring::signature::{Ed25519KeyPair, KeyPair};
+use serde::Deserialize;
+use serde_json::json;
+use std::fmt;
+use std::time::Duration;
+use uuid::{Builder, Uuid};
+use zeroize::{Zeroize, Zeroizing};
+
+/// Bytes of a secret key.
+const KEY_BYTES: usize = 32;
+
+/// Signs tokens for one cluster. The newest key signs; the others are published as long as what
+/// they signed may hold.
+pub struct Issuer {
+    cluster: String,
+    /// Whether it signs for citizens alone.
+    for_citizens: bool,
+    /// Newest first.
+    keys: Vec<Key>,
+}
+
+struct Key {
+    version: u8,
+    secret: Zeroizing<[u8; KEY_BYTES]>,
+}
+
+/// What a token is to prove.
+#[derive(Clone, Copy, Debug)]
+pub struct Login {
+    /// Who holds it: a number below 2⁵², and a role.
+    pub author: Author,
+    /// Where they work.
+    pub facility: Option<Clues>,
+    /// Whose they are.
+    pub institution: Option<InstitutionCode>,
+    /// The person they are, of a citizen.
+    pub person: Option<PersonId>,
+    /// Whether somebody has seen that it is theirs.
+    pub verified: bool,
+    /// How long it holds: to the second, a day at most.
+    pub lasts: Duration,
+    /// The certificate or key without which it is worth nothing.
+    pub bound_to: Option<Binding>,
+}
+
+/// Why there is no such issuer or token. Nothing of a secret is repeated.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum IssuerError {
+    /// The file is none of an issuer.
+    #[error(
+        "line {line} of the issuer's key file cannot be read; it holds `cluster` and for each key \
+         `[[key]]` with `version` and `secret`"
+    )]
+    Malformed {
+        /// The line, from 1.
+        line: usize,
+    },
+    /// The keys are too few, too many or the same.
+    #[error(
+        "an issuer has 1 to {OWN_KEYS_MAX} keys, each with a version of its own from 1 to 255 and \
+         32 random bytes in base64 (`openssl rand -base64 32`)"
+    )]
+    Keys,
+    /// No version is left for a new key.
+    #[error("version 255 was the last; make a new issuer")]
+    Versions,
+    /// A cluster's name is none.
+    #[error("a cluster's name has 1 to 64 letters, digits and hyphens")]
+    Cluster,
+    /// It would hold for too long, or not at all.
+    #[error("a token holds for a second to {} hours", TOKEN_SECONDS_MAX / 3600)]
+    Life,
+    /// The number is one that other issuers' people get.
+    #[error("numbers of people are below {NAMED_ELSEWHERE}")]
+    Number,
+    /// The system has no randomness.
+    #[error("the system gives no random bytes")]
+    NoRandomness,
+}
+
+impl IssuerError {
+    /// In Spanish and in English.
+    #[must_use]
+    pub fn texts(&self) -> [String; 2] {
+        let es = match self {
+            Self::Malformed { line } => format!(
+                "no se entiende la línea {line}; el archivo del emisor lleva `cluster` y, por \
+                 cada llave, `[[key]]` con `version` y `secret`"
+            ),
+            Self::Keys => format!(
+                "un emisor tiene de 1 a {OWN_KEYS_MAX} llaves, cada una con su versión de 1 a 255 \
+                 y 32 bytes al azar en base64 (`openssl rand -base64 32`)"
+            ),
+            Self::Versions => "la versión 255 fue la última; crea otro emisor".into(),
+            Self::Cluster => {
+                "el nombre de un clúster tiene de 1 a 64 letras, dígitos y guiones".into()
+            }
+            Self::Life => {
+                format!("un token vale de un segundo a {} horas", TOKEN_SECONDS_MAX / 3600)
+            }
+            Self::Number => {
+                format!("los números de las personas son menores que {NAMED_ELSEWHERE}")
+            }
+            Self::NoRandomness => "el sistema no da bytes al azar".into(),
+        };
+        [es, self.to_string()]
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    cluster: String,
+    key: Vec<KeyText>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct KeyText {
+    version: u8,
+    secret: String,
+}
+
+impl Drop for KeyText {
+    fn drop(&mut self) {
+        self.secret.zeroize();
+    }
+}
+
+impl Issuer {
+    /// A new issuer for the cluster of this name.
+    ///
+    /// # Errors
+    /// The name is none, or the system has no randomness.
+    pub fn generate(cluster: &str) -> Result<Self, IssuerError> {
+        Self::checked(cluster.to_owned(), vec![Key::generate(1)?])
+    }
+
+    /// The issuer of a key file, as [`to_text`](Self::to_text) writes it.
+    ///
+    /// # Errors
+    /// When it is no such file.
+    pub fn parse(text: &str) -> Result<Self, IssuerError> {
+        let line = |error: toml::de::Error| {
+            let at = error.span().map_or(0, |span| span.start.min(text.len()));
+            let line = text.as_bytes()[..at].iter().filter(|byte| **byte == b'\n').count() + 1;
+            IssuerError::Malformed { line }
+        };
+        if text.len() > ANSWER_BYTES_MAX {
+            return Err(IssuerError::Malformed { line: 1 });
+        }
+        let file: File = toml::from_str(text).map_err(line)?;
+        let keys: Option<Vec<Key>> = file.key.iter().map(Key::read).collect();
+        Self::checked(file.cluster, keys.ok_or(IssuerError::Keys)?)
+    }
+
+    fn checked(cluster: String, mut keys: Vec<Key>) -> Result<Self, IssuerError> {
+        let is_name = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
+        if !(1..=64).contains(&cluster.len()) || !cluster.chars().all(is_name) {
+            return Err(IssuerError::Cluster);
+        }
+        keys.sort_by_key(|key| std::cmp::Reverse(key.version));
+        let is_twice = keys.windows(2).any(|pair| pair[0].version == pair[1].version);
+        let oldest = keys.last().map_or(0, |key| key.version);
+        if is_twice || oldest == 0 || keys.len() > OWN_KEYS_MAX {
+            return Err(IssuerError::Keys);
+        }
+        cryptography::install();
+        Ok(Self { cluster, for_citizens: false, keys })
+    }
+
+    /// The same issuer with a new key, which signs from now on. Of the older ones the newest stay.
+    ///
+    /// # Errors
+    /// There were 255 already, or the system has no randomness.
+    pub fn rotated(mut self) -> Result<Self, IssuerError> {
+        let newest = self.keys.first().map_or(0, |key| key.version);
+        let version = newest.checked_add(1).ok_or(IssuerError::Versions)?;
+        self.keys.insert(0, Key::generate(version)?);
+        self.keys.truncate(OWN_KEYS_MAX);
+        Ok(self)
+    }
+
+    /// The key file to keep, for its owner alone.
+    #[must_use]
+    pub fn to_text(&self) -> Zeroizing<String> {
+        let mut text = Zeroizing::new(format!("cluster = \"{}\"\n", self.cluster));
+        for Key { version, secret } in &self.keys {
+            let secret = Zeroizing::new(STANDARD.encode(&secret[..]));
+            text.push_str("\n[[key]]\nversion = ");
+            text.push_str(&version.to_string());
+            text.push_str("\nsecret = \"");
+            text.push_str(&secret);
+            text.push_str("\"\n");
+        }
+        text
+    }
+
+    /// The same issuer under a name by which its tokens prove citizens and nobody else: its keys
+    /// lie on the servers.
+    pub(crate) fn for_citizens(self) -> Self {
+        Self { for_citizens: true, ..self }
+    }
+
+    /// What it calls itself, as the `callers` file names it.
+    #[must_use]
+    pub fn name(&self) -> String {
+        format!("{OWN}{}{}", self.cluster, if self.for_citizens { OF_CITIZENS } else { "" })
+    }
+
+    /// The public keys, as the `callers` file wants them (RFC 7517).
+    #[must_use]
+    pub fn published(&self) -> String {
+        let keys: Vec<Jwk> = self.keys.iter().filter_map(|key| key.published().ok()).collect();
+        format!("{:#}\n", json!({ "keys": keys }))
+    }
+
+    /// The `kid` of the tokens that it issues.
+    pub(crate) fn key_id(&self) -> Option<String> {
+        self.keys.first()?.published().ok()?.common.key_id
+    }
+
+    /// A token that proves this from now on.
+    ///
+    /// # Errors
+    /// When it would hold for longer than a day, its number is too large, or there is no
+    /// randomness.
+    pub fn issue(&self, login: &Login) -> Result<String, IssuerError> {
+        let lasts = login.lasts.as_secs();
+        if !(1..=TOKEN_SECONDS_MAX).contains(&lasts) {
+            return Err(IssuerError::Life);
+        }
+        if login.author.principal >= NAMED_ELSEWHERE {
+            return Err(IssuerError::Number);
+        }
+        let key = self.keys.first().ok_or(IssuerError::Keys)?;
+        let mut header = Header::new(Algorithm::EdDSA);
+        header.typ = Some("at+jwt".to_owned());
+        header.kid = key.published()?.common.key_id;
+        let now = get_current_timestamp();
+        let mut claims = json!({
+            "iss": self.name(),
+            "aud": self.cluster,
+            "sub": login.author.to_string(),
+            "client_id": "cupo",
+            "iat": now,
+            "exp": now + lasts,
+            "jti": Builder::from_random_bytes(random()?).into_uuid().to_string(),
+        });
+        let mut say = |claim: &str, value: Option<String>| {
+            if let Some(value) = value {
+                claims[claim] = value.into();
+            }
+        };
+        say("facility", login.facility.map(|clues| clues.to_string()));
+        say("institution", login.institution.map(|code| code.to_string()));
+        say("person", login.person.map(|person| Uuid::from_u128(person.0.get()).to_string()));
+        if !login.verified {
+            claims["verified"] = false.into();
+        }
+        if let Some(binding) = login.bound_to {
+            let (name, thumbprint) = match binding {
+                Binding::Certificate(thumbprint) => ("x5t#S256", thumbprint),
+                Binding::Key(thumbprint) => ("jkt", thumbprint),
+            };
+            claims["cnf"] = json!({ name: URL_SAFE_NO_PAD.encode(thumbprint) });
+        }
+        let secret = EncodingKey::from_ed_der(&key.secret[..]);
+        let token = jsonwebtoken::encode(&header, &claims, &secret);
+        token.map_err(|_| IssuerError::Keys).inspect(|token| {
+            debug_assert!(token.len() < TOKEN_BYTES_MAX, "its claims are short");
+        })
+    }
+}
+
+impl Key {
+    fn generate(version: u8) -> Result<Self, IssuerError> {
+        Ok(Self { version, secret: Zeroizing::new(random()?) })
+    }
+
+    fn read(text: &KeyText) -> Option<Self> {
+        let bytes = Zeroizing::new(STANDARD.decode(&text.secret).ok()?);
+        let secret: Zeroizing<[u8; KEY_BYTES]> = Zeroizing::new(bytes[..].try_into().ok()?);
+        // A place-holder of one character is what a forgotten file has.
+        let is_drawn = secret.iter().any(|byte| *byte != secret[0]);
+        is_drawn.then_some(Self { version: text.version, secret })
+    }
+
+    /// Its public half, named by its thumbprint (RFC 7638).
+    fn published(&self) -> Result<Jwk, IssuerError> {
+        let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..]);
+        let pair = pair.map_err(|_| IssuerError::Keys)?;
+        let public = DecodingKey::from_ed_der(pair.public_key().as_ref());
+        let named = || {
+            let mut jwk = Jwk::from_decoding_key(&public, Some(Algorithm::EdDSA))?;
+            jwk.common.key_id = Some(jwk.thumbprint(ThumbprintHash::SHA256)?);
+            jwk.common.public_key_use = Some(PublicKeyUse::Signature);
+            Ok(jwk)
+        };
+        named().map_err(|_: jsonwebtoken::errors::Error| IssuerError::Keys)
+    }
+}
+
+impl fmt::Debug for Issuer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let versions: Vec<u8> = self.keys.iter().map(|key| key.version).collect();
+        write!(f, "Issuer({}, {versions:?}, …)", self.name())
+    }
+}
+
+fn random<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
+    let mut bytes = [0; BYTES];
+    SystemRandom::new().fill(&mut bytes).map_err(|_| IssuerError::NoRandomness)?;
+    Ok(bytes)
+}
+
+/// Before the cluster's name, this is what cupo's own issuer calls itself.
+pub(crate) const OWN: &str = "cupo://";
+
+/// And after it, the one that signs for citizens alone.
+pub(crate) const OF_CITIZENS: &str = "/citizens";

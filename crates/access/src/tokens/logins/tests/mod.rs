@@ -1,0 +1,303 @@
+//! Tokens, good and bad, and what each proves.
+
+pub(crate) mod entra;
+pub(crate) mod provider;
+
+use super::*;
+use crate::testing::{ISSUER, Signer, clerk, encoded, header};
+use crate::{Certified, Issuer, Login, principal};
+use jsonwebtoken::get_current_timestamp as now;
+use ledger::model::{Author, Clues, InstitutionCode, PersonId, Role};
+use ring::hmac;
+use serde_json::{Value, json};
+use std::num::NonZeroU128;
+use std::time::Duration;
+use tempfile::TempDir;
+
+const STAFF: &str = r#"
+trust_loopback = true
+[[issuer]]
+issuer = "https://login.example/realms/staff"
+keys = "KEYS"
+institution = "IMS"
+[issuer.claims]
+role = "realm_access.roles"
+facility = "clues"
+[issuer.roles]
+referencias = "desk"
+sistemas = "operator"
+"#;
+
+/// A node's files: `callers` with this text, where `KEYS` is a file with these keys.
+fn logins(text: &str, keys: &[Value]) -> (Logins, TempDir) {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let published = folder.path().join("keys.json");
+    std::fs::write(&published, json!({ "keys": keys }).to_string()).expect("there is room");
+    let file = folder.path().join("callers.toml");
+    let text = text.replace("KEYS", &published.display().to_string());
+    std::fs::write(&file, text).expect("there is room");
+    (Logins::open(&file, "three").expect("the files are good"), folder)
+}
+
+fn certificate(thumbprint: [u8; 32]) -> Certificate {
+    let certified = Certified::Node { cluster: "three".into(), node: 1 };
+    Certificate { certified, thumbprint, until: u64::MAX }
+}
+
+#[tokio::test]
+async fn a_token_says_who_holds_it() {
+    let rsa = Signer::rsa();
+    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
+    let claims = clerk();
+    let caller = logins.check(&rsa.token(&header("RS256", "1"), &claims), None).await;
+    let expected = Caller {
+        author: Author { principal: principal(ISSUER, "f3b1c2d4"), role: Role::Desk },
+        facility: Clues::parse("OCIMB000011").ok(),
+        institution: InstitutionCode::parse("IMS"),
+        person: None,
+        verified: true,
+        issued: claims["iat"].as_u64().expect("a number"),
+        until: claims["exp"].as_u64().expect("a number"),
+    };
+    assert_eq!(caller, Ok(expected));
+    assert!(logins.trust_loopback());
+}
+
+#[tokio::test]
+async fn every_way_to_sign_is_known() {
+    for (algorithm, signer) in [
+        ("RS256", Signer::rsa()),
+        ("PS256", Signer::rsa()),
+        ("ES256", Signer::p256()),
+        ("ES384", Signer::p384()),
+        ("EdDSA", Signer::ed25519(1)),
+    ] {
+        let (logins, _folder) = logins(STAFF, &[signer.published("1")]);
+        let token = signer.token(&header(algorithm, "1"), &clerk());
+        assert!(logins.check(&token, None).await.is_ok(), "{algorithm}");
+        let nameless = signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk());
+        assert!(logins.check(&nameless, None).await.is_ok(), "{algorithm} without a key's name");
+        // The last character's low bits may mean nothing; one in the middle does.
+        let (head, tail) = token.split_at(token.len() - 20);
+        let changed = if tail.starts_with('A') { "B" } else { "A" };
+        let forged = format!("{head}{changed}{}", &tail[1..]);
+        assert_eq!(logins.check(&forged, None).await, Err(Unproven::Forged), "{algorithm}");
+    }
+}
+
+/// What is wrong with a token, by what is changed in a good one.
+#[tokio::test]
+async fn a_bad_token_is_refused_for_its_reason() {
+    use Unproven::*;
+    let (rsa, foreign) = (Signer::rsa(), Signer::ed25519(2));
+    let keys = [rsa.published("1"), Signer::ed25519(1).published("2")];
+    let (logins, _folder) = logins(STAFF, &keys);
+    let good = header("RS256", "1");
+    let (hour, day) = (3_600, 24 * 3_600);
+    let claim = |changes: Value| {
+        let mut claims = clerk();
+        let all = claims.as_object_mut().expect("claims are an object");
+        for (name, value) in changes.as_object().expect("changes are an object") {
+            match value {
+                Value::Null => drop(all.remove(name)),
+                value => drop(all.insert(name.clone(), value.clone())),
+            }
+        }
+        claims
+    };
+    for (reason, changes) in [
+        (Expired, json!({ "iat": now() - hour, "exp": now() - 61 })),
+        (Early, json!({ "nbf": now() + 90 })),
+        (Early, json!({ "iat": now() + 90 })),
+        (OtherAudience, json!({ "aud": "four" })),
+        (OtherAudience, json!({ "aud": null })),
+        (UnknownIssuer, json!({ "iss": "https://login.example/realms/staff/" })),
+        (Malformed, json!({ "iss": [ISSUER] })),
+        (Malformed, json!({ "exp": null })),
+        (Malformed, json!({ "iat": null })),
+        (Malformed, json!({ "sub": null })),
+        (Malformed, json!({ "exp": now() + day + 60 })),
+        (Malformed, json!({ "name": "x".repeat(8 << 10) })),
+        (NoRole, json!({ "realm_access": { "roles": ["desk", "offline_access"] } })),
+        (NoRole, json!({ "realm_access": null })),
+        (BadClaim, json!({ "clues": "OC" })),
+        (BadClaim, json!({ "clues": ["OCIMB000011", "OCIMB000023"] })),
+        (BadClaim, json!({ "person": "0" })),
+        (OtherCertificate, json!({ "cnf": { "x5t#S256": encoded([7; 32]) } })),
+        (OtherKind, json!({ "cnf": { "kid": "1" } })),
+        (OtherKey, json!({ "cnf": { "jkt": encoded([7; 32]) } })),
+    ] {
+        let token = rsa.token(&good, &claim(changes.clone()));
+        assert_eq!(logins.check(&token, None).await, Err(reason), "{changes}");
+    }
+    for (reason, signer, header) in [
+        (Forged, &foreign, header("EdDSA", "2")),
+        (UnknownKey, &foreign, header("EdDSA", "3")),
+        (UnknownKey, &rsa, header("RS256", "2")),
+        (Algorithm, &rsa, header("none", "1")),
+        (Algorithm, &rsa, header("RS512", "1")),
+        (OtherKind, &rsa, json!({ "typ": "JWT", "alg": "RS256", "kid": "1" })),
+        (OtherKind, &rsa, json!({ "alg": "RS256", "kid": "1" })),
+        (OtherKind, &rsa, json!({ "typ": "at+jwt", "alg": "RS256", "kid": "1", "crit": ["b64"] })),
+    ] {
+        let token = signer.token(&header, &clerk());
+        assert_eq!(logins.check(&token, None).await, Err(reason), "{header}");
+    }
+    let token = rsa.token(&good, &clerk());
+    let unsigned = format!("{}.", token.rsplit_once('.').expect("it has parts").0);
+    for (reason, token) in
+        [(Forged, &*unsigned), (Malformed, ""), (Malformed, "a.b"), (Malformed, "a.b.c")]
+    {
+        assert_eq!(logins.check(token, None).await, Err(reason), "{token}");
+    }
+}
+
+#[tokio::test]
+async fn a_public_key_is_no_secret() {
+    let rsa = Signer::rsa();
+    let published = rsa.published("1");
+    let (logins, _folder) = logins(STAFF, std::slice::from_ref(&published));
+    let head = encoded(header("HS256", "1").to_string());
+    let message = format!("{head}.{}", encoded(clerk().to_string()));
+    let key = hmac::Key::new(hmac::HMAC_SHA256, published["n"].as_str().expect("text").as_bytes());
+    let token = format!("{message}.{}", encoded(hmac::sign(&key, message.as_bytes())));
+    assert_eq!(logins.check(&token, None).await, Err(Unproven::Algorithm));
+}
+
+#[tokio::test]
+async fn access_tokens_without_a_type_are_told_from_others() {
+    let rsa = Signer::rsa();
+    let untyped = STAFF.replace("institution", "untyped = true\ninstitution");
+    let (logins, _folder) = logins(&untyped, &[rsa.published("1")]);
+    let kind = json!({ "typ": "JWT", "alg": "RS256", "kid": "1" });
+    for (said, holds) in [
+        (json!({ "scope": "book" }), true),
+        (json!({ "scp": ["book"] }), true),
+        (json!({ "typ": "Bearer" }), true),
+        (json!({ "typ": "ID" }), false),
+        (json!({ "typ": "Refresh", "scope": "book" }), false),
+        (json!({ "scope": "book", "nonce": "1" }), false),
+        (json!({ "scope": "book", "at_hash": "1" }), false),
+        (json!({}), false),
+    ] {
+        let mut claims = clerk();
+        let all = claims.as_object_mut().expect("claims are an object");
+        all.extend(said.as_object().expect("an object").clone());
+        let checked = logins.check(&rsa.token(&kind, &claims), None).await;
+        let expected = if holds { Ok(()) } else { Err(Unproven::OtherKind) };
+        assert_eq!(checked.map(drop), expected, "{said}");
+    }
+    let logout = json!({ "typ": "logout+jwt", "alg": "RS256", "kid": "1" });
+    let checked = logins.check(&rsa.token(&logout, &clerk()), None).await;
+    assert_eq!(checked, Err(Unproven::OtherKind));
+}
+
+#[tokio::test]
+async fn a_bound_token_needs_its_certificate_each_time() {
+    let rsa = Signer::rsa();
+    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
+    let mut claims = clerk();
+    claims["cnf"] = json!({ "x5t#S256": encoded([7; 32]) });
+    let token = rsa.token(&header("RS256", "1"), &claims);
+    for (presented, holds) in [(Some([7; 32]), true), (None, false), (Some([8; 32]), false)] {
+        let certificate = presented.map(certificate);
+        let checked = logins.check(&token, certificate.as_ref()).await.map(drop);
+        let expected = if holds { Ok(()) } else { Err(Unproven::OtherCertificate) };
+        assert_eq!(checked, expected, "{presented:?}");
+    }
+}
+
+#[tokio::test]
+async fn own_tokens_number_people() {
+    let issuer = Issuer::generate("three").expect("there is randomness");
+    let own = "[[issuer]]\nissuer = 'cupo://three'\nkeys = 'KEYS'\n";
+    let published: Value = serde_json::from_str(&issuer.published()).expect("it is JSON");
+    let keys = published["keys"].as_array().expect("a list").clone();
+    let (logins, folder) = logins(own, &keys);
+    let login = Login {
+        author: Author { principal: 17, role: Role::Desk },
+        facility: Clues::parse("OCIMB000011").ok(),
+        institution: InstitutionCode::parse("IMB"),
+        person: NonZeroU128::new(5).map(PersonId),
+        verified: true,
+        lasts: Duration::from_secs(3_600),
+        bound_to: Some(Binding::Certificate([7; 32])),
+    };
+    let token = issuer.issue(&login).expect("it is issued");
+    let caller = logins.check(&token, Some(&certificate([7; 32]))).await.expect("it holds");
+    assert_eq!(caller.author, login.author);
+    assert_eq!(caller.facility, login.facility);
+    assert_eq!(caller.institution, login.institution);
+    assert_eq!(caller.person, login.person);
+    assert_eq!(caller.until, caller.issued + 3_600);
+
+    let issuer = Issuer::parse(&issuer.to_text()).and_then(Issuer::rotated).expect("it is kept");
+    let newer = issuer.issue(&Login { bound_to: None, ..login }).expect("it is issued");
+    assert_eq!(logins.check(&newer, None).await, Err(Unproven::UnknownKey));
+    std::fs::write(folder.path().join("keys.json"), issuer.published()).expect("there is room");
+    tokio::time::sleep(FILE_INTERVAL / 5).await;
+    assert!(logins.check(&newer, None).await.is_ok(), "a file is read again for an unknown key");
+    assert!(logins.check(&token, Some(&certificate([7; 32]))).await.is_ok(), "the older stays");
+}
+
+#[test]
+fn a_wrong_file_is_refused_with_what_is_wrong() {
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let file = folder.path().join("callers.toml");
+    for (text, told) in [
+        ("audiense = 'three'", "audiense"),
+        ("[[issuer]]\nissuer = 'cupo://three'", "keys"),
+        ("[[issuer]]\nissuer = 'a'\nkeys = 'absent.json'", "absent.json"),
+        ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\nalgorithms = ['HS256']", "HS256"),
+        ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\ninstitution = 'IMSS'", "three letters"),
+        ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\nroles = { a = 'king' }", "desk, facility"),
+    ] {
+        std::fs::write(&file, text).expect("there is room");
+        let refused = Logins::open(&file, "three").expect_err(text);
+        assert!(refused.contains(told), "{text}: {refused}");
+    }
+}
+
+#[tokio::test]
+async fn a_token_that_is_bound_to_a_key_needs_a_new_proof_for_each_request() {
+    use Unproven::{BadProof, OtherKey, OtherRequest, Replayed, StaleProof};
+    let (rsa, app, other) = (Signer::rsa(), Signer::p256(), Signer::p256());
+    let (logins, _folder) = logins(STAFF, &[rsa.published("1")]);
+    let Some(Binding::Key(key)) = crate::binding(app.published("").to_string().as_bytes()) else {
+        panic!("it is a key")
+    };
+    let mut claims = clerk();
+    claims["cnf"] = json!({ "jkt": encoded(key) });
+    let token = rsa.token(&header("RS256", "1"), &claims);
+    let target =
+        Target { method: http::Method::GET, host: "cupo.example".into(), path: "/a:b".into() };
+    // Header and claims have no name in common, so that one object serves as both.
+    let good = json!({
+        "typ": "dpop+jwt", "alg": "ES256", "jwk": app.published(""), "jti": "1", "iat": now(),
+        "htm": "GET", "htu": "https://Cupo.example:443/a%3Ab",
+        "ath": encoded(Sha256::digest(&token)),
+    });
+    for (signer, name, value, expected) in [
+        (&app, "jti", json!("1"), Ok(())),
+        (&app, "jti", json!("1"), Err(Replayed)),
+        (&app, "jti", json!("2"), Ok(())),
+        (&app, "jti", Value::Null, Err(BadProof)),
+        (&app, "typ", json!("JWT"), Err(BadProof)),
+        (&app, "alg", json!("none"), Err(BadProof)),
+        (&app, "alg", json!("HS256"), Err(BadProof)),
+        (&app, "jwk", json!({ "kty": "none" }), Err(BadProof)),
+        (&other, "jti", json!("3"), Err(BadProof)),
+        (&other, "jwk", other.published(""), Err(OtherKey)),
+        (&app, "htm", json!("POST"), Err(OtherRequest)),
+        (&app, "htu", json!("https://other.example/a:b"), Err(OtherRequest)),
+        (&app, "htu", json!("https://cupo.example/a"), Err(OtherRequest)),
+        (&app, "ath", json!(encoded([7; 32])), Err(OtherRequest)),
+        (&app, "iat", json!(now() - 120), Err(StaleProof)),
+        (&app, "iat", json!(now() + 120), Err(StaleProof)),
+    ] {
+        let mut said = good.clone();
+        said[name] = value;
+        let checked = logins.check_possession(&token, &signer.token(&said, &said), &target).await;
+        assert_eq!(checked.map(drop), expected, "{name}: {}", said[name]);
+    }
+}

@@ -1,0 +1,192 @@
+//! Issuers that are asked for their keys, and what becomes of callers when they change them, are
+//! slow, or answer nonsense. All of them are servers that a test starts on this machine.
+
+use crate::limits::{ANSWER_BYTES_MAX, KEYS_PATIENCE};
+use crate::testing::{Signer, clerk, header};
+use crate::tokens::logins::*;
+use axum::Router;
+use axum::extract::State;
+use axum::http::Uri;
+use serde_json::json;
+use std::future::IntoFuture;
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+use tempfile::TempDir;
+
+/// What it answers when it is asked for its keys, after how long, and how often that was.
+#[derive(Clone, Debug, Default)]
+struct Answer {
+    keys: String,
+    after: Duration,
+    asked: usize,
+}
+
+/// An issuer on this machine, and a node's logins that take its tokens.
+struct World {
+    issuer: String,
+    answer: Arc<Mutex<Answer>>,
+    logins: Logins,
+    folder: TempDir,
+}
+
+async fn answer(State((issuer, answer)): State<(String, Arc<Mutex<Answer>>)>, uri: Uri) -> String {
+    if uri.path().ends_with("/.well-known/openid-configuration") {
+        return json!({ "issuer": issuer, "jwks_uri": format!("{issuer}/keys") }).to_string();
+    }
+    let now = {
+        let mut answer = answer.lock().expect("no test panics while it holds this");
+        answer.asked += 1;
+        answer.clone()
+    };
+    tokio::time::sleep(now.after).await;
+    now.keys
+}
+
+impl World {
+    async fn new(signer: &Signer) -> Self {
+        let listener =
+            tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
+        let address = listener.local_addr().expect("it is bound");
+        let issuer = format!("http://{address}/realms/staff");
+        let keys = json!({ "keys": [signer.published("1")] }).to_string();
+        let said = Arc::new(Mutex::new(Answer { keys, ..Answer::default() }));
+        let router = Router::new().fallback(answer).with_state((issuer.clone(), said.clone()));
+        tokio::spawn(axum::serve(listener, router).into_future());
+        let folder = tempfile::tempdir().expect("there is room for a directory");
+        let file = folder.path().join("callers.toml");
+        std::fs::write(&file, callers(&issuer)).expect("there is room");
+        let logins = Logins::open(&file, "three").expect("the file is good");
+        Self { issuer, answer: said, logins, folder }
+    }
+
+    fn says(&self, change: impl FnOnce(&mut Answer)) {
+        change(&mut self.answer.lock().expect("no test panics while it holds this"));
+    }
+
+    async fn check(&self, signer: &Signer, key: &str) -> Result<(), Unproven> {
+        let mut claims = clerk();
+        claims["iss"] = self.issuer.clone().into();
+        let token = signer.token(&header("EdDSA", key), &claims);
+        self.logins.check(&token, None).await.map(drop)
+    }
+}
+
+fn callers(issuer: &str) -> String {
+    format!(
+        "[[issuer]]\nissuer = {issuer:?}\nclaims.role = 'realm_access.roles'\n\
+         roles = {{ referencias = 'desk' }}\n"
+    )
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_issuer_changes_its_keys_and_is_not_asked_for_each_unknown_one() {
+    let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
+    let world = World::new(&old).await;
+    assert_eq!(world.check(&old, "1").await, Ok(()), "its keys are found and awaited");
+    let both = json!({ "keys": [old.published("1"), new.published("2")] }).to_string();
+    world.says(|answer| answer.keys = both);
+    assert_eq!(world.check(&new, "2").await, Ok(()), "they are asked for again");
+    assert_eq!(world.check(&old, "1").await, Ok(()));
+    let (asked, began) = (world.answer.lock().expect("nobody panics").asked, Instant::now());
+    for key in 3..30 {
+        assert_eq!(world.check(&new, &key.to_string()).await, Err(Unproven::UnknownKey));
+    }
+    assert!(began.elapsed() < KEYS_PATIENCE, "nobody waits: {:?}", began.elapsed());
+    assert_eq!(world.answer.lock().expect("nobody panics").asked, asked);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_slow_issuer_stops_nobody_whose_key_is_known() {
+    let (known, other) = (Signer::ed25519(1), Signer::ed25519(2));
+    let world = World::new(&known).await;
+    assert_eq!(world.check(&known, "1").await, Ok(()));
+    world.says(|answer| answer.after = Duration::from_secs(60));
+    let began = Instant::now();
+    let (stranger, clerk) = tokio::join!(world.check(&other, "2"), async {
+        let checked = world.check(&known, "1").await;
+        (checked, began.elapsed())
+    });
+    assert_eq!((stranger, clerk.0), (Err(Unproven::UnknownKey), Ok(())));
+    assert!(clerk.1 < KEYS_PATIENCE / 2, "{:?}", clerk.1);
+    assert!(began.elapsed() < 2 * KEYS_PATIENCE, "{:?}", began.elapsed());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_an_issuer_should_not_answer_changes_nothing() {
+    let (known, other) = (Signer::ed25519(1), Signer::ed25519(2));
+    let long = json!({ "keys": [other.published("2")], "x": "x".repeat(ANSWER_BYTES_MAX) });
+    for nonsense in
+        ["<html>", "{}", r#"{"keys":[]}"#, r#"{"keys":[{"kty":"oct"}]}"#, &long.to_string()]
+    {
+        let world = World::new(&known).await;
+        assert_eq!(world.check(&known, "1").await, Ok(()));
+        world.says(|answer| answer.keys = nonsense.to_owned());
+        let shown = &nonsense[..nonsense.len().min(40)];
+        assert_eq!(world.check(&other, "2").await, Err(Unproven::UnknownKey), "{shown}");
+        assert_eq!(world.check(&known, "1").await, Ok(()), "{shown}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_changed_file_is_read_and_a_wrong_one_is_not_taken() {
+    let signer = Signer::ed25519(1);
+    let world = World::new(&signer).await;
+    assert_eq!(world.check(&signer, "1").await, Ok(()));
+    let write = |text: String| {
+        std::fs::write(world.folder.path().join("callers.toml"), text).expect("there is room");
+        tokio::time::sleep(FILE_INTERVAL * 3 / 2)
+    };
+    // Its keys are kept over the change: it could be down now.
+    world.says(|answer| answer.after = Duration::from_secs(60));
+    write("trust_loopback = 7".to_owned()).await;
+    assert!(!world.logins.trust_loopback());
+    assert_eq!(world.check(&signer, "1").await, Ok(()), "the old version stays");
+    write(format!("trust_loopback = true\n{}", callers(&world.issuer))).await;
+    assert!(world.logins.trust_loopback());
+    assert_eq!(world.check(&signer, "1").await, Ok(()), "its keys are still known");
+    write(format!("audience = 'four'\n{}", callers(&world.issuer))).await;
+    assert_eq!(world.check(&signer, "1").await, Err(Unproven::OtherAudience));
+}
+
+#[tokio::test]
+async fn a_key_that_is_given_up_ends_what_it_signed() {
+    let (old, new) = (Signer::ed25519(1), Signer::ed25519(2));
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let (file, keys) = (folder.path().join("callers.toml"), folder.path().join("keys.json"));
+    let write = |signer: &Signer, id| {
+        let text = json!({ "keys": [signer.published(id)] }).to_string();
+        std::fs::write(&keys, text).expect("there is room");
+    };
+    write(&old, "1");
+    let text = format!("[[issuer]]\nissuer = 'cupo://three'\nkeys = {:?}", keys.display());
+    std::fs::write(&file, text).expect("there is room");
+    let logins = Logins::open(&file, "three").expect("the files are good");
+    let mut claims = clerk();
+    claims["iss"] = "cupo://three".into();
+    claims["sub"] = "desk:17".into();
+    let token = old.token(&header("EdDSA", "1"), &claims);
+    assert!(logins.check(&token, None).await.is_ok());
+    write(&new, "2");
+    tokio::time::sleep(FILE_INTERVAL * 3 / 2).await;
+    assert_eq!(logins.check(&token, None).await, Err(Unproven::UnknownKey));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn remote_key_check_reports_unusable_issuers() {
+    let world = World::new(&Signer::ed25519(1)).await;
+    let check = |text: String| {
+        let file = world.folder.path().join("checked.toml");
+        std::fs::write(&file, text).expect("a writable directory");
+        let logins = Logins::open(&file, "three").expect("a node would start");
+        tokio::task::block_in_place(|| logins.check_remote_keys())
+    };
+    let fails = |text, expected: &str| {
+        let problem = check(text).expect_err(expected);
+        assert!(problem.contains(expected), "{problem}");
+    };
+    assert_eq!(check(callers(&world.issuer)), Ok(()));
+    fails(callers(&format!("{}/", world.issuer)), "calls itself");
+    fails(callers(&world.issuer) + "algorithms = ['RS256']", "none of its keys");
+    world.says(|answer| answer.keys = "<html>".to_owned());
+    fails(callers(&world.issuer), "no set of keys");
+}

@@ -1,0 +1,163 @@
+//! Tokens that are worth nothing to who copies them: each call proves that its sender has a key
+//! (DPoP, RFC 9449).
+
+use crate::Unproven;
+use crate::limits::{LEEWAY_SECONDS, PROOFS_MAX, PROOFS_PER_LOGIN_MAX, TOKEN_BYTES_MAX};
+use crate::tokens::cryptography::ALGORITHMS;
+use crate::tokens::cryptography::unchecked;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use http::{Method, Uri};
+use jsonwebtoken::jwk::{Jwk, ThumbprintHash};
+use jsonwebtoken::{Algorithm, DecodingKey};
+use ledger::model::Author;
+use percent_encoding::percent_decode_str;
+use serde::Deserialize;
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What a token is worth nothing without.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Binding {
+    /// The certificate with this SHA-256 (RFC 8705).
+    Certificate([u8; 32]),
+    /// The key with this thumbprint (RFC 7638).
+    Key([u8; 32]),
+}
+
+impl Binding {
+    /// To the key with this thumbprint in base64url.
+    #[must_use]
+    pub fn of_thumbprint(text: &str) -> Option<Self> {
+        URL_SAFE_NO_PAD.decode(text).ok()?.try_into().ok().map(Self::Key)
+    }
+
+    pub(crate) fn of_key(key: &Jwk) -> Option<Self> {
+        crate::tokens::cryptography::install();
+        Self::of_thumbprint(&key.thumbprint(ThumbprintHash::SHA256).ok()?)
+    }
+}
+
+/// A request as its sender addressed it.
+#[derive(Clone, Debug)]
+pub struct Target {
+    /// Its method of HTTP.
+    pub method: Method,
+    /// The server's name and port.
+    pub host: String,
+    /// Its path, without the query.
+    pub path: String,
+}
+
+impl Target {
+    /// Schemes are not compared: a proxy may have ended TLS.
+    fn is_at(&self, address: &Uri) -> bool {
+        let usual = if address.scheme_str() == Some("http") { ":80" } else { ":443" };
+        let bare = |host: &str| host.trim_end_matches(usual).to_ascii_lowercase();
+        address.authority().is_some_and(|host| bare(host.as_str()) == bare(&self.host))
+            && percent_decode_str(address.path()).eq(percent_decode_str(&self.path))
+    }
+}
+
+#[derive(Deserialize)]
+struct Header {
+    typ: String,
+    alg: Algorithm,
+    jwk: Value,
+    crit: Option<Value>,
+}
+
+#[derive(Deserialize)]
+struct Claims {
+    jti: String,
+    htm: String,
+    htu: String,
+    iat: f64,
+    ath: String,
+}
+
+/// A proof that its key has signed.
+pub(crate) struct Possession {
+    pub key: Binding,
+    claims: Claims,
+}
+
+impl Possession {
+    pub fn read(proof: &str) -> Option<Self> {
+        let proof = (proof.len() <= TOKEN_BYTES_MAX).then_some(proof)?;
+        let (Header { typ, alg, jwk, crit }, claims): (_, Claims) = unchecked(proof)?;
+        let is_public = jwk.get("d").is_none();
+        let jwk: Jwk = serde_json::from_value(jwk).ok().filter(|_| is_public)?;
+        let key = DecodingKey::from_jwk(&jwk).ok()?;
+        let (message, signature) = proof.rsplit_once('.')?;
+        let holds = typ == "dpop+jwt"
+            && crit.is_none()
+            && ALGORITHMS.contains(&alg)
+            && key.family() == alg.family()
+            && jsonwebtoken::crypto::verify(signature, message.as_bytes(), &key, alg).ok()?;
+        Some(Self { key: holds.then(|| Binding::of_key(&jwk))??, claims })
+    }
+
+    pub fn is_for(&self, token: &str, target: &Target) -> bool {
+        let Claims { htm, htu, ath, .. } = &self.claims;
+        htm == target.method.as_str()
+            && htu.parse().is_ok_and(|address| target.is_at(&address))
+            && *ath == URL_SAFE_NO_PAD.encode(Sha256::digest(token))
+    }
+}
+
+/// The proofs that were taken and are not too old yet. None is forgotten to make room.
+#[derive(Debug, Default)]
+pub(crate) struct Spent {
+    /// When each was made, whose it is, and the hash of its `jti`.
+    proofs: BTreeSet<(u64, Author, [u8; 32])>,
+    counts: BTreeMap<Author, usize>,
+}
+
+impl Spent {
+    pub fn take(&mut self, proof: &Possession, by: Author, now: u64) -> Result<(), Unproven> {
+        let made = proof.claims.iat as u64;
+        if made.abs_diff(now) > LEEWAY_SECONDS {
+            return Err(Unproven::StaleProof);
+        }
+        while let Some(&(oldest, whose, _)) = self.proofs.first()
+            && oldest + LEEWAY_SECONDS < now
+        {
+            self.proofs.pop_first();
+            if let Some(count @ 2..) = self.counts.remove(&whose) {
+                self.counts.insert(whose, count - 1);
+            }
+        }
+        let count = self.counts.get(&by).copied().unwrap_or_default();
+        if count >= PROOFS_PER_LOGIN_MAX || self.proofs.len() >= PROOFS_MAX {
+            return Err(Unproven::TooManyProofs);
+        }
+        if !self.proofs.insert((made, by, Sha256::digest(&proof.claims.jti).into())) {
+            return Err(Unproven::Replayed);
+        }
+        self.counts.insert(by, count + 1);
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::model::Role;
+
+    #[test]
+    fn one_login_fills_its_own_room_alone_and_for_a_minute() {
+        let mut spent = Spent::default();
+        let mut take = |jti: usize, principal, now: u64| {
+            let [htm, htu, ath] = Default::default();
+            let claims = Claims { jti: jti.to_string(), iat: now as f64, htm, htu, ath };
+            let proof = Possession { key: Binding::Key([0; 32]), claims };
+            spent.take(&proof, Author { principal, role: Role::Desk }, now)
+        };
+        assert!((1..=PROOFS_PER_LOGIN_MAX).all(|jti| take(jti, 1, 0).is_ok()));
+        assert_eq!(take(0, 1, 60), Err(Unproven::TooManyProofs));
+        assert_eq!([take(0, 2, 60), take(0, 1, 61)], [Ok(()); 2]);
+        assert_eq!(spent.proofs.len(), 2);
+    }
+}

@@ -1,0 +1,450 @@
+//! A clinic's hours as moments: shifts, less holidays and closures, with extra sessions, up to a
+//! horizon.
+
+use crate::lane::Lane;
+use crate::lane::end;
+use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX};
+use crate::{
+    DAY_MINUTES, LocalDate, LocalTime, PatternError, Weekdays, WeeklyPattern, Zone, holiday,
+};
+use ledger::model::{
+    Added, AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners, Schedule,
+    Session, Sessions, Shift,
+};
+use std::collections::BTreeSet;
+
+/// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
+const LAST_WEEK: u8 = 1 << 4;
+
+/// A clinic's clocks, and its institution's own days of rest.
+#[derive(Clone, Copy, Debug)]
+pub struct Calendar<'a> {
+    /// Its zone.
+    pub zone: Zone,
+    /// Days that count as official holidays there.
+    pub holidays: &'a [Holiday],
+}
+
+impl From<Zone> for Calendar<'_> {
+    fn from(zone: Zone) -> Self {
+        Self { zone, holidays: &[] }
+    }
+}
+
+impl Calendar<'_> {
+    /// Those of these shifts that begin on a day.
+    fn held(self, shifts: &[Shift], day: Day) -> impl Iterator<Item = &Shift> {
+        let rests = self.holidays.iter().any(|holiday| holiday.day == day);
+        shifts.iter().filter(move |shift| is_held(shift, day) && (shift.on_holidays || !rests))
+    }
+}
+
+/// All slots from now to the horizon. What was `open` stays so, also under a shorter horizon.
+///
+/// # Errors
+/// When a shift holds no slot, or breaks a bound.
+pub fn lay_out(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    now: Moment,
+    open: Moment,
+) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    let layout = Layout::new(schedule, calendar, now, open, false)?;
+    Ok((layout.horizon, layout.shapes))
+}
+
+/// The slots beyond a horizon that are due by now, and the horizon after them.
+///
+/// # Errors
+/// As [`lay_out`].
+pub fn roll(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    now: Moment,
+    known: &Horizon,
+) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
+    let layout = Layout::after(schedule, calendar, now, known, false)?;
+    Ok((layout.horizon, layout.shapes))
+}
+
+/// The slots of a schedule up to a horizon.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Layout {
+    /// How far they reach.
+    pub horizon: Horizon,
+    /// Their rows, by practitioner and then by time.
+    pub shapes: Vec<AgendaShape>,
+    /// The practitioner of each row, if the layout is by practitioner and the schedule names any.
+    pub practitioners: Option<Practitioners>,
+}
+
+impl Layout {
+    /// As [`lay_out`]. `by_practitioner` gives each practitioner their own slots, which may overlap
+    /// those of the others.
+    ///
+    /// # Errors
+    /// As [`lay_out`].
+    pub fn new(
+        schedule: &Schedule,
+        calendar: Calendar<'_>,
+        now: Moment,
+        open: Moment,
+        by_practitioner: bool,
+    ) -> Result<Self, PatternError> {
+        let horizon = Horizon { until: open, ..Horizon::default() };
+        extend(schedule, calendar, [now, now], horizon, by_practitioner)
+    }
+
+    /// As [`roll`], with `by_practitioner` as in [`Layout::new`].
+    ///
+    /// # Errors
+    /// As [`lay_out`].
+    pub fn after(
+        schedule: &Schedule,
+        calendar: Calendar<'_>,
+        now: Moment,
+        known: &Horizon,
+        by_practitioner: bool,
+    ) -> Result<Self, PatternError> {
+        let mut known = known.clone();
+        let past = known.offsets.partition_point(|offset| offset.from <= now);
+        known.offsets.drain(..past.saturating_sub(1));
+        extend(schedule, calendar, [now, known.until.max(now)], known, by_practitioner)
+    }
+
+    /// Its [`sessions`] from a moment on, by practitioner if its slots are.
+    ///
+    /// # Errors
+    /// As [`sessions`].
+    pub fn sessions(
+        &self,
+        schedule: &Schedule,
+        calendar: Calendar<'_>,
+        from: Moment,
+    ) -> Result<Option<Sessions>, PatternError> {
+        let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
+        for lane in Lane::all(schedule, self.practitioners.is_some()) {
+            let span = [from, self.horizon.until];
+            list.extend(lane_sessions(schedule, calendar, lane, span)?);
+        }
+        Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
+    }
+}
+
+fn extend(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    [now, from]: [Moment; 2],
+    mut horizon: Horizon,
+    by_practitioner: bool,
+) -> Result<Layout, PatternError> {
+    let zone = calendar.zone;
+    let today = zone.local(now).date.day();
+    let released = at(zone, today, schedule.release_minute)? <= now;
+    let next = Day(today.0.saturating_add(released.into()));
+    horizon.next = at(zone, next, schedule.release_minute)?;
+    let beyond = Day(next.0.saturating_add(schedule.horizon_days));
+    horizon.until = horizon.until.max(at(zone, beyond, 0)?);
+    let offsets = offsets(zone, from, horizon.until);
+    let (mut shapes, mut practitioners) = (Vec::new(), None::<Practitioners>);
+    for lane in Lane::all(schedule, by_practitioner) {
+        shapes.extend(rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
+        if let Lane::Of(number) = lane {
+            practitioners.get_or_insert_default().numbers.resize(shapes.len(), number.unwrap_or(0));
+        }
+    }
+    horizon.offsets.extend(offsets);
+    horizon.offsets.dedup_by_key(|offset| offset.seconds);
+    Ok(Layout { horizon, shapes, practitioners })
+}
+
+/// The sessions between two moments that have quotas or may be overbooked, if there are any.
+///
+/// # Errors
+/// When they lie outside the years that are understood.
+pub fn sessions(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    from: Moment,
+    until: Moment,
+) -> Result<Option<Sessions>, PatternError> {
+    let list = lane_sessions(schedule, calendar, Lane::Everyone, [from, until])?;
+    let overbooking = schedule.overbooking.0.unwrap_or(0);
+    Ok((!list.is_empty()).then_some(Sessions { list, overbooking }))
+}
+
+fn lane_sessions(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    lane: Lane,
+    [from, until]: [Moment; 2],
+) -> Result<Vec<Session>, PatternError> {
+    let zone = calendar.zone;
+    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let (mut list, overbooking) = (Vec::new(), schedule.overbooking.0.unwrap_or(0));
+    let mut shifts = schedule.shifts.clone();
+    shifts.retain(|one| lane.has(one) && (overbooking > 0 || one.quotas.0.is_some()));
+    for day in (first.saturating_sub(1)..=last).map(Day) {
+        for shift in calendar.held(&shifts, day) {
+            list.push(Session {
+                from: at(zone, day, shift.from_minute)?,
+                until: at(zone, day, end(shift.from_minute, shift.until_minute))?,
+                step_seconds: 60
+                    * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
+                quotas: shift.quotas.0.unwrap_or_default(),
+                weekly: Added(None),
+                practitioner: Added(shift.practitioner.0.filter(|_| lane != Lane::Everyone)),
+            });
+        }
+    }
+    list.retain(|one| one.from.max(from) < one.until.min(until));
+    list.sort_unstable_by_key(|one| one.from);
+    list.dedup_by(|next, one| next.from < one.until);
+    Ok(list)
+}
+
+/// What clocks show from one moment to another, also on days without slots: somebody may still be
+/// booked there.
+fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
+    let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
+    let (mut last, mut found) = (at(from), vec![at(from)]);
+    while last.from < until {
+        let mut next = at(last.from.plus_seconds(DAY_SECONDS.into()).min(until));
+        if next.seconds != last.seconds {
+            // The second of the change is found by halving.
+            while next.from.seconds() - last.from.seconds() > 1 {
+                let half =
+                    at(Moment::from_seconds(last.from.seconds().midpoint(next.from.seconds())));
+                *(if half.seconds == last.seconds { &mut last } else { &mut next }) = half;
+            }
+            found.push(at(Moment::from_seconds(next.from.seconds())));
+        }
+        last = next;
+    }
+    found
+}
+
+/// The slots that begin from one moment on and before another, row by row and in order.
+fn rows(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    lane: Lane,
+    offsets: &[Offset],
+    [from, until]: [Moment; 2],
+) -> Result<Vec<AgendaShape>, PatternError> {
+    let zone = calendar.zone;
+    let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
+    let (mut usual, mut extra) = (Vec::new(), Vec::new());
+    let (mut closed, mut replaced) = (Vec::new(), Vec::new());
+    // A night shift of the day before reaches into the first one.
+    for day in (first.saturating_sub(1)..=last).map(Day) {
+        let span = |from, until| {
+            Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
+        };
+        let midnight = steady_midnight(offsets, until, day);
+        let held =
+            |shift| attended(schedule, shift, zone, day, session(shift, zone, day, midnight)?);
+        for shift in calendar.held(&schedule.shifts, day).filter(|shift| lane.has(shift)) {
+            usual.extend(held(shift)?);
+        }
+        for shift in schedule.extras.iter().filter(|shift| is_held(shift, day)) {
+            if lane.has(shift) {
+                extra.extend(held(shift)?);
+            }
+            if lane.yields_to(shift, calendar.held(&schedule.shifts, day)) {
+                replaced.push(span(shift.from_minute, shift.until_minute)?);
+            }
+        }
+        for closure in closures(schedule, day, None) {
+            closed.push(span(closure.from_minute, closure.until_minute)?);
+        }
+    }
+    let mut rows = outside(usual, replaced);
+    rows.extend(extra);
+    let mut rows = outside(rows, closed);
+    // Shifts that first meet after the years that `overlap` looks at: the earlier one is held.
+    let mut end = Moment::ZERO;
+    rows.retain_mut(|row| {
+        let left = row.within(from.max(end), until);
+        end = end.max(row.end());
+        left.map(|left| *row = left).is_some()
+    });
+    Ok(rows)
+}
+
+/// The closures of a day: the absences of this practitioner, or those of everybody.
+fn closures(schedule: &Schedule, day: Day, whose: Option<u32>) -> impl Iterator<Item = &Closure> {
+    let all = schedule.closures.iter().filter(move |one| one.practitioner.0 == whose);
+    all.filter(move |one| (one.first..=one.last).contains(&day))
+}
+
+/// The slots of a session for which its practitioner is there. Who is absent for a whole day misses
+/// the shifts that begin on it, also a night's.
+fn attended(
+    schedule: &Schedule,
+    shift: &Shift,
+    zone: Zone,
+    day: Day,
+    session: Vec<AgendaShape>,
+) -> Result<Vec<AgendaShape>, PatternError> {
+    let mut away = Vec::new();
+    let around = (day.0.saturating_sub(1)..=day.0.saturating_add(1)).map(Day);
+    for on in around.filter(|_| shift.practitioner.0.is_some()) {
+        for absence in closures(schedule, on, shift.practitioner.0) {
+            match (absence.from_minute, absence.until_minute) {
+                (0, 0) if on == day => return Ok(Vec::new()),
+                (0, 0) => {}
+                (from, until) => away.push((at(zone, on, from)?, at(zone, on, end(from, until))?)),
+            }
+        }
+    }
+    Ok(outside(session, away))
+}
+
+/// The parts of these rows that touch none of these spans of time, in order.
+fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<AgendaShape> {
+    rows.sort_by_key(|row| row.start);
+    if spans.is_empty() {
+        return rows;
+    }
+    spans.sort_unstable();
+    let (mut left, mut spans) = (Vec::new(), &spans[..]);
+    for row in rows {
+        spans = &spans[spans.iter().take_while(|(_, until)| *until <= row.start).count()..];
+        let mut rest = Some(row);
+        for (from, until) in spans.iter().take_while(|(from, _)| *from < row.end()) {
+            let Some(part) = rest else { break };
+            // A slot that begins at this second or later reaches into the span.
+            let late = (from.seconds() + 1).saturating_sub(part.length_seconds.into());
+            left.extend(part.within(Moment::ZERO, Moment::from_seconds(late)));
+            rest = part.within(*until, Moment::MAX);
+        }
+        left.extend(rest);
+    }
+    left.sort_by_key(|row| row.start);
+    left
+}
+
+/// When a day begins, if by these offsets clocks do not change from the day before to the day after
+/// the next. Its hours are then a sum, which is much quicker than asking the zone.
+fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
+    let day_seconds = u64::from(DAY_SECONDS);
+    let shown = LocalDate::seconds_at_utc(day);
+    let (before, after) = (shown - 2 * day_seconds, shown + 4 * day_seconds);
+    let next = offsets.partition_point(|offset| offset.from.seconds() <= before);
+    let ends = offsets.get(next).map_or(until, |change| change.from);
+    let known = offsets[..next].last().filter(|_| after <= ends.seconds())?;
+    shown.checked_add_signed(-i64::from(known.seconds)).map(Moment::from_seconds)
+}
+
+/// The row of a shift on one day; two where clocks change during it.
+fn session(
+    shift: &Shift,
+    zone: Zone,
+    day: Day,
+    steady_midnight: Option<Moment>,
+) -> Result<Vec<AgendaShape>, PatternError> {
+    let length_seconds = 60 * u32::from(shift.slot_minutes);
+    let pattern = WeeklyPattern {
+        days: Weekdays::ALL,
+        opening: clock(shift.from_minute),
+        closing: clock(shift.until_minute),
+        step_seconds: length_seconds + 60 * u32::from(shift.buffer_minutes),
+        length_seconds,
+        capacity: shift.capacity,
+    };
+    match steady_midnight {
+        Some(midnight) => Ok(vec![pattern.row(midnight)?]),
+        None => pattern.agendas(zone, LocalDate::of(day), 1),
+    }
+}
+
+/// Whether a shift begins on a day.
+fn is_held(shift: &Shift, day: Day) -> bool {
+    if !(shift.first..=shift.last).contains(&day) {
+        return false;
+    }
+    let date = LocalDate::of(day);
+    let weeks = || {
+        let (_, month, of_month) = date.numbers();
+        let is_last = date.plus_days(7).is_none_or(|next| next.numbers().1 != month);
+        1 << ((of_month - 1) / 7) | if is_last { LAST_WEEK } else { 0 }
+    };
+    shift.weekdays & 1 << date.weekday() as u8 != 0
+        && ((day.0 - shift.first.0) / 7).is_multiple_of(shift.every_weeks.max(1).into())
+        && (shift.month_weeks == 0 || shift.month_weeks & weeks() != 0)
+        && (shift.on_holidays || holiday(date).is_none())
+}
+
+/// Whether closures and absences leave an extra session at least one slot.
+///
+/// # Errors
+/// As [`lay_out`].
+pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool, PatternError> {
+    let alone =
+        Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };
+    let last = extra.last.min(Day(extra.first.0.saturating_add(PATTERN_DAYS_MAX)));
+    let span = [at(zone, extra.first, 0)?, at(zone, last, 2 * DAY_MINUTES)?];
+    Ok(!rows(&alone, zone.into(), Lane::Everyone, &[], span)?.is_empty())
+}
+
+/// As [`overlap`], except that the shifts of different practitioners may overlap.
+#[must_use]
+pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+    let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner.0).collect();
+    practitioners.into_iter().find_map(|own| {
+        let conflicts = |shift: &Shift| shift.practitioner.0.is_none_or(|other| Some(other) == own);
+        let indices: Vec<_> = (0..shifts.len()).filter(|at| conflicts(&shifts[*at])).collect();
+        let some: Vec<_> = indices.iter().map(|at| shifts[*at]).collect();
+        overlap(&some, today).map(|(pair, date)| (pair.map(|at| indices[at]), date))
+    })
+}
+
+/// Two of these shifts that are held at the same time within two years, and the first such day.
+#[must_use]
+pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+    let mut sessions = Vec::new();
+    for day in (today.0..today.0.saturating_add(PATTERN_DAYS_MAX)).map(Day) {
+        let minute = |minute| u32::from(day.0) * u32::from(DAY_MINUTES) + u32::from(minute);
+        for (index, shift) in shifts.iter().enumerate().filter(|(_, one)| is_held(one, day)) {
+            let until = end(shift.from_minute, shift.until_minute);
+            sessions.push((minute(shift.from_minute), minute(until), index, day));
+        }
+    }
+    sessions.sort_unstable();
+    let pair = sessions.windows(2).find(|pair| pair[1].0 < pair[0].1)?;
+    Some(([pair[0].2, pair[1].2], LocalDate::of(pair[1].3)))
+}
+
+/// The visits of a series, at the hour of the first: on these days of the week, or else on its own,
+/// in one of so many weeks.
+pub fn series(
+    zone: Zone,
+    first: Moment,
+    weekdays: u8,
+    every_weeks: u16,
+) -> impl Iterator<Item = Moment> {
+    let local = zone.local(first);
+    let weekdays = if weekdays == 0 { 1 << local.date.weekday() as u8 } else { weekdays };
+    let days = (1..u16::MAX).filter(move |days| (days / 7).is_multiple_of(every_weeks.max(1)));
+    let dates = days.filter_map(move |days| local.date.plus_days(days));
+    let dates = dates.filter(move |date| weekdays & 1 << date.weekday() as u8 != 0);
+    let later = dates.filter_map(move |date| zone.moment_or_next(date, local.time).ok());
+    std::iter::once(first).chain(later)
+}
+
+fn clock(minute: u16) -> LocalTime {
+    LocalTime::from_second_of_day(60 * u32::from(minute))
+}
+
+/// The moment of a minute of a day; minutes beyond its end are the next day's.
+///
+/// # Errors
+/// When it lies outside the years that are understood.
+pub fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
+    let date = LocalDate::of(Day(day.0.saturating_add(minute / DAY_MINUTES)));
+    zone.moment_or_next(date, clock(minute)).map_err(|_| PatternError::OutOfRange)
+}
+
+#[cfg(test)]
+mod tests;

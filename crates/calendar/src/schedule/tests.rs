@@ -1,0 +1,208 @@
+//! Hours as the clock on the wall shows them.
+
+use crate::schedule::{Calendar, Layout, has_slots, lay_out, overlap, practitioner_overlap, roll};
+use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
+use ledger::model::{Added, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text};
+
+/// One slot at 8:00 on every day.
+const DAILY: Shift = Shift {
+    weekdays: 0x7f,
+    from_minute: 480,
+    until_minute: 540,
+    slot_minutes: 60,
+    buffer_minutes: 0,
+    capacity: 1,
+    every_weeks: 1,
+    month_weeks: 0,
+    first: Day(0),
+    last: Day::MAX,
+    on_holidays: true,
+    quotas: Added(None),
+    practitioner: Added(None),
+};
+const NIGHT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY };
+
+fn day(text: &str) -> Day {
+    LocalDate::parse(text).unwrap().day()
+}
+
+fn tijuana() -> Zone {
+    Zone::parse("America/Tijuana").unwrap()
+}
+
+fn moment(zone: Zone, date: &str, time: &str) -> Moment {
+    zone.moment(LocalDate::parse(date).unwrap(), LocalTime::parse(time).unwrap()).unwrap()
+}
+
+fn hours(shift: Shift, horizon_days: u16) -> Schedule {
+    Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() }
+}
+
+fn told(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
+    let slots = shapes.iter().flat_map(|shape| shape.openings());
+    slots.map(|slot| zone.told(slot.start)[5..16].to_owned()).collect()
+}
+
+/// From Saturday 13 March 2027 on. Clocks go forward on the 14th; the 15th is a holiday.
+#[track_caller]
+fn check(schedule: &Schedule, expected: &str) {
+    let now = moment(tijuana(), "2027-03-13", "06:00");
+    let (_, shapes) = lay_out(schedule, tijuana().into(), now, Moment::ZERO).unwrap();
+    assert_eq!(told(tijuana(), &shapes).join(", "), expected);
+}
+
+#[test]
+fn shifts_are_held_on_their_days_by_the_clock_on_the_wall() {
+    check(&hours(DAILY, 2), "03-13 08:00, 03-14 08:00, 03-15 08:00");
+    check(&hours(Shift { weekdays: 0x1f, on_holidays: false, ..DAILY }, 3), "03-16 08:00");
+    check(&hours(NIGHT, 1), "03-13 23:00, 03-14 00:00, 03-14 01:00, 03-14 03:00, 03-14 23:00");
+    let buffered = Shift { slot_minutes: 20, buffer_minutes: 5, ..DAILY };
+    check(&hours(buffered, 0), "03-13 08:00, 03-13 08:25");
+    let (first, last) = (day("2027-03-17"), day("2027-04-06"));
+    let tuesdays = Shift { weekdays: 0b10, ..DAILY };
+    check(
+        &hours(Shift { every_weeks: 2, first, last, ..tuesdays }, 60),
+        "03-23 08:00, 04-06 08:00",
+    );
+    let first_and_last = Shift { month_weeks: 0b1_0001, ..tuesdays };
+    check(&hours(first_and_last, 48), "03-30 08:00, 04-06 08:00, 04-27 08:00");
+}
+
+#[test]
+fn closures_take_slots_away_and_extra_sessions_replace_them() {
+    let (first, last) = (day("2027-03-14"), day("2027-03-15"));
+    let closed = |from_minute, until_minute| Schedule {
+        closures: vec![Closure {
+            first,
+            last,
+            from_minute,
+            until_minute,
+            practitioner: Added(None),
+        }],
+        ..hours(DAILY, 3)
+    };
+    check(&closed(0, 0), "03-13 08:00, 03-16 08:00");
+    check(&closed(530, 600), "03-13 08:00, 03-16 08:00");
+    check(&closed(540, 600), "03-13 08:00, 03-14 08:00, 03-15 08:00, 03-16 08:00");
+    let extras = vec![Shift { first, last: first, from_minute: 510, until_minute: 570, ..DAILY }];
+    check(&Schedule { extras, ..hours(DAILY, 2) }, "03-13 08:00, 03-14 08:30, 03-15 08:00");
+}
+
+#[test]
+fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
+    let schedule = Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..hours(DAILY, 30) };
+    for zone in MEXICAN_ZONES {
+        // The year of the reform, and the one after it.
+        let now = moment(zone, "2022-01-01", "07:00");
+        let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
+        for _ in 0..700 {
+            assert_eq!(zone.local(horizon.next).time.to_string(), "07:00:00");
+            let early = Moment::from_seconds(horizon.next.seconds() - 1);
+            assert_eq!(roll(&schedule, zone.into(), early, &horizon).unwrap().1, []);
+            let (next, shapes) = roll(&schedule, zone.into(), horizon.next, &horizon).unwrap();
+            assert!(next.offsets.len() <= 3, "{zone}");
+            horizon = next;
+            rolled.extend(shapes);
+        }
+        let (_, at_once) = lay_out(&schedule, zone.into(), now, horizon.until).unwrap();
+        let rolled = told(zone, &rolled);
+        assert_eq!(rolled, told(zone, &at_once), "{zone}");
+        assert_eq!(rolled.iter().filter(|slot| slot.ends_with("08:00")).count(), 731, "{zone}");
+    }
+}
+
+#[test]
+fn a_change_of_the_clocks_is_kept_to_the_second_where_there_are_no_slots() {
+    let (zone, none) = (tijuana(), Schedule { horizon_days: 30, ..Schedule::default() });
+    let (kept, _) =
+        lay_out(&none, zone.into(), moment(zone, "2027-03-01", "06:17"), Moment::ZERO).unwrap();
+    let around = ["01:59:59", "03:00"].map(|time| kept.offset_at(moment(zone, "2027-03-14", time)));
+    assert_eq!(around, [Some(-8 * 3_600), Some(-7 * 3_600)]);
+}
+
+#[test]
+fn shifts_overlap_only_where_both_are_held() {
+    let today = day("2027-03-01");
+    assert_eq!(overlap(&[DAILY, NIGHT], today), None);
+    let long = Shift { until_minute: 481, ..NIGHT };
+    assert_eq!(overlap(&[DAILY, long], today), Some(([1, 0], LocalDate::of(Day(today.0 + 1)))));
+    let alternate = [0, 7].map(|first| Shift { every_weeks: 2, first: Day(first), ..DAILY });
+    assert_eq!(overlap(&alternate, today), None);
+}
+
+#[test]
+fn holidays_are_those_of_the_law() {
+    let of = |year: i32| {
+        let days = day(&format!("{year}-01-01")).0..=day(&format!("{year}-12-31")).0;
+        let days = days.map(|day| LocalDate::of(Day(day))).filter(|day| holiday(*day).is_some());
+        days.map(|day| day.to_string()[5..].to_owned()).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(of(2027), "01-01 02-01 03-15 05-01 09-16 11-15 12-25");
+    assert_eq!(of(2030), "01-01 02-04 03-18 05-01 09-16 10-01 11-18 12-25");
+}
+
+#[test]
+fn an_absence_takes_its_practitioners_shifts_and_a_holiday_those_that_rest() {
+    let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
+    let of = |number, shift| Shift { practitioner: Added(Some(number)), first, ..shift };
+    let night = Shift { slot_minutes: 150, ..NIGHT };
+    let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY }), of(2, night)];
+    let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
+        let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
+            let practitioner = Added(Some(number));
+            Closure { first, last: first, from_minute, until_minute, practitioner }
+        };
+        let closures = absent.map(absence).into_iter().collect();
+        let schedule = Schedule { shifts: shifts.clone(), closures, ..Schedule::default() };
+        let (zone, until) = (tijuana(), moment(tijuana(), "2027-02-10", "12:00"));
+        let now = moment(zone, "2027-02-09", "00:00");
+        let (_, shapes) = lay_out(&schedule, Calendar { zone, holidays }, now, until).unwrap();
+        let slots = shapes.into_iter().flat_map(AgendaShape::openings);
+        let mut starts: Vec<_> = slots.map(|slot| slot.start.seconds_since(now) / 3_600).collect();
+        starts.sort_unstable();
+        starts
+    };
+    assert_eq!(hours(None, &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((1, first, [0, 0])), &[]), [23, 25, 32]);
+    assert_eq!(hours(Some((2, first, [0, 0])), &[]), [8, 32]);
+    assert_eq!(hours(Some((2, second, [0, 0])), &[]), [8, 23, 25, 32]);
+    assert_eq!(hours(Some((2, second, [120, 600])), &[]), [8, 23, 32]);
+    let rest = [Holiday { day: first, name: Text::default(), source: Text::default() }];
+    assert_eq!(hours(None, &rest), [23, 25, 32]);
+}
+
+#[test]
+fn extra_session_substitutes_unless_shifts_run_in_parallel() {
+    let of = |number| Shift { practitioner: Added(Some(number)), ..DAILY };
+    let practitioners = |shifts: &[Shift], extra| {
+        let schedule = Schedule { shifts: shifts.to_vec(), extras: vec![extra], ..hours(DAILY, 0) };
+        let now = moment(tijuana(), "2027-03-13", "06:00");
+        let layout = Layout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
+        layout.practitioners.unwrap().numbers
+    };
+    assert_eq!(practitioners(&[of(7)], of(9)), [9]);
+    assert_eq!(practitioners(&[of(7), of(8)], of(9)), [7, 8, 9]);
+    assert_eq!(practitioners(&[of(7), of(8)], of(8)), [7, 8]);
+    assert_eq!(practitioners(&[of(7), of(8)], DAILY), [0]);
+}
+
+#[test]
+fn only_different_practitioners_may_overlap() {
+    let of = |number| Shift { practitioner: Added(Some(number)), ..DAILY };
+    let pair = |shifts: &[Shift]| practitioner_overlap(shifts, day("2027-03-13")).map(|it| it.0);
+    assert_eq!(pair(&[of(7), of(8)]), None);
+    assert_eq!(pair(&[of(7), of(8), of(8)]), Some([1, 2]));
+    assert_eq!(pair(&[of(7), DAILY]), Some([0, 1]));
+}
+
+#[test]
+fn extra_session_inside_a_part_day_closure_has_no_slots() {
+    let (first, last) = (day("2027-03-13"), day("2027-03-13"));
+    let extra = Shift { first, last, until_minute: 600, ..DAILY };
+    let opens = |until_minute| {
+        let closure =
+            Closure { first, last, from_minute: 420, until_minute, practitioner: Added(None) };
+        has_slots(extra, &[closure], tijuana()).unwrap()
+    };
+    assert_eq!([540, 541, 720].map(opens), [true, false, false]);
+}

@@ -1,0 +1,80 @@
+//! The twelve Mexican zones from 2022 to 2035 against jiff, which shares no code with chrono-tz.
+
+use crate::{LocalDate, LocalTime, LocalTimeError, MEXICAN_ZONES, Zone};
+use jiff::Timestamp;
+use jiff::tz::{AmbiguousOffset, TimeZone};
+use ledger::model::Moment;
+use proptest::prelude::*;
+use std::ops::Range;
+
+const YEARS: Range<i64> = 1_640_995_200..2_082_758_400;
+
+fn theirs(zone: Zone) -> TimeZone {
+    TimeZone::get(zone.name()).unwrap()
+}
+
+fn moment(at: Timestamp) -> Moment {
+    Moment::from_seconds(at.as_second().unsigned_abs())
+}
+
+fn ours(shown: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
+    let [month, day, hour, minute, second] =
+        [shown.month(), shown.day(), shown.hour(), shown.minute(), shown.second()]
+            .map(|n| n as u32);
+    (
+        LocalDate::new(shown.year().into(), month, day).unwrap(),
+        LocalTime::new(hour, minute, second).unwrap(),
+    )
+}
+
+/// Two conversions: of a second as a moment, and of the same second as what clocks show.
+fn check(zone: Zone, theirs: &TimeZone, second: i64) {
+    let at = Timestamp::from_second(second).unwrap();
+    let local = zone.local(moment(at));
+    assert_eq!((local.date, local.time), ours(theirs.to_datetime(at)), "{zone} at {at}");
+
+    let shown = TimeZone::UTC.to_datetime(at);
+    let read = || theirs.to_ambiguous_timestamp(shown);
+    let (earlier, later) = (read().earlier().unwrap(), read().later().unwrap());
+    let expected = match read().offset() {
+        AmbiguousOffset::Unambiguous { .. } => Ok(moment(earlier)),
+        AmbiguousOffset::Fold { .. } => {
+            Err(LocalTimeError::Fold { earlier: moment(earlier), later: moment(later) })
+        }
+        AmbiguousOffset::Gap { .. } => {
+            let change = theirs.following(earlier).next().unwrap();
+            Err(LocalTimeError::Gap { resumes: moment(change.timestamp()) })
+        }
+    };
+    let (date, time) = ours(shown);
+    assert_eq!(zone.moment(date, time), expected, "{zone} shows {shown}");
+}
+
+#[test]
+fn both_agree_around_every_change_of_the_clocks() {
+    let mut changes = 0;
+    for zone in MEXICAN_ZONES {
+        let theirs = theirs(zone);
+        let all = theirs.following(Timestamp::from_second(YEARS.start).unwrap());
+        for at in all.map(|one| one.timestamp().as_second()).take_while(|at| *at < YEARS.end) {
+            // Clocks are up to eight hours behind.
+            for second in (at - 10 * 3_600..at + 2 * 3_600).step_by(1_800) {
+                check(zone, &theirs, second - 1);
+                check(zone, &theirs, second);
+            }
+            changes += 1;
+        }
+    }
+    assert!(changes > 4 * 26, "only {changes}: four zones change twice a year");
+}
+
+proptest! {
+    /// 1,200 conversions a case: `PROPTEST_CASES=8400` makes ten million.
+    #[test]
+    fn both_agree_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
+        for zone in MEXICAN_ZONES {
+            let theirs = theirs(zone);
+            seconds.iter().for_each(|second| check(zone, &theirs, *second));
+        }
+    }
+}

@@ -1,0 +1,367 @@
+//! The grammar holds together, speaks both languages, and reads what people write.
+
+use super::{Arguments, Mistake, parse, translated};
+use clap::CommandFactory;
+use std::path::Path;
+use std::process::Command;
+use std::time::Duration;
+use terminal::Exit;
+use terminal::Explain;
+use written::values;
+
+#[test]
+fn the_grammar_holds_together() {
+    translated(Arguments::command()).debug_assert();
+}
+
+#[test]
+fn every_command_and_option_says_what_it_is_for() {
+    fn walk(command: &clap::Command, path: &str) {
+        let path = format!("{path} {}", command.get_name());
+        assert!(command.get_about().is_some(), "{path} says nothing");
+        for argument in command.get_arguments() {
+            assert!(argument.get_help().is_some(), "{path} {} says nothing", argument.get_id());
+        }
+        command.get_subcommands().for_each(|inner| walk(inner, &path));
+    }
+    walk(&translated(Arguments::command()), "");
+}
+
+/// Every `cupo` command in the `console` blocks of the manual, split by a shell: a function stands
+/// for the program and prints its words.
+#[test]
+fn the_manual_is_written_in_this_grammar() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");
+    let folder = tempfile::tempdir().expect("there is room for a directory");
+    let (mut count, person) = (0, "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11");
+    for page in ["README.md", "cluster/README.md", "crates/cupo/README.md", "tests/README.md"] {
+        let text = std::fs::read_to_string(root.join(page)).expect("the page is there");
+        let blocks = text.split("```console\n").skip(1);
+        let lines = blocks.flat_map(|block| block.lines().take_while(|line| *line != "```"));
+        for line in lines.filter_map(|line| line.strip_prefix("$ cupo ")) {
+            let script = format!(
+                "exec 3>&1; cupo() {{ printf '%s\\x1f' cupo \"$@\" >&3; }}; PERSON={person}; \
+                 DAY=2027-01-07\n\
+                 cupo {line}"
+            );
+            let mut shell = Command::new("bash");
+            shell.args(["-c", &script]).current_dir(folder.path());
+            let split = shell.output().expect("there is a bash");
+            let words = String::from_utf8(split.stdout).expect("words are text");
+            let words: Vec<String> =
+                words.trim_end_matches('\x1f').split('\x1f').map(Into::into).collect();
+            match parse(&words) {
+                Ok(_) => count += 1,
+                // Asking for help is no mistake.
+                Err(Mistake::Grammar(error)) if !error.use_stderr() => count += 1,
+                Err(error) => panic!("{page}: cupo {line}: {error:?}"),
+            }
+        }
+    }
+    assert!(count > 80, "only {count} commands were found");
+}
+
+#[test]
+fn what_people_write_is_read() {
+    #[track_caller]
+    fn check(line: &str) {
+        let words: Vec<String> = line.split(' ').map(Into::into).collect();
+        if let Err(error) = parse(&words) {
+            panic!("{line}: {error:?}");
+        }
+    }
+    check("cupo server run --config cluster/three/node-1.toml");
+    check("cupo server run --config n.toml --cluster-file c.toml --listen [::1]:7401 --data d");
+    check("cupo cluster init");
+    check("cupo cluster init --member 1=127.0.0.1:7401 --member 2=127.0.0.1:7402");
+    check("cupo cluster join --node 4 --address 127.0.0.1:7404");
+    check("cupo cluster replace --dead 2 --node 4 --address 127.0.0.1:7404");
+    check("cupo cluster remove --node 4");
+    check("cupo cluster upgrade --dry-run");
+    check("cupo --cluster cluster/three/cluster.toml cluster status -o json");
+    check("cupo facility list --state oc --institution imb --kind bed --page-size 1000");
+    check("cupo facility get ocimb000123");
+    check("cupo facility watch OCIMB000123 --after-revision 7");
+    check("cupo facility confirm OCIMB000123 general --beds 40 --author operator:1");
+    check("cupo facility merge OCSSA000120 --into OCIMB000123");
+    check("cupo facility close OCIMB000123");
+    check("cupo facility close OCIMB000123 general");
+    check("cupo facility reopen OCIMB000123 general");
+    check("cupo place find --kind bed --area neonatal-intensive --near 19.4,-99.1 --within 30.5");
+    check("cupo place find --kind outpatient --specialty cardiology --from 2026-11-23T08:00:00Z");
+    check("cupo place find --kind teleconsultation --specialty 8 --institution IMB --limit 64");
+    check("cupo place find --kind CONSULTA --from 2027-01-05 --until 2027-01-08");
+    check("cupo place find --kind cita --weekday jueves,viernes --hours mañana --days 5");
+    check("cupo place slots facilities/OCIMB000010/slots/7-3 --day 2027-01-07 --hours 8:00-12:00");
+    check("cupo place sheet --state oc,PL --near 17.06,-96.72 --to beds.html --every 60s");
+    check("cupo hold create facilities/OCIMB000123/services/general --seconds 60");
+    check("cupo hold release holds/17 --fencing 40");
+    check("cupo hold extend 17 --fencing 40 --seconds 600");
+    check("cupo booking create facilities/OCIMB000123/slots/3-14");
+    check("cupo booking confirm 17 --fencing 40");
+    check("cupo booking transfer 17 facilities/OCIMB000123/services/general");
+    check("cupo booking dispute 17 --reason oxygen");
+    check("cupo booking list --facility OCIMB000123 --page-size 7");
+    check("cupo booking list --facility OCIMB000123 --day 2026-11-22");
+    check("cupo booking list --person 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11");
+    check("cupo booking history 17");
+    check("cupo booking no-show bookings/17 --timeout 500ms --lang en -o csv");
+    check("cupo watch --after-revision 0 --facility OCIMB000123");
+    check("cupo snapshot verify");
+    check("cupo snapshot save --to copies --jurisdiction MX");
+    check("cupo snapshot verify --of copies");
+    check("cupo audit head");
+    check("cupo audit tail --from 7 --follow --facility OCIMB000123 --by desk:17 -o ndjson");
+    check("cupo audit who-saw 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11 --page-size 3");
+    check("cupo audit prove 9 --since 4");
+    check("cupo audit export journal.cupo --from 2 --until 8 --to MX");
+    check(&format!("cupo audit verify journal.cupo --key {}", "0a".repeat(32)));
+    check("cupo config check --config n.toml");
+    check("cupo config adopt --config n.toml");
+    check("cupo completions zsh");
+    check("cupo hold create a/b c/d --also e/f,g/h --also i/j --seconds 5");
+    check("cupo place find --kind bed --area intensive --ventilator");
+    check("cupo version");
+    for referral in [
+        "request --kind bed --area intensive --near 17.06,-96.72 --origin OCIMB000123 --triage red",
+        "request --kind outpatient --specialty cardiology --near 17.06,-96.72 --sex female",
+        "request --kind bed --origin OCIMB000123 --known-at OCIMB000135 --triage green",
+        "triage 7 --triage orange",
+        "triage 7 --findings -",
+        "triage 7 --triage green --findings findings.toml",
+        "suggest --findings findings.toml",
+        "sheet 7 --to sheet.pdf",
+        "sheet 7 --note - --to sheet.pdf",
+        "findings-sample",
+        "show referrals/7 -o json",
+        "list --origin OCIMB000123 --stage transport-arranged --escalated --page-size 7",
+        "list --asked OCIMB000123",
+        "answer 7 --offer 2 --accept --author facility:3",
+        "answer 7 --offer 2 --accept --overcapacity sismo --author facility:3",
+        "answer referrals/7 --offer 2 --refuse needs-higher-level",
+        "advance 7 --to departed --expected 2026-11-23T08:00:00Z",
+        "advance 7 --to admitted",
+        "close 7 --reason taken-elsewhere",
+        "return 7 facilities/OCIMB000123/slots/3-14 facilities/OCIMB000123/slots/3-15",
+        "return 7 --reason followed-here",
+        "offers OCIMB000123",
+        "returns --by OCIMB000123 --origin OCIMB000135",
+    ] {
+        check(&format!("cupo referral {referral}"));
+    }
+    for explained in ["7", "referrals/7 -o json", "bookings/9"] {
+        check(&format!("cupo explain {explained}"));
+    }
+    check("cupo facility intake OCIMB000123 general --sex female --reserved 2 --automatic");
+    let one = "--number 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
+    for people in [
+        "person register --curp - --author desk:1",
+        "person register --temporary newborn:OCIMB000123:W-17",
+        "person show ONE",
+        "person link --curp file.txt --to 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "person unlink --curp file.txt --from 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "person merge ONE --into 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c12",
+        "person erase ONE",
+        "person verify ONE --institution ims --purpose booking --generation 2 --max-staleness 30s",
+        "affiliation feed people.csv --institution IMS --from-part 7",
+        "affiliation list",
+        "credential issue ONE --birth-year 1940",
+        "credential renew ONE",
+        "credential replace ONE",
+        "credential suspend ONE",
+        "credential reinstate ONE",
+        "credential revoke ONE",
+        "credential key new --to key.toml",
+        "credential key publish key.toml --from 2026-01-01 --until 2027-01-01 --honoured-until \
+         2037-01-01",
+        "credential sign --key key.toml issued.json --from 2026-11-22",
+        "credential sign --key key.toml ONE",
+        "credential verify card.txt --keys keys.toml --list void.bin --on 2026-11-22",
+        "credential picture - --svg card.svg --png code.png --pdf sheet.pdf",
+        "credential list --key key.toml --to void.bin --next 12h",
+        "consent grant ONE --purpose booking,availability --institution IMS --until \
+         2027-01-01T00:00:00Z --channel counter --witness 7",
+        "consent revoke 3 --bookings release --channel app",
+        "consent list ONE",
+        "consent answer 4 --yes-until 2027-01-01T00:00:00Z --channel app",
+        "consent answer 4 --no --channel telephone --witness 7",
+        "consent decide bookings/9 --disposal keep --channel app",
+        "policy show --version 2",
+        "policy put policy.toml --replaces 1",
+        "policy sample",
+        "order enter ONE --purpose booking --until 2027-01-01T00:00:00Z --issuer J1 --case 7/2026",
+        "order countersign 1",
+        "order end 1",
+        "order list --page-size 7",
+        "justification list",
+        "justification give 1 --reason life-in-danger",
+        "envelope key new --facility OCIMB000123 --to key.toml",
+        "envelope key publish key.toml",
+        "envelope note-sample",
+        "envelope seal note.txt --key public.toml --booking 7 --person \
+         0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11 --to sealed.bin",
+        "envelope seal note.txt --booking 7 --person 01890a5d-ac96-774b-bcce-b302099a8057 --to s",
+        "envelope attach 7 sealed.bin",
+        "envelope release 7 --to sealed.bin",
+        "envelope open sealed.bin --key key.toml --booking 7 --person \
+         0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "envelope shred 7",
+        "hold create a/b --triage orange --ask-person --person \
+         0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "booking create a/b --triage blue",
+    ] {
+        check(&format!("cupo {}", people.replace("ONE", one)));
+    }
+}
+
+#[test]
+fn what_may_be_a_curp_is_not_repeated() {
+    const CURP: &str = "HEGG560427MVZRRL04";
+    for line in [
+        "person show --number CURP",
+        "person show --temporary newborn:OCIMB000123:CURP:CURP-CURP-CURP-CURP",
+        "person show --number=CURP",
+        "hold create a/b --person CURP",
+        "consent revoke CURP --channel app",
+    ] {
+        let line = format!("cupo {}", line.replace("CURP", CURP));
+        let words: Vec<String> = line.split(' ').map(Into::into).collect();
+        let told = parse(&words).expect_err(&line).explain();
+        assert_eq!((told.exit, told.reason.as_str()), (Exit::Usage, "INVALID_VALUE"), "{told:?}");
+        assert!(!format!("{told:?}").contains(CURP), "{told:?}");
+    }
+}
+
+#[test]
+fn what_is_wrong_has_a_reason_in_both_languages() {
+    #[track_caller]
+    fn check(line: &str, reason: &str) {
+        let words: Vec<String> = line.split(' ').map(Into::into).collect();
+        let error = parse(&words).expect_err(line);
+        let told = error.explain();
+        assert_eq!((told.exit, told.reason.as_str()), (Exit::Usage, reason), "{line}");
+        assert_ne!(told.what.es, told.what.en, "{line}");
+        assert_ne!(told.remedy.es, told.remedy.en, "{line}");
+    }
+    check("cupo plaza find", "UNKNOWN_COMMAND");
+    check("cupo place find --king bed", "UNKNOWN_ARGUMENT");
+    check("cupo place find", "ARGUMENT_MISSING");
+    check("cupo place find --kind", "VALUE_MISSING");
+    check("cupo place find --kind sofa", "INVALID_VALUE");
+    check("cupo place find --kind bed --near 1", "INVALID_VALUE");
+    check("cupo place find --kind bed --within 3", "ARGUMENT_MISSING");
+    check("cupo place find --kind bed --limit 65", "INVALID_VALUE");
+    check("cupo place find --kind cama --weekday jueves", "ARGUMENTS_CONFLICT");
+    check("cupo place slots somewhere", "INVALID_VALUE");
+    for slots in ["outpatient", "teleconsultation"] {
+        for of_beds in ["--area general", "--age adult", "--isolation", "--ventilator"] {
+            check(&format!("cupo place find --kind {slots} {of_beds}"), "ARGUMENTS_CONFLICT");
+        }
+    }
+    for of_slots in ["--specialty 8", "--from 2026-11-23T08:00:00Z", "--until 2026-11-23T08:00:00Z"]
+    {
+        check(&format!("cupo place find --kind bed {of_slots}"), "ARGUMENTS_CONFLICT");
+    }
+    check("cupo cluster replace --dead 2 --node 2 --address 127.0.0.1:7402", "ARGUMENTS_CONFLICT");
+    check("cupo help plaza", "UNKNOWN_COMMAND");
+    check("cupo booking list", "ARGUMENT_MISSING");
+    check("cupo person show", "ARGUMENT_MISSING");
+    check("cupo hold create a/b --ask-person", "ARGUMENT_MISSING");
+    check("cupo hold create a/b --triage pink", "INVALID_VALUE");
+    check("cupo consent answer 4 --channel app", "ARGUMENT_MISSING");
+    check("cupo consent grant --curp - --purpose fun --channel app", "INVALID_VALUE");
+    check("cupo affiliation feed a.csv --institution IMSS", "INVALID_VALUE");
+    check("cupo credential picture -", "ARGUMENT_MISSING");
+    check("cupo order countersign one", "INVALID_VALUE");
+    check("cupo person show --curp - --temporary newborn:OCIMB000123:7", "ARGUMENTS_CONFLICT");
+    check("cupo referral answer 7 --offer 1", "ARGUMENT_MISSING");
+    check("cupo referral answer 7 --offer 1 --accept --refuse no-bed", "ARGUMENTS_CONFLICT");
+    check(
+        "cupo referral answer 7 --offer 1 --refuse no-bed --overcapacity a",
+        "ARGUMENTS_CONFLICT",
+    );
+    check("cupo referral return 7", "ARGUMENT_MISSING");
+    check("cupo referral return 7 a/b --reason died", "ARGUMENTS_CONFLICT");
+    check("cupo referral request --kind bed --specialty 8", "ARGUMENTS_CONFLICT");
+    check("cupo referral close 7 --reason bored", "INVALID_VALUE");
+    check("cupo referral show bookings/7", "INVALID_VALUE");
+    check("cupo cluster join --node 0 --address 127.0.0.1:1", "INVALID_VALUE");
+    check(
+        "cupo booking list --facility OCIMB000123 --person 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11",
+        "ARGUMENTS_CONFLICT",
+    );
+    check("cupo version --request-id 0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11", "INVALID_VALUE");
+}
+
+#[test]
+fn a_number_out_of_its_bounds_is_told_them() {
+    #[track_caller]
+    fn check(line: &str, what: &str, why: [&str; 2]) {
+        let words: Vec<String> = line.split(' ').map(Into::into).collect();
+        let told = parse(&words).expect_err(line).explain();
+        assert_eq!(told.reason, "INVALID_VALUE", "{line}");
+        assert!(told.what.en.contains(what), "{line}: {}", told.what.en);
+        assert_eq!([told.why.es.as_str(), told.why.en.as_str()], why, "{line}");
+    }
+    let hold = ["va de 5 a 7200", "it goes from 5 to 7200"];
+    check("cupo hold create a/b --seconds 0", "--seconds", hold);
+    check("cupo hold extend 7 --fencing 1 --seconds 7201", "--seconds", hold);
+    check("cupo hold create a/b --seconds -1", "-1 is not valid", hold);
+    let arrival = ["va de 0 a 604800", "it goes from 0 to 604800"];
+    check("cupo booking create a/b --arrival-seconds 604801", "--arrival-seconds", arrival);
+    let beds = ["va de 1 a 10000", "it goes from 1 to 10000"];
+    check("cupo facility confirm OCIMB000123 general --beds 10001", "--beds", beds);
+    check("cupo facility list --page-size -1", "-1", ["va de 1 a 1000", "it goes from 1 to 1000"]);
+    let whole = ["se espera un número entero, 0 o mayor", "a whole number is expected, 0 or more"];
+    check("cupo hold release 7 --fencing -1", "--fencing", whole);
+    check("cupo watch --after-revision -1", "--after-revision", whole);
+    let span = "cupo place find --kind outpatient --from 2026-11-23T08:00:00Z --until";
+    let both =
+        "--until 2026-11-22 02:00 (America/Mexico_City) is not after --from 2026-11-23 02:00";
+    check(&format!("{span} 2026-11-22T08:00:00Z"), both, ["", ""]);
+}
+
+#[test]
+fn values_are_read_within_their_bounds() {
+    let millis = |text: &str| values::duration(text).ok().map(|length| length.as_millis());
+    assert_eq!(millis("500ms"), Some(500));
+    assert_eq!(millis("10"), Some(10_000));
+    assert_eq!(millis("2m"), Some(120_000));
+    assert_eq!(millis("24h"), Some(86_400_000));
+    for wrong in ["", "0s", "25h", "1.5s", "s", "10 s", "18446744073709551615h", "-1s"] {
+        assert_eq!(millis(wrong), None, "{wrong}");
+    }
+    assert!(values::day("2026-11-22").is_ok() && values::day("2026-02-30").is_err());
+    assert_eq!(values::kilometres("1.5").ok(), Some(1_500));
+    assert_eq!(values::kilometres("0.0001").ok(), Some(1));
+    for wrong in ["0", "-1", "NaN", "inf", "20101", "km"] {
+        assert!(values::kilometres(wrong).is_err(), "{wrong}");
+    }
+    for wrong in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
+        assert!(written::location::near(wrong).is_err(), "{wrong}");
+    }
+    let mexico = written::location::near("19.43,-99.13").expect("it is in Mexico");
+    for same in ["19.43, -99.13", "19.43 -99.13", "19,43; -99,13"] {
+        assert_eq!(written::location::near(same).ok(), Some(mexico), "{same}");
+    }
+    for slip in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
+        let told = written::location::near(slip).expect_err("it is elsewhere").to_string();
+        assert!(told.contains("19.43,-99.13"), "{told}");
+    }
+    assert_eq!(values::commitment("holds/7").ok(), Some(7));
+    assert_eq!(values::commitment("0").ok(), Some(0), "the first one of a cluster");
+    assert!(values::commitment("-1").is_err() && values::commitment("places/7").is_err());
+    assert_eq!(values::specialty("cardiology").ok(), values::specialty("8").ok());
+    assert!(values::specialty("0").is_err() && values::specialty("9999").is_err());
+    assert!(values::area("unspecified").is_err() && values::author("king:1").is_err());
+    assert!(values::person("00000000-0000-0000-0000-000000000000").is_err());
+    assert!(values::member("0=127.0.0.1:1").is_err() && values::member("1=here").is_err());
+}
+
+#[test]
+fn what_is_not_said_has_a_default() {
+    let words = ["cupo", "version"].map(String::from);
+    let read = parse(&words).expect("it is well said");
+    assert_eq!(read.common.timeout, Duration::from_secs(10));
+    assert_eq!(read.common.output, terminal::output::Format::Table);
+}

@@ -1,0 +1,170 @@
+//! `cupo affiliation`.
+
+use super::{Context, Failure};
+use crate::files;
+use clap::{Args, Subcommand};
+use client::records;
+use ledger::limits::FEED_LINES_MAX;
+use std::path::PathBuf;
+use terminal::output::{Cell, progress};
+use terminal::{Exit, say, sheet};
+use uuid::Uuid;
+use wire::v1::consistency::Want;
+use wire::v1::people_service_client::PeopleServiceClient;
+use wire::v1::{
+    AffiliationLine, Consistency, FeedAffiliationsRequest, FeedAffiliationsResponse,
+    GetFeedsRequest, GetFeedsResponse,
+};
+use written::import::read_feed;
+use written::values::choices;
+
+/// What institutions say of whom they answer for.
+#[derive(Debug, Subcommand)]
+pub enum Affiliation {
+    #[command(about = say([
+        "Envía las afiliaciones de una institución, en partes numeradas",
+        "Send an institution's affiliations, in numbered parts",
+    ]))]
+    Feed(AffiliationFeed),
+    #[command(about = say([
+        "Muestra la última parte que envió cada institución, y cuándo",
+        "Show the last part that each institution sent, and when",
+    ]))]
+    List,
+}
+
+/// A file of affiliations.
+#[derive(Clone, Debug, Args)]
+pub struct AffiliationFeed {
+    #[arg(value_name = "CSV",
+        help = say([
+            "Tabla (.xlsx o CSV) con curp o number, coverage, from y until; - para stdin",
+            "Table (.xlsx or CSV) with curp or number, coverage, from and until; - for stdin",
+        ]))]
+    pub file: PathBuf,
+    #[arg(long, value_parser = choices::institution, value_name = "IMS",
+        help = say([
+            "La institución que las envía, solo las suyas",
+            "The institution that sends them, only its own",
+        ]))]
+    pub institution: String,
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
+        help = say([
+            "Número de la primera parte del archivo [si falta: la siguiente]",
+            "Number of the file's first part [default: the next one]",
+        ]))]
+    pub from_part: Option<u64>,
+}
+
+sheet! {
+    /// What came of a file of so many lines, whose first part has this number.
+    SUMMARY summary(institution: &str, lines: usize, first: u64, sent: &Sent) {
+        let last = first + sent.parts.saturating_sub(1);
+        "institution_code" "institución" | "institution" => Cell::text(institution);
+        "lines" "renglones" | "lines" => Cell::Whole(lines as u64);
+        "first_part" "primera parte" | "first part" => Cell::Number(first);
+        "last_part" "última parte" | "last part" => Cell::Number(last);
+        "skipped_parts" "partes ya enviadas" | "parts sent before" => Cell::Whole(sent.skipped);
+        "changed" "cambiaron" | "changed" => Cell::Whole(sent.changed);
+        "unknown" "desconocidas" | "unknown" => Cell::Whole(sent.unknown);
+        "revision" "revisión" | "revision" => Cell::Number(sent.revision);
+    }
+}
+
+/// Answers a question about affiliations.
+///
+/// # Errors
+/// Why it was not done.
+pub(super) async fn run(context: &Context, about: &Affiliation) -> Result<Exit, Failure> {
+    match about {
+        Affiliation::Feed(wanted) => feed(context, wanted).await,
+        Affiliation::List => {
+            let listed = feeds(context).await?;
+            let rows: Vec<_> = listed.feeds.iter().map(records::feed).collect();
+            context.records(&records::FEED, &rows)?;
+            context.ends(rows.len(), String::new());
+            Ok(Exit::Done)
+        }
+    }
+}
+
+/// Sends a file. The whole of it is read and checked before anything is sent.
+async fn feed(context: &Context, wanted: &AffiliationFeed) -> Result<Exit, Failure> {
+    let bytes = files::table(&wanted.file).map_err(|error| files::naming(&wanted.file, error))?;
+    let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
+    drop(bytes);
+    let newest = feeds(context).await?;
+    let newest = newest.feeds.iter().find(|feed| feed.institution_code == wanted.institution);
+    let newest = newest.map_or(0, |feed| feed.sequence);
+    let first = wanted.from_part.unwrap_or(newest + 1);
+    let sent = send(context, wanted, &lines, first, newest).await?;
+    context.thing(&SUMMARY, &summary(&wanted.institution, lines.len(), first, &sent))?;
+    Ok(Exit::Done)
+}
+
+/// What came of sending a file.
+#[derive(Default)]
+struct Sent {
+    parts: u64,
+    skipped: u64,
+    changed: u64,
+    unknown: u64,
+    revision: u64,
+}
+
+/// Sends the parts that were not sent before; when it is cut, it is told how to go on.
+async fn send(
+    context: &Context,
+    wanted: &AffiliationFeed,
+    lines: &[AffiliationLine],
+    first: u64,
+    newest: u64,
+) -> Result<Sent, Failure> {
+    let mut sent = Sent::default();
+    let bar = progress(lines.len() as u64);
+    for (sequence, part) in (first..).zip(lines.chunks(FEED_LINES_MAX)) {
+        sent.parts += 1;
+        bar.inc(part.len() as u64);
+        if sequence <= newest {
+            sent.skipped += 1;
+            continue;
+        }
+        let answer = match one(context, wanted, sequence, part).await {
+            Ok(answer) => answer,
+            Err(error) => {
+                bar.abandon();
+                let error = Box::new(error);
+                return Err(Failure::FeedCut { error, first });
+            }
+        };
+        sent.changed += u64::from(answer.changed);
+        sent.unknown += u64::from(answer.unknown);
+        sent.revision = answer.revision;
+    }
+    bar.finish_and_clear();
+    Ok(sent)
+}
+
+async fn one(
+    context: &Context,
+    wanted: &AffiliationFeed,
+    sequence: u64,
+    part: &[AffiliationLine],
+) -> Result<FeedAffiliationsResponse, client::ClientError> {
+    let request = FeedAffiliationsRequest {
+        institution_code: wanted.institution.clone(),
+        sequence,
+        lines: part.to_vec(),
+        policy_version: None,
+        author: context.session.author(),
+        // Each part is a request of its own; its number keeps it from being taken twice.
+        request_id: Uuid::now_v7().to_string(),
+    };
+    asked!(context, ask, PeopleServiceClient::feed_affiliations, request)
+}
+
+async fn feeds(context: &Context) -> Result<GetFeedsResponse, Failure> {
+    let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+    let request = GetFeedsRequest { consistency };
+    Ok(asked!(context, read, PeopleServiceClient::get_feeds, request)?)
+}

@@ -1,0 +1,156 @@
+//! `cupo audit export` and `verify`: part of the journal in a file, and what it is worth without
+//! any server.
+
+use crate::commands::{Context, Failure};
+use crate::messages::{Help, Notice};
+use audit::{Finding, Jurisdiction, Report, VerifyError};
+use clap::Args;
+use client::{call, records};
+use std::fs::File;
+use std::io;
+use std::io::{BufReader, BufWriter, Write};
+use std::path::{Path, PathBuf};
+use terminal::language::{Texts, problem};
+use terminal::{Exit, Explain, Explanation, say};
+use tonic::Streaming;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::{ExportRequest, ExportResponse};
+use written::values;
+
+/// Part of the journal.
+#[derive(Clone, Debug, Args)]
+pub struct AuditExport {
+    #[arg(value_name = "FILE", help = say(Help::AuditFile))]
+    pub file: PathBuf,
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+        help = say(Help::AuditFrom))]
+    pub from: u64,
+    #[arg(long, value_name = "N", help = say(["Hasta esta revisión", "Up to this revision"]))]
+    pub until: Option<u64>,
+    #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
+        value_parser = values::jurisdiction, value_name = "MX", help = say(Help::AuditTo))]
+    pub to: Jurisdiction,
+}
+
+/// Why there is no export that holds.
+#[derive(Debug, thiserror::Error)]
+pub enum ExportError {
+    /// The file cannot be read or written.
+    #[error("{file}: {error}")]
+    File {
+        /// Which.
+        file: String,
+        /// What the system says.
+        error: io::Error,
+    },
+    /// The export is not what was signed.
+    #[error("{file}: {}", damage.en)]
+    Damaged {
+        /// Which.
+        file: String,
+        /// What is wrong, and where.
+        damage: Texts<String>,
+    },
+}
+
+/// Writes an export and verifies it; it has its name only once it holds.
+///
+/// # Errors
+/// Why there is none.
+pub(crate) async fn export(context: &Context, wanted: &AuditExport) -> Result<Exit, Failure> {
+    let request = ExportRequest {
+        first: wanted.from,
+        last: wanted.until.unwrap_or_default(),
+        jurisdiction: wanted.to.to_string(),
+    };
+    let open = call!(AuditServiceClient::export, request, endless);
+    let mut stream: Streaming<ExportResponse> = context.session.read(open).await?;
+    let mut unfinished = wanted.file.clone().into_os_string();
+    unfinished.push(".part");
+    let unfinished = Path::new(&unfinished);
+    let failed = |error| unusable(unfinished, error);
+    let mut out = BufWriter::new(File::create(unfinished).map_err(failed)?);
+    loop {
+        let message = stream.message().await;
+        let Some(piece) = message.map_err(|status| context.session.cut(status))? else { break };
+        out.write_all(&piece.content).map_err(failed)?;
+    }
+    let file = out.into_inner().map_err(|error| failed(error.into_error()))?;
+    file.sync_all().map_err(failed)?;
+    let report = judge(unfinished, &[])?;
+    std::fs::rename(unfinished, &wanted.file).map_err(|error| unusable(&wanted.file, error))?;
+    told(context, &report)
+}
+
+/// Verifies an export.
+///
+/// # Errors
+/// What is wrong with it, and where.
+pub(crate) fn verify(context: &Context, file: &Path, keys: &[[u8; 32]]) -> Result<Exit, Failure> {
+    let report = judge(file, keys)?;
+    told(context, &report)?;
+    Notice::Unchanged { signer_known: !keys.is_empty() }.tell(context.language);
+    Ok(Exit::Done)
+}
+
+/// What holds; and of a part, from where on, and on whose word what came before rests.
+fn told(context: &Context, report: &Report) -> Result<Exit, Failure> {
+    context.thing(&records::EXPORT, &records::export(report))?;
+    let header = &report.header;
+    if header.base.revision > 0 {
+        let (first, key) = (header.base.revision + 1, audit::hexadecimal(&header.key));
+        Notice::VerifiedFrom { first, node: header.node, key }.tell(context.language);
+    }
+    Ok(Exit::Done)
+}
+
+fn judge(file: &Path, keys: &[[u8; 32]]) -> Result<Report, ExportError> {
+    let input = File::open(file).map_err(|error| unusable(file, error))?;
+    audit::verify(BufReader::with_capacity(1 << 20, input), keys).map_err(|error| match error {
+        VerifyError::Read(error) => unusable(file, error),
+        VerifyError::Found(found) => {
+            ExportError::Damaged { file: file.display().to_string(), damage: damage(&found) }
+        }
+    })
+}
+
+/// What is wrong with an export, and where.
+fn damage(found: &Finding) -> Texts<String> {
+    let kind = format!("{:?}", found.problem);
+    let kind = kind.split('(').next().unwrap_or_default();
+    let what = problem(&format!("export.{kind}"), &[("said", &found.problem.to_string())]);
+    let (offset, first) = (found.offset.to_string(), found.first.to_string());
+    let place = problem("export.where", &[("offset", &offset), ("first", &first)]);
+    Texts { es: format!("{} ({})", what.es, place.es), en: format!("{} ({})", what.en, place.en) }
+}
+
+fn unusable(file: &Path, error: io::Error) -> ExportError {
+    ExportError::File { file: file.display().to_string(), error }
+}
+
+impl Explain for ExportError {
+    fn explain(&self) -> Explanation {
+        match self {
+            Self::File { file, error } => Explanation::new(
+                if error.kind() == io::ErrorKind::NotFound { Exit::NotFound } else { Exit::Other },
+                "EXPORT_FILE",
+                [format!("no puedo usar {file}"), format!("cannot use {file}")],
+                [error.to_string(), error.to_string()],
+                [
+                    "revisa la ruta, los permisos y el espacio",
+                    "check the path, its permissions and the space",
+                ],
+            ),
+            Self::Damaged { file, damage } => Explanation::new(
+                Exit::Other,
+                "EXPORT_DAMAGED",
+                [format!("{file} no es lo que se firmó"), format!("{file} is not what was signed")],
+                [damage.es.as_str(), damage.en.as_str()],
+                [
+                    "no confíes en lo que nombra; pide otra copia a otro nodo: cupo audit export",
+                    "do not trust what it names; ask another node for a copy: cupo audit export",
+                ],
+            ),
+        }
+    }
+}

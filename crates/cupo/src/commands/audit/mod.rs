@@ -1,0 +1,222 @@
+//! `cupo audit`.
+
+pub(crate) mod file;
+pub(crate) mod tail;
+
+use super::audit::file::AuditExport;
+use super::audit::tail::AuditTail;
+use super::context::Page;
+use super::{Context, Failure};
+use crate::messages::{Help, Notice};
+use audit::SignedHead;
+use bytes::Bytes;
+use clap::{Args, Subcommand};
+use client::proof::{holds, read};
+use client::{ClientError, call, records};
+use ledger::model::Clues;
+use std::path::PathBuf;
+use terminal::{Exit, say};
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::search_events_request::Of;
+use written::values;
+
+/// The journal, for those who audit it.
+#[derive(Clone, Debug, Subcommand)]
+pub enum Audit {
+    #[command(about = say([
+        "Muestra hasta dónde llega la bitácora de cada servidor, con su firma",
+        "Show how far each server's journal reaches, signed",
+    ]))]
+    Head {
+        #[arg(long, value_name = "N", help = say(Help::AuditRevision))]
+        revision: Option<u64>,
+    },
+    #[command(about = say([
+        "Muestra lo que pasó desde una revisión",
+        "Show what happened from a revision on",
+    ]))]
+    Tail(AuditTail),
+    #[command(about = say([
+        "Busca quién consultó o decidió qué, por establecimiento o personal",
+        "Search who looked at or decided what, by facility or member of staff",
+    ]))]
+    Search {
+        /// Which events.
+        #[command(flatten)]
+        of: Trail,
+        #[arg(long, value_name = "N", help = say(["Hasta esta revisión", "Up to this revision"]))]
+        to: Option<u64>,
+        /// Which part.
+        #[command(flatten)]
+        page: Page,
+    },
+    #[command(about = say([
+        "Muestra quién consultó o decidió algo de una persona, y con qué fundamento",
+        "Show who looked at or decided about a person, and on what legal basis",
+    ]))]
+    WhoSaw {
+        #[arg(value_parser = values::person, value_name = "UUID",
+            help = say([
+                "La persona",
+                "The person",
+            ]))]
+        person: Uuid,
+        /// Which part.
+        #[command(flatten)]
+        page: Page,
+    },
+    #[command(about = say([
+        "Demuestra que una revisión está en la bitácora firmada",
+        "Prove that a revision is in the signed journal",
+    ]))]
+    Prove {
+        #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
+            help = say(Help::AuditRevision))]
+        revision: u64,
+        #[arg(long, value_name = "N",
+            help = say([
+                "Demuestra también que la bitácora continúa la de esta revisión",
+                "Also prove that the journal continues the one of this revision",
+            ]))]
+        since: Option<u64>,
+    },
+    #[command(about = say([
+        "Exporta parte de la bitácora a un archivo que se verifica sin servidor",
+        "Export part of the journal to a file that is verified without a server",
+    ]))]
+    Export(AuditExport),
+    #[command(about = say([
+        "Verifica un archivo exportado, sin servidor",
+        "Verify an exported file, without a server",
+    ]))]
+    Verify {
+        #[arg(value_name = "FILE", help = say(Help::AuditFile))]
+        file: PathBuf,
+        #[arg(long = "key", value_parser = values::public_key, value_name = "HEX",
+            help = say([
+                "Acepta solo esta llave pública; se puede repetir",
+                "Accept only this public key; may be repeated",
+            ]))]
+        keys: Vec<[u8; 32]>,
+    },
+}
+
+/// Which events are searched for.
+#[derive(Clone, Debug, Args)]
+#[group(required = true, multiple = false)]
+pub struct Trail {
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    facility: Option<Clues>,
+    #[arg(long, value_parser = values::author, value_name = "ROLE:N",
+        help = say(["De este personal, como desk:17", "Of this member of staff, like desk:17"]))]
+    by: Option<v1::Author>,
+    #[arg(long, help = say(["Permisos retirados", "Permissions that were withdrawn"]))]
+    withdrawals: bool,
+}
+
+/// Does what an auditor asks for.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, wanted: Audit) -> Result<Exit, Failure> {
+    match wanted {
+        Audit::Head { revision } => head(context, revision).await,
+        Audit::Tail(wanted) => tail::run(context, &wanted).await,
+        Audit::Search { of, to, page } => search(context, &of, to, &page).await,
+        Audit::WhoSaw { person, page } => who_saw(context, person, &page).await,
+        Audit::Prove { revision, since } => prove(context, revision, since).await,
+        Audit::Export(wanted) => file::export(context, &wanted).await,
+        Audit::Verify { file, keys } => file::verify(context, &file, &keys),
+    }
+}
+
+/// Every server's head. It is done when all of them tell one whose signature holds, and those of
+/// one revision are equal.
+async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, Failure> {
+    let request = v1::GetHeadRequest { revision };
+    let answers = context.session.ask_all(call!(AuditServiceClient::get_head, request)).await;
+    let said: Vec<(&str, Result<v1::SignedHead, String>)> = answers
+        .iter()
+        .map(|(address, answer)| {
+            let heard = |error: &ClientError| error.heard().into_language(context.language);
+            let head = answer.as_ref().map(|answer| answer.head.clone().unwrap_or_default());
+            (address.as_str(), head.map_err(heard))
+        })
+        .collect();
+    let mut heads: Vec<SignedHead> = Vec::new();
+    let rows = said.iter().map(|(address, head)| {
+        let judged = head.as_ref().map(|head| {
+            let signed = read(head);
+            let holds = signed.is_some();
+            heads.extend(signed);
+            (head, holds)
+        });
+        records::head(address, judged.map_err(String::as_str))
+    });
+    let rows: Vec<_> = rows.collect();
+    context.records(&records::HEAD, &rows)?;
+    let well = heads.len() == answers.len() && agree(&heads);
+    Ok(if well { Exit::Done } else { Exit::Other })
+}
+
+/// Whether those of one revision say the same.
+fn agree(heads: &[SignedHead]) -> bool {
+    heads.iter().all(|one| {
+        heads.iter().all(|other| {
+            let (one, other) = (&one.head, &other.head);
+            one.revision != other.revision
+                || (one.chain, one.root, one.events) == (other.chain, other.root, other.events)
+        })
+    })
+}
+
+async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
+    let request = v1::WhoSawRequest {
+        person: Bytes::copy_from_slice(person.as_bytes()),
+        page_size: page.page_size.min(client::limits::HISTORY_PAGE_MAX),
+        page_token: page.page_token.clone(),
+        author: context.session.author(),
+        institution_code: context.session.institution(),
+    };
+    let found = asked!(context, read, AuditServiceClient::who_saw, request)?;
+    context.rows(&records::SEEN.with(found.events.iter().map(records::seen)))?;
+    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+}
+
+async fn search(
+    context: &Context,
+    of: &Trail,
+    last: Option<u64>,
+    page: &Page,
+) -> Result<Exit, Failure> {
+    let facility = of.facility.map(|clues| Of::Facility(format!("facilities/{clues}")));
+    let request = v1::SearchEventsRequest {
+        of: facility.or(of.by.map(Of::Staff)).or(Some(Of::Withdrawals(of.withdrawals))),
+        last,
+        page_size: page.page_size.min(client::limits::HISTORY_PAGE_MAX),
+        page_token: page.page_token.clone(),
+        author: context.session.author(),
+    };
+    let found = asked!(context, read, AuditServiceClient::search_events, request)?;
+    context.rows(&records::EVENT.with(found.events.iter().map(|one| records::event(one, ""))))?;
+    Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
+}
+
+/// Says where the next page begins, and from which revision on the journal is kept.
+fn page_ends(context: &Context, rows: usize, next: String, first: u64) -> Exit {
+    context.ends(rows, next);
+    if first > 1 {
+        Notice::KeptFrom { first }.tell(context.language);
+    }
+    Exit::Done
+}
+
+async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<Exit, Failure> {
+    let request = v1::ProveRequest { revision, since_revision: since };
+    let proof = asked!(context, read, AuditServiceClient::prove, request)?;
+    let holds = holds(&proof, revision, since);
+    context.thing(&records::PROOF, &records::proof(&proof, holds))?;
+    Ok(if holds { Exit::Done } else { Exit::Other })
+}

@@ -1,0 +1,91 @@
+//! `cupo audit tail`: what happened, from the journal itself. When a server goes, another one goes
+//! on after what was shown.
+
+use crate::commands::{Context, Failure};
+use crate::messages::Help;
+use bytes::Bytes;
+use clap::Args;
+use client::{call, limits, records};
+use ledger::model::Clues;
+use terminal::{Exit, say};
+use tonic::Streaming;
+use uuid::Uuid;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::{Author, TailEventsRequest, TailEventsResponse};
+use written::values;
+
+/// What happened.
+#[derive(Clone, Debug, Args)]
+pub struct AuditTail {
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+        help = say(Help::AuditFrom))]
+    pub from: u64,
+    #[arg(short, long, help = say([
+        "Continúa con lo que vaya pasando",
+        "Continue with what happens next",
+    ]))]
+    pub follow: bool,
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    pub facility: Option<Clues>,
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say([
+            "Solo lo que nombra a esta persona",
+            "Only what names this person",
+        ]))]
+    pub person: Option<Uuid>,
+    #[arg(long, value_parser = values::author, value_name = "ROLE:N",
+        help = say([
+            "Solo lo que pidió este autor, como desk:17",
+            "Only what this author asked for, like desk:17",
+        ]))]
+    pub by: Option<Author>,
+}
+
+/// Shows what happened, and goes on where that is asked for.
+///
+/// # Errors
+/// Why nothing can be shown.
+pub async fn run(context: &Context, wanted: &AuditTail) -> Result<Exit, Failure> {
+    let mut request = TailEventsRequest {
+        first: wanted.from.max(1),
+        follow: wanted.follow,
+        facility: wanted.facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default(),
+        person: wanted.person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default(),
+        author: wanted.by,
+        asked_by: context.session.author(),
+        institution_code: context.session.institution(),
+    };
+    let mut printer = context.printer();
+    printer.header(&records::EVENT)?;
+    let end = tokio::signal::ctrl_c();
+    tokio::pin!(end);
+    loop {
+        let open = call!(AuditServiceClient::tail_events, request, endless);
+        let mut stream: Streaming<TailEventsResponse> = context.session.read(open).await?;
+        loop {
+            let message = tokio::select! {
+                message = stream.message() => message,
+                _ = &mut end => return Ok(Exit::Done),
+            };
+            match message {
+                Ok(Some(told)) => {
+                    for event in &told.events {
+                        printer.line(&records::EVENT, &records::event(event, ""))?;
+                    }
+                    request.first = told.revision + 1;
+                }
+                Ok(None) if !wanted.follow => return Ok(Exit::Done),
+                Ok(None) => break,
+                Err(status) => {
+                    let error = context.session.cut(status);
+                    if !error.is_transient() {
+                        return Err(error.into());
+                    }
+                    break;
+                }
+            }
+        }
+        context.session.leave();
+        tokio::time::sleep(limits::RETRY_PAUSE).await;
+    }
+}

@@ -1,0 +1,97 @@
+//! `cupo booking get` and `slip`.
+
+use crate::commands::referral::sheet;
+use crate::commands::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::{Help, Notice};
+use crate::paper::slip;
+use clap::Args;
+use client::records::schedules::{first_number, patients_side, visit_start};
+use client::{ClientError, records};
+use ledger::model::Clues;
+use std::path::Path;
+use terminal::{Exit, say};
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
+use written::values;
+
+/// One booking.
+#[derive(Clone, Debug, Args)]
+pub struct Booked {
+    #[arg(value_parser = values::commitment, value_name = "BOOKING", help = say(Help::BookingId))]
+    pub booking: u64,
+}
+
+/// Shows a hold or booking.
+///
+/// # Errors
+/// Why it cannot be shown.
+pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
+    let name = format!("bookings/{}", booked.booking);
+    let commitment = context.commitment(&name, None).await?;
+    context.thing(&records::COMMITMENT, &records::commitment(&commitment))?;
+    Ok(Exit::Done)
+}
+
+/// Writes the slip of a booking that stands as a PDF; of a teleconsultation, the patient's side.
+///
+/// # Errors
+/// Why it was not written.
+pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit, Failure> {
+    let name = format!("bookings/{}", booked.booking);
+    let request = GetBookingRequest { name, consistency: None };
+    let found = asked!(context, read, BookingServiceClient::get_booking, request)?;
+    let mut booking = found.commitment.unwrap_or_default();
+    if booking.status() != CommitmentStatus::Booked || booking.stranded {
+        let id = booking.id;
+        return Err(PeopleError::impossible([
+            format!("la reserva no está en pie, o su horario se cerró: cupo booking history {id}"),
+            format!(
+                "the booking does not stand, or its hour was closed: cupo booking history {id}"
+            ),
+        ])
+        .into());
+    }
+    let remote = found.teleconsultation.unwrap_or_default();
+    booking.id = first_number(&remote).unwrap_or(booking.id);
+    if let Some(side) = patients_side(&booking, &remote) {
+        booking.slot_start_time = visit_start(&booking, &remote);
+        booking.time_zone.clone_from(&side.time_zone);
+        booking.service.clone_from(&side.service);
+    }
+    let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
+    let at = sheet::party(context, facility).await?;
+    let at = at.ok_or(ClientError::Incomplete { what: "service" })?;
+    files::write_private(to, &identity::pdf(&slip::pages(&booking, &remote.sides, &at)))?;
+    Ok(Exit::Done)
+}
+
+impl Context {
+    /// Tells people where a patient goes, and whom to call there. The booking stands, whoever
+    /// answers now.
+    pub async fn tell_destination(&self, booking: &str, revision: u64) {
+        let Ok(found) = self.commitment(booking, Some(revision)).await else { return };
+        let Some(Ok(clues)) = found.service.split('/').nth(1).map(Clues::parse) else { return };
+        if let Ok(facility) = self.facility(clues).await {
+            let (name, telephone) = (facility.display_name, facility.telephone);
+            Notice::Destination { name, telephone }.tell(self.language);
+        }
+    }
+
+    /// A hold or booking, as it stood at this revision or later.
+    ///
+    /// # Errors
+    /// There is none, or nobody says.
+    pub async fn commitment(
+        &self,
+        name: &str,
+        revision: Option<u64>,
+    ) -> Result<Commitment, ClientError> {
+        let consistency =
+            revision.map(|revision| Consistency { want: Some(Want::MinRevision(revision)) });
+        let request = GetBookingRequest { name: name.to_owned(), consistency };
+        let found = asked!(self, read, BookingServiceClient::get_booking, request)?;
+        found.commitment.ok_or(ClientError::Incomplete { what: "commitment" })
+    }
+}

@@ -1,0 +1,238 @@
+//! `cupo booking attend`, `wait`, `waiting`, `series`, `connect` and `modality`:
+//! keeping appointments.
+
+use super::get::Booked;
+use crate::commands::schedule::hours::date;
+use crate::commands::{Context, Failure};
+use crate::messages::Help;
+use bytes::Bytes;
+use calendar::LocalDate;
+use clap::{Args, Subcommand, ValueEnum};
+use client::records::schedules;
+use terminal::{Exit, say, tell};
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::booking_service_client::BookingServiceClient;
+use written::{shifts, values};
+
+/// What people do about their appointments.
+#[derive(Debug, Subcommand)]
+pub enum Keeping {
+    #[command(about = say([
+        "Confirma que el paciente asistirá a su cita",
+        "Confirm that the patient will come to their appointment",
+    ]))]
+    Attend {
+        /// Which.
+        #[command(flatten)]
+        of: Booked,
+        #[arg(long,
+            help = say([
+                "No asistirá: cancela la cita y libera el lugar",
+                "They will not: cancel it and free the place",
+            ]))]
+        no: bool,
+    },
+    #[command(about = say([
+        "Anota a alguien en la lista de espera de un servicio",
+        "Enter somebody in the waiting list of a service",
+    ]))]
+    Wait {
+        /// Who, and where.
+        #[command(flatten)]
+        on: List,
+        #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+            help = say([
+                "Primer día que le sirve [si falta: hoy]",
+                "The first day that suits [default: today]",
+            ]))]
+        first_date: Option<LocalDate>,
+        #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+            help = say([
+                "Último día que le sirve [si falta: en un año]",
+                "The last day that suits [default: in a year]",
+            ]))]
+        last_date: Option<LocalDate>,
+        #[arg(long, conflicts_with_all = ["first_date", "last_date"],
+            help = say(["Sale de la lista", "Leave the list"]))]
+        leave: bool,
+    },
+    #[command(about = say([
+        "Muestra quién espera y qué lugar se le ofrece",
+        "Show who waits, and which place is offered to them",
+    ]))]
+    Waiting(List),
+    #[command(about = say([
+        "Reserva una serie de citas a la misma hora",
+        "Book a series of visits at the same hour",
+    ]))]
+    Series(Series),
+    #[command(about = say([
+        "Muestra la hora de cada lado de una teleconsulta y, a su hora, el enlace",
+        "Show the hour of each side of a teleconsultation and, at its time, the link",
+    ]))]
+    Connect(Booked),
+    #[command(about = say([
+        "Pasa una teleconsulta a teléfono, presencial o video; conserva su lugar",
+        "Hold a teleconsultation by telephone, in person or by video; it keeps its place",
+    ]))]
+    Modality {
+        /// Which.
+        #[command(flatten)]
+        of: Booked,
+        #[arg(value_enum, value_name = "video|telephone|in-person", hide_possible_values = true,
+            help = say(["Cómo será", "How it is held"]))]
+        modality: Modality,
+    },
+}
+
+/// How a teleconsultation is held.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Modality {
+    /// By a video call.
+    Video = v1::Modality::Video as isize,
+    /// By telephone.
+    #[value(aliases = ["teléfono", "telefono"])]
+    Telephone = v1::Modality::Telephone as isize,
+    /// At the specialist's facility.
+    #[value(alias = "presencial")]
+    InPerson = v1::Modality::InPerson as isize,
+}
+
+/// A waiting list, and somebody on it.
+#[derive(Debug, Args)]
+pub struct List {
+    #[arg(value_name = "SERVICE",
+        help = say([
+            "El servicio: facilities/CLUES/services/CLAVE",
+            "The service: facilities/CLUES/services/CODE",
+        ]))]
+    service: String,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    person: Option<Uuid>,
+}
+
+/// Visits at the same hour.
+#[derive(Debug, Args)]
+pub struct Series {
+    #[arg(value_name = "PLACE",
+        help = say(["El lugar de la primera cita", "The place of the first visit"]))]
+    place: String,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    person: Option<Uuid>,
+    #[arg(long, value_name = "N",
+        help = say(["Cuántas citas, de 1 a 64", "How many visits, 1 to 64"]))]
+    count: u32,
+    #[arg(long, value_parser = shifts::days, value_name = "DAYS",
+        help = say([
+            "Los días: lun,mie,vie [si falta: el de la primera]",
+            "The days: mon,wed,fri [default: that of the first]",
+        ]))]
+    days: Option<shifts::Days>,
+    #[arg(long, value_name = "N",
+        help = say(["Una de cada N semanas [si falta: 1]", "One week in N [default: 1]"]))]
+    every_weeks: Option<u32>,
+    #[arg(long,
+        help = say([
+            "Omite las que no tengan lugar [si falta: todas o ninguna]",
+            "Leave out those without room [default: all or none]",
+        ]))]
+    best_effort: bool,
+}
+
+/// Confirms an appointment, waits for one, or books several.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: Keeping) -> Result<Exit, Failure> {
+    let ((author, request_id), policy_version) = (context.said(), None);
+    match about {
+        Keeping::Attend { of, no } => {
+            let (name, attending) = (format!("bookings/{}", of.booking), Some(!no));
+            let request = v1::ConfirmAttendanceRequest {
+                name,
+                attending,
+                policy_version,
+                author,
+                request_id,
+            };
+            let answer = asked!(context, ask, BookingServiceClient::confirm_attendance, request)?;
+            context.changed(&request.name, answer.revision)
+        }
+        Keeping::Wait { on, leave: true, .. } => {
+            let (service, person) = (on.service, bytes(on.person));
+            let request =
+                v1::LeaveWaitingListRequest { service, person, policy_version, author, request_id };
+            let answer = asked!(context, ask, BookingServiceClient::leave_waiting_list, request)?;
+            context.changed(&request.service, answer.revision)
+        }
+        Keeping::Wait { on, first_date, last_date, .. } => {
+            let request = v1::JoinWaitingListRequest {
+                service: on.service,
+                person: bytes(on.person),
+                first_date: date(first_date),
+                last_date: date(last_date),
+                policy_version,
+                author,
+                request_id,
+            };
+            let answer = asked!(context, ask, BookingServiceClient::join_waiting_list, request)?;
+            context.changed(&request.service, answer.revision)
+        }
+        Keeping::Waiting(List { service, person }) => {
+            let request =
+                v1::GetWaitingListRequest { service, person: bytes(person), consistency: None };
+            let answer = asked!(context, read, BookingServiceClient::get_waiting_list, request)?;
+            let rows: Vec<_> = answer.waiters.iter().map(schedules::waiter).collect();
+            context.records(&schedules::WAITER, &rows)?;
+            context.ends(rows.len(), String::new());
+            Ok(Exit::Done)
+        }
+        Keeping::Series(wanted) => series(context, wanted).await,
+        Keeping::Connect(of) => connect(context, &of).await,
+        Keeping::Modality { of, modality } => {
+            let (name, modality) = (format!("bookings/{}", of.booking), modality as i32);
+            let request =
+                v1::SetModalityRequest { name, modality, policy_version, author, request_id };
+            let answer = asked!(context, ask, BookingServiceClient::set_modality, request)?;
+            context.changed(&request.name, answer.revision)
+        }
+    }
+}
+
+async fn connect(context: &Context, of: &Booked) -> Result<Exit, Failure> {
+    let consistency =
+        Some(v1::Consistency { want: Some(v1::consistency::Want::Linearizable(true)) });
+    let request = v1::GetBookingRequest { name: format!("bookings/{}", of.booking), consistency };
+    let answer = asked!(context, read, BookingServiceClient::get_booking, request)?;
+    let Some((booking, remote)) = answer.commitment.zip(answer.teleconsultation) else {
+        let row = wire::reason::row(v1::ErrorReason::NotRemote);
+        tell(&row.told(&Default::default(), context.language));
+        return Ok(Exit::Conflict);
+    };
+    context.thing(&schedules::CONNECTION, &schedules::connection(&booking, &remote))?;
+    Ok(Exit::Done)
+}
+
+async fn series(context: &Context, wanted: Series) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let request = v1::BookSeriesRequest {
+        place: wanted.place,
+        person: bytes(wanted.person),
+        count: wanted.count,
+        weekdays: wanted.days.unwrap_or_default(),
+        every_weeks: wanted.every_weeks.unwrap_or_default(),
+        best_effort: wanted.best_effort,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let answer = asked!(context, ask, BookingServiceClient::book_series, request)?;
+    let rows = answer.visits.iter().map(|one| schedules::visit(one, &answer.time_zone));
+    context.records(&schedules::VISIT, &rows.collect::<Vec<_>>())?;
+    Ok(Exit::Done)
+}
+
+pub(crate) fn bytes(person: Option<Uuid>) -> Bytes {
+    person.map(|number| Bytes::copy_from_slice(number.as_bytes())).unwrap_or_default()
+}

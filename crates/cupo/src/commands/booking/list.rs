@@ -1,0 +1,97 @@
+//! `cupo booking list`.
+
+use super::history;
+use crate::commands::context::Page;
+use crate::commands::{Context, Failure};
+use crate::messages::Help;
+use calendar::LocalDate;
+use clap::Args;
+use client::records;
+use ledger::model::Clues;
+use terminal::{Exit, say};
+use uuid::Uuid;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
+use written::{shifts, values};
+
+/// Whose bookings.
+#[derive(Clone, Debug, Args)]
+#[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
+pub struct BookingList {
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility),
+        conflicts_with = "person")]
+    pub facility: Option<Clues>,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::OfPerson))]
+    pub person: Option<Uuid>,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say([
+            "De este día (AAAA-MM-DD), en la hora local del establecimiento",
+            "Of this day (YYYY-MM-DD), in the facility's local time",
+        ]), requires = "facility")]
+    pub day: Option<LocalDate>,
+    #[arg(long, value_parser = shifts::number::<1>, value_name = "N", requires = "facility",
+        conflicts_with = "person",
+        help = say([
+            "Las citas de un día de esta matrícula, en todos los servicios [sin --day: hoy]",
+            "One day's appointments of this staff number, in all services [without --day: today]",
+        ]))]
+    pub practitioner: Option<u32>,
+    /// Which page.
+    #[command(flatten)]
+    pub page: Page,
+}
+
+/// Lists the live holds and bookings of a facility, or what happened to those of a person or a
+/// day.
+///
+/// # Errors
+/// Why there is no list.
+pub async fn run(context: &Context, whose: &BookingList) -> Result<Exit, Failure> {
+    match (whose.facility, whose.person, whose.day) {
+        (Some(clues), _, day) if let Some(practitioner) = whose.practitioner => {
+            practitioner_day(context, clues, practitioner, day).await
+        }
+        (Some(clues), _, None) => live(context, clues, &whose.page).await,
+        (Some(clues), _, Some(day)) => history::of_day(context, clues, day, &whose.page).await,
+        (None, person, _) => {
+            history::of_person(context, person.unwrap_or_default(), &whose.page).await
+        }
+    }
+}
+
+async fn practitioner_day(
+    context: &Context,
+    clues: Clues,
+    practitioner: u32,
+    day: Option<LocalDate>,
+) -> Result<Exit, Failure> {
+    let (parent, date) =
+        (format!("facilities/{clues}"), crate::commands::schedule::hours::date(day));
+    let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
+    let found = asked!(context, read, BookingServiceClient::get_practitioner_day, request)?;
+    let rows: Vec<_> = found.bookings.iter().map(records::schedules::practitioner_visit).collect();
+    context.records(&records::schedules::PRACTITIONER_VISIT, &rows)?;
+    context.ends(rows.len(), String::new());
+    if found.slots == 0 {
+        let date = found.date;
+        context.tell([
+            format!("la matrícula {practitioner} no tiene turno el {date}: cupo schedule show"),
+            format!("practitioner {practitioner} has no shift on {date}: cupo schedule show"),
+        ]);
+    }
+    Ok(Exit::Done)
+}
+
+async fn live(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Failure> {
+    let request = ListBookingsRequest {
+        parent: format!("facilities/{clues}"),
+        page_size: page.page_size,
+        page_token: page.page_token.clone(),
+        consistency: None,
+    };
+    let page = asked!(context, read, BookingServiceClient::list_bookings, request)?;
+    let rows: Vec<_> = page.commitments.iter().map(records::commitment).collect();
+    context.records(&records::COMMITMENT, &rows)?;
+    context.ends(rows.len(), page.next_page_token);
+    Ok(Exit::Done)
+}

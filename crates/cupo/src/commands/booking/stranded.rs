@@ -1,0 +1,116 @@
+//! `cupo booking stranded`: whose slots were closed, and where each could go instead.
+
+use crate::commands::place::take;
+use crate::commands::{Context, Failure};
+use client::records::schedules::{EXCHANGED, exchanged};
+use client::{ClientError, records};
+use ledger::model::Clues;
+use terminal::output::Row;
+use terminal::{Exit, Explain};
+use uuid::Uuid;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{
+    Consistency, GetStrandedBookingsRequest, GetStrandedBookingsResponse, GrantResponse,
+    TransferBookingRequest,
+};
+
+/// Lists the bookings of a facility whose slots were closed, each with the next best place.
+///
+/// # Errors
+/// Why there is no list.
+pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
+    let found = ask(context, &format!("facilities/{clues}")).await?;
+    let rows: Vec<_> = found.bookings.iter().map(records::stranded).collect();
+    context.records(&records::STRANDED, &rows)?;
+    context.ends(rows.len(), String::new());
+    if found.total as usize > rows.len() {
+        left(context, found.total);
+    }
+    Ok(Exit::Done)
+}
+
+/// Moves each to its next place at the same facility, each in a step of its own, as long as any can
+/// be. Another facility may be hours away: that takes the patient's word.
+///
+/// # Errors
+/// Nobody answers. What was moved until then is printed.
+pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> {
+    let mut rows = Vec::new();
+    let total = move_each(context, &format!("facilities/{clues}"), &mut rows).await;
+    context.records(&EXCHANGED, &rows)?;
+    let total = total?;
+    left(context, total);
+    if total > 0 {
+        context.tell([
+            "son apartados, o aquí no hay lugar: pregunta a cada persona, y usa booking transfer",
+            "they are holds, or have no place here: ask each patient, and use booking transfer",
+        ].map(String::from));
+    }
+    Ok(if total == 0 { Exit::Done } else { Exit::NoCapacity })
+}
+
+/// Gives how many stay where they are.
+async fn move_each(
+    context: &Context,
+    facility: &str,
+    rows: &mut Vec<Row<EXCHANGED>>,
+) -> Result<u32, ClientError> {
+    loop {
+        let (found, before) = (ask(context, facility).await?, rows.len());
+        for one in found.bookings {
+            let here = |name: &String| name.starts_with(&format!("{facility}/"));
+            let places: Vec<_> =
+                one.places.into_iter().map(|slot| slot.name).filter(here).collect();
+            if places.is_empty() {
+                continue;
+            }
+            let request = TransferBookingRequest {
+                name: one.booking.unwrap_or_default().name,
+                candidates: take::candidates(&places),
+                author: context.session.author(),
+                request_id: Uuid::now_v7().to_string(),
+                ..Default::default()
+            };
+            match asked!(context, ask, BookingServiceClient::transfer_booking, request) {
+                Ok(GrantResponse { grants, revision, .. }) => {
+                    for grant in grants {
+                        rows.push(exchanged(
+                            &context.commitment(&grant.name, Some(revision)).await?,
+                        ));
+                    }
+                }
+                // Somebody was quicker, or it is a hold, or it moved with another side.
+                Err(error) if matches!(error.explain().exit, Exit::NoCapacity | Exit::Conflict) => {
+                }
+                Err(error) => return Err(error),
+            }
+        }
+        if rows.len() == before {
+            return Ok(found.total);
+        }
+    }
+}
+
+fn left(context: &Context, total: u32) {
+    context.tell([
+        format!("citas que siguen sin lugar: {total}"),
+        format!("appointments that are still stranded: {total}"),
+    ]);
+}
+
+/// The next best places for an appointment, best first.
+///
+/// # Errors
+/// Why nobody says.
+pub(crate) async fn next(context: &Context, name: &str) -> Result<Vec<String>, ClientError> {
+    let found = ask(context, name).await?;
+    let places = found.bookings.into_iter().flat_map(|one| one.places);
+    Ok(places.map(|slot| slot.name).collect())
+}
+
+async fn ask(context: &Context, parent: &str) -> Result<GetStrandedBookingsResponse, ClientError> {
+    let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+    let request = GetStrandedBookingsRequest { parent: parent.to_owned(), consistency };
+    asked!(context, read, BookingServiceClient::get_stranded_bookings, request)
+}

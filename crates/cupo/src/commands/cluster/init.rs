@@ -1,0 +1,90 @@
+//! `cupo cluster init`: makes one cluster of the servers and puts the policy in force that comes
+//! with the program. Without one nobody's right to see anybody is judged, so there is no founding
+//! without it, and one that was cut short between the two goes on where it stopped.
+
+use super::upgrade;
+use crate::commands::{Context, Failure, PeopleError, policy};
+use crate::messages::Notice;
+use client::{Asked, ClientError, Purpose, call, records};
+use configuration::check_addresses;
+use terminal::{Exit, Explain, Explanation};
+use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
+use written::values::MemberValue;
+
+/// Founds the cluster and prints who belongs to it; without members named, all servers do.
+///
+/// # Errors
+/// Nobody says who answers for the policy, and nothing was founded; or why it was not founded, or
+/// not finished: then the same command goes on.
+pub async fn run(context: &Context, named: Vec<MemberValue>) -> Result<Exit, Failure> {
+    let session = &context.session;
+    // Of whoever signed in, the servers know who they are.
+    let is_operator =
+        session.author().map_or(session.is_signed_in(), |author| author.role() == Role::Operator);
+    if !is_operator {
+        return Err(PeopleError::NoOperator.into());
+    }
+    // Names are for the servers to resolve.
+    let known = |member: &MemberValue| Some((member.node, member.address.parse().ok()?));
+    check_addresses(&named.iter().filter_map(known).collect::<Vec<_>>(), 0)?;
+    let servers = context.session.ask_all(Asked::status).await;
+    let known = servers.iter().filter_map(|(_, answer)| answer.as_ref().ok());
+    let founded = known.map(|status| &status.members).find(|members| !members.is_empty());
+    let members = match founded.cloned() {
+        // It was cut short before there was a policy, and goes on there, whoever is down by now.
+        Some(members) if policy::in_force(context).await?.version == 0 => members,
+        // It is over: the servers say so, and refuse another.
+        Some(members) => found(context, members).await?,
+        None if named.is_empty() => found(context, all(servers)?).await?,
+        None => found(context, named.into_iter().map(member).collect()).await?,
+    };
+    // The policy is installed even if the raise fails: without one, no right is checked.
+    let raised = upgrade::ask(context, false).await;
+    let version = policy::begin(context).await?;
+    let rows: Vec<_> = members.iter().map(records::membership).collect();
+    context.records(&records::MEMBERSHIP, &rows)?;
+    Notice::Judged { version }.tell(context.language);
+    raised.map_or_else(|error| level_not_raised(context, error), |_| Ok(Exit::Done))
+}
+
+/// Reports that the new cluster is not at the newest feature level. A member that is down or runs
+/// an older program causes a warning, as during any upgrade; every other cause fails the command.
+fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, Failure> {
+    let Explanation { what, why, .. } = error.explain();
+    context.tell([
+        "aviso: el clúster se fundó, pero sigue en un nivel anterior, sin las funciones ni las \
+         protecciones más recientes; cuando respondan todos los nodos: cupo cluster upgrade"
+            .to_owned(),
+        "warning: the cluster is founded but still at an earlier feature level, without the newer \
+         features and protections; once every node responds, run: cupo cluster upgrade"
+            .to_owned(),
+    ]);
+    if error.reason() != Some(ErrorReason::UpgradeRefused) {
+        return Err(error.into());
+    }
+    let cause = |what: String, why: String| format!("{what} {why}").trim_end().to_owned();
+    context.tell([cause(what.es, why.es), cause(what.en, why.en)]);
+    Ok(Exit::Done)
+}
+
+fn member(MemberValue { node: id, address }: MemberValue) -> Member {
+    Member { id, address, voter: true }
+}
+
+async fn found(context: &Context, members: Vec<Member>) -> Result<Vec<Member>, ClientError> {
+    let request = InitializeRequest { members };
+    let found = call!(ClusterServiceClient::initialize, request);
+    Ok(context.session.ask_for(Purpose::Membership, found).await?.members)
+}
+
+/// What every server says of itself.
+type Servers = Vec<(String, Result<GetStatusResponse, ClientError>)>;
+
+/// All servers become members, so all of them must have answered.
+fn all(servers: Servers) -> Result<Vec<Member>, ClientError> {
+    let members = servers.into_iter().map(|(address, answer)| {
+        answer.map(|status| member(MemberValue { node: status.node_id, address }))
+    });
+    members.collect()
+}

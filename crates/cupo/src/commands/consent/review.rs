@@ -1,0 +1,102 @@
+//! `cupo consent show`, `countersign`, `dispute`, `disputes` and `close-dispute`.
+
+use super::withdrawn;
+use crate::commands::context::Page;
+use crate::commands::{Context, Failure};
+use clap::{Args, Subcommand};
+use client::records;
+use terminal::{Exit, say};
+use wire::v1::consent_service_client::ConsentServiceClient;
+use wire::v1::{
+    CloseConsentDisputeRequest, CountersignConsentRequest, DisputeConsentRequest,
+    GetConsentRequest, ListConsentDisputesRequest,
+};
+use written::values::choices;
+
+/// Commands that review a consent.
+#[derive(Debug, Subcommand)]
+pub enum Review {
+    #[command(about = say([
+        "Muestra un consentimiento y su evidencia",
+        "Show a consent and its evidence",
+    ]))]
+    Show(Numbered),
+    #[command(about = say([
+        "Refrenda un consentimiento que registró un colega",
+        "Countersign a consent that a colleague recorded",
+    ]))]
+    Countersign(Numbered),
+    #[command(about = say([
+        "Reporta que la persona no dio un consentimiento: lo retira y avisa a auditoría",
+        "Report that the person did not give a consent: withdraws it and alerts the auditors",
+    ]))]
+    Dispute {
+        /// The consent.
+        #[command(flatten)]
+        consent: Numbered,
+        #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
+            help = say([
+                "Qué pasa con las reservas que dependen de él [si falta: se pregunta]",
+                "What happens to bookings that need it [default: the person is asked]",
+            ]))]
+        bookings: Option<i32>,
+    },
+    #[command(about = say([
+        "Lista los consentimientos no reconocidos que esperan a auditoría",
+        "List the disputed consents that wait for an auditor",
+    ]))]
+    Disputes(Page),
+    #[command(about = say([
+        "Cierra el reporte de un consentimiento no reconocido",
+        "Close the dispute of a consent",
+    ]))]
+    CloseDispute(Numbered),
+}
+
+/// A consent's number.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct Numbered {
+    #[arg(value_name = "CONSENT",
+        help = say(["Número del consentimiento", "The consent's number"]))]
+    id: u64,
+}
+
+/// Runs one of these commands.
+pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Failure> {
+    let ((author, request_id), policy_version) = (context.said(), None);
+    match *review {
+        Review::Show(Numbered { id }) => {
+            let request = GetConsentRequest { id };
+            let response = asked!(context, read, ConsentServiceClient::get_consent, request)?;
+            let consent = response.consent.unwrap_or_default();
+            context.thing(&records::CONSENT, &records::consent(&consent))?;
+            Ok(Exit::Done)
+        }
+        Review::Countersign(Numbered { id }) => {
+            let request = CountersignConsentRequest { id, policy_version, author, request_id };
+            let done = asked!(context, ask, ConsentServiceClient::countersign_consent, request)?;
+            context.numbered(id, done.revision)
+        }
+        Review::Dispute { consent: Numbered { id }, bookings } => {
+            let bookings = bookings.unwrap_or_default();
+            let request =
+                DisputeConsentRequest { id, bookings, policy_version, author, request_id };
+            let done = asked!(context, ask, ConsentServiceClient::dispute_consent, request)?;
+            withdrawn(context, &done)
+        }
+        Review::Disputes(ref page) => {
+            let (page_size, page_token) = (page.page_size, page.page_token.clone());
+            let request = ListConsentDisputesRequest { page_size, page_token, author };
+            let page = asked!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
+            let rows: Vec<_> = page.consents.iter().map(records::consent_dispute).collect();
+            context.records(&records::CONSENT_DISPUTE, &rows)?;
+            context.ends(rows.len(), page.next_page_token);
+            Ok(Exit::Done)
+        }
+        Review::CloseDispute(Numbered { id }) => {
+            let request = CloseConsentDisputeRequest { id, policy_version, author, request_id };
+            let done = asked!(context, ask, ConsentServiceClient::close_consent_dispute, request)?;
+            context.numbered(id, done.revision)
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! What every command takes, and what it is given.
+
+use super::Failure;
+use crate::contexts::{Contexts, Kept};
+use crate::messages::Notice;
+use clap::{ArgAction, Args};
+use client::limits::PAGE_SIZE_MAX;
+use client::{Session, records};
+use ledger::model::Clues;
+use std::io;
+use std::io::{BufWriter, Stdout};
+use std::path::PathBuf;
+use std::time::Duration;
+use terminal::language::{Language, Texts};
+use terminal::output::{Cell, Format, Printer, Row, Rows, Sheet, width};
+use terminal::{Exit, language, say, sheet};
+use uuid::Uuid;
+use wire::v1::Author;
+use written::values::{self, choices};
+
+/// What every command takes.
+#[derive(Clone, Debug, Args)]
+pub struct Common {
+    #[arg(short, long, global = true, value_enum, default_value_t, hide_default_value = true,
+        help = say(["Formato de los datos", "Format of the data"]), hide_possible_values = true,
+        value_name = "table|json|ndjson|csv")]
+    pub output: Format,
+    #[arg(long, global = true, value_parser = ["es", "en"], hide_possible_values = true,
+        value_name = "es|en",
+        help = say(["Idioma: es o en", "Language: es or en"]))]
+    pub lang: Option<String>,
+    #[arg(long, global = true, value_parser = values::duration, default_value = "10s",
+        hide_default_value = true, value_name = "10s",
+        help = say([
+            "Tiempo máximo de cada solicitud: 500ms, 10s, 2m",
+            "Time limit of a request: 500ms, 10s, 2m",
+        ]))]
+    pub timeout: Duration,
+    #[arg(long, global = true, value_parser = values::request_id, value_name = "UUID",
+        help = say([
+            "Identificador (UUIDv7): si se repite, la solicitud se hace una sola vez",
+            "The request's id (UUIDv7): repeated under the same id, it is carried out once",
+        ]))]
+    pub request_id: Option<Uuid>,
+    #[arg(long, global = true, env = "CUPO_CONTEXT", hide_env = true, value_name = "NAME",
+        help = say([
+            "Contexto cuyas opciones valen si no se dan aquí [si falta: el actual]",
+            "The context whose options apply if not given here [default: the current one]",
+        ]))]
+    pub context: Option<String>,
+    #[arg(long, global = true, env = "CUPO_CLUSTER", hide_env = true,
+        value_name = "HOST:PORT,…|FILE",
+        help = say([
+            "Servidores, separados por comas, o un cluster.toml",
+            "Servers, separated by commas, or a cluster.toml",
+        ]))]
+    pub cluster: Option<String>,
+    #[arg(long, global = true, env = "CUPO_AUTHORITY", hide_env = true, value_name = "FILE",
+        help = say([
+            "Conexión cifrada (TLS): archivo de la autoridad que certifica a los servidores",
+            "Encrypted connection (TLS): the file of the authority that certifies the servers",
+        ]))]
+    pub authority: Option<PathBuf>,
+    #[arg(long, global = true, env = "CUPO_CERTIFICATE", hide_env = true, value_name = "FILE",
+        help = say([
+            "Certificado que prueba quién lo pide; su llave, al lado, termina en .key",
+            "Certificate that proves who asks; its key, beside it, ends in .key",
+        ]))]
+    pub certificate: Option<PathBuf>,
+    #[arg(long, global = true, env = "CUPO_AUTHOR", hide_env = true, value_parser = values::author,
+        value_name = "ROLE:N",
+        help = say([
+            "Quién lo pide, como desk:17 u operator:1",
+            "Who asks, like desk:17 or operator:1",
+        ]))]
+    pub author: Option<Author>,
+    #[arg(long, global = true, env = "CUPO_INSTITUTION", hide_env = true, value_name = "IMS",
+        value_parser = choices::institution,
+        help = say([
+            "Institución para la que se consultan los datos de una persona",
+            "The institution for which a person's data are looked up",
+        ]))]
+    pub on_behalf_of: Option<String>,
+    #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
+        value_parser = values::clues,
+        help = say([
+            "Establecimiento donde trabaja quien lo pide; la persona lo ve en su bitácora",
+            "The facility where whoever asks works; the person sees it in their record",
+        ]))]
+    pub at_facility: Option<Clues>,
+    #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
+        value_parser = values::person,
+        help = say([
+            "Persona en cuyo nombre se pide: quien llama, está presente o es representada",
+            "The person in whose name it is asked: who calls, is present or is represented",
+        ]))]
+    pub for_person: Option<Uuid>,
+    #[arg(short, long, global = true, action = ArgAction::Help,
+        help = say([
+            "Muestra esta ayuda",
+            "Show this help",
+        ]))]
+    pub help: Option<bool>,
+}
+
+impl Common {
+    /// Keeps in a context what stands for it there.
+    pub fn keep(&self, kept: &mut Kept) {
+        let author = self.author.as_ref().map(wire::convert::request::author_text);
+        // The context is used from other directories too.
+        let there = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
+        let cluster = self.cluster.as_ref().map(|named| match named.ends_with(".toml") {
+            true => there(&named.into()).display().to_string(),
+            false => named.clone(),
+        });
+        for (given, kept) in
+            [(&self.authority, &mut kept.authority), (&self.certificate, &mut kept.certificate)]
+        {
+            if let Some(file) = given {
+                *kept = Some(there(file));
+            }
+        }
+        for (given, kept) in [
+            (cluster, &mut kept.cluster),
+            (author, &mut kept.author),
+            (self.at_facility.map(|clues| clues.to_string()), &mut kept.facility),
+            (self.on_behalf_of.clone(), &mut kept.on_behalf_of),
+        ] {
+            if given.is_some() {
+                *kept = given;
+            }
+        }
+    }
+}
+
+/// One page of a list.
+#[derive(Clone, Debug, Args)]
+pub struct Page {
+    #[arg(long, default_value_t = 100, hide_default_value = true, value_name = "N",
+        value_parser = clap::value_parser!(i32).range(1..=i64::from(PAGE_SIZE_MAX)),
+        help = say(["Cuántos por página", "How many on a page"]))]
+    pub page_size: i32,
+    #[arg(long, default_value = "", hide_default_value = true, value_name = "TOKEN",
+        help = say(["La página siguiente", "The next page"]))]
+    pub page_token: String,
+}
+
+sheet! {
+    /// What was made or changed, by its number.
+    NUMBERED numbered(id: u64, revision: u64) {
+        "id" "número" | "number" => Cell::Number(id);
+        "revision" "revisión" | "revision" => Cell::Number(revision);
+    }
+}
+
+sheet! {
+    /// What was changed, by its name.
+    CHANGED changed(name: &str, revision: u64) {
+        "name" "nombre" | "name" => Cell::text(name);
+        "revision" "revisión" | "revision" => Cell::Number(revision);
+    }
+}
+
+/// What every command is given.
+#[derive(Debug)]
+pub struct Context {
+    /// The cluster to ask.
+    pub session: Session,
+    /// The form of the data.
+    pub format: Format,
+    /// The language of what is said.
+    pub language: Language,
+}
+
+impl Context {
+    /// A context as the command line asks for.
+    ///
+    /// # Errors
+    /// The servers are not named well, or there is no such context.
+    pub fn new(common: &Common) -> Result<Self, Failure> {
+        let named = common.context.as_deref();
+        let kept = Contexts::read()?.chosen(named)?.renewed(named, records::now().seconds());
+        let known = kept.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
+        let cluster = common.cluster.as_deref().unwrap_or(known);
+        let request = common.request_id.unwrap_or_else(Uuid::now_v7);
+        let author = common.author.map_or_else(|| kept.author(), |said| Ok(Some(said)))?;
+        let facility = common.at_facility.map_or_else(|| kept.facility(), |said| Ok(Some(said)))?;
+        let institution = match &common.on_behalf_of {
+            Some(said) => said.clone(),
+            None => kept.on_behalf_of()?.unwrap_or_default(),
+        };
+        let own = common.certificate.as_deref().or(kept.certificate.as_deref());
+        let own = own.map(|file| (file, file.with_extension("key")));
+        let own = own.as_ref().map(|(file, key)| (*file, key.as_path()));
+        let authority = common.authority.as_deref().or(kept.authority.as_deref());
+        let mut session = Session::new(cluster, common.timeout, request, author, institution)?
+            .secured(cluster, authority, own)?
+            .saying("x-cupo-facility", facility.map(|clues| clues.to_string()))
+            .saying("x-cupo-person", common.for_person.map(|person| person.to_string()));
+        // Another cluster could use the token at its own; and a certificate says who asks.
+        let is_for_this = common.certificate.is_none() && client::are_among(cluster, known);
+        if let Some(token) = kept.token.filter(|_| is_for_this) {
+            session = session.signed_in(token.reveal())?;
+        }
+        Ok(Self { session, format: common.output, language: language::spoken() })
+    }
+
+    /// Who asks, and under which identity: what every change says.
+    #[must_use]
+    pub fn said(&self) -> (Option<Author>, String) {
+        (self.session.author(), self.session.request_id().to_string())
+    }
+
+    /// A printer to stdout.
+    #[must_use]
+    pub fn printer(&self) -> Printer<BufWriter<Stdout>> {
+        Printer::new(BufWriter::new(io::stdout()), self.format, self.language).within(width())
+    }
+
+    /// Prints a table.
+    ///
+    /// # Errors
+    /// stdout's.
+    pub fn records<T>(&self, sheet: &Sheet<T>, rows: &[Row<T>]) -> Result<(), Failure> {
+        Ok(self.printer().records(sheet, rows)?)
+    }
+
+    /// Prints a table, whichever it is.
+    ///
+    /// # Errors
+    /// stdout's.
+    pub fn rows(&self, rows: &Rows) -> Result<(), Failure> {
+        Ok(self.printer().rows(rows)?)
+    }
+
+    /// Prints one thing.
+    ///
+    /// # Errors
+    /// stdout's.
+    pub fn thing<T>(&self, sheet: &Sheet<T>, row: &Row<T>) -> Result<(), Failure> {
+        Ok(self.printer().thing(sheet, row)?)
+    }
+
+    /// Prints the number of what was made or changed, and at which revision.
+    ///
+    /// # Errors
+    /// stdout's.
+    pub fn numbered(&self, id: u64, revision: u64) -> Result<Exit, Failure> {
+        self.thing(&NUMBERED, &numbered(id, revision))?;
+        Ok(Exit::Done)
+    }
+
+    /// Tells people something, given in Spanish and in English, beside the data.
+    pub fn tell(&self, [es, en]: [String; 2]) {
+        terminal::tell(&Texts { es, en }.into_language(self.language));
+    }
+
+    /// Says whether there is more than was shown, or nothing at all.
+    pub fn ends(&self, shown: usize, token: String) {
+        if !token.is_empty() {
+            Notice::More { token }.tell(self.language);
+        } else if shown == 0 {
+            Notice::NothingFound.tell(self.language);
+        }
+    }
+
+    /// Prints what was changed, and at which revision.
+    ///
+    /// # Errors
+    /// stdout's.
+    pub fn changed(&self, name: &str, revision: u64) -> Result<Exit, Failure> {
+        self.thing(&CHANGED, &changed(name, revision))?;
+        Ok(Exit::Done)
+    }
+}

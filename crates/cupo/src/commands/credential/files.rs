@@ -1,0 +1,370 @@
+//! `cupo credential key`, `sign`, `verify`, `picture` and `list`: what is made of files.
+
+use crate::commands::options::named::{Named, reference};
+use crate::commands::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::{Help, Notice};
+use bytes::Bytes;
+use calendar::LocalDate;
+use clap::{Args, Subcommand};
+use identity::limits::{
+    CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
+};
+use identity::{
+    Credential, Day, Fresh, Issuer, Midnight, Picture, PictureError, Presented, PublishedKey,
+    PublishedKeys, PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish,
+    Verified, Verifier,
+};
+use ledger::model::PersonId;
+use std::io::Write;
+use std::num::NonZeroU128;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use terminal::output::Cell;
+use terminal::{Exit, say, sheet};
+use uuid::Uuid;
+use wire::v1::people_service_client::PeopleServiceClient;
+use wire::v1::{GetPersonRequest, ListVoidCredentialsRequest, VoidCredential};
+use written::values;
+
+/// A credential to verify.
+#[derive(Clone, Debug, Args)]
+pub struct CredentialVerify {
+    #[arg(value_name = "FILE|-", help = say(Help::CredentialText))]
+    pub text: PathBuf,
+    #[arg(long, value_name = "FILE",
+        help = say([
+            "Archivo de las llaves públicas",
+            "The file of the public keys",
+        ]))]
+    pub keys: PathBuf,
+    #[arg(long, value_name = "FILE",
+        help = say([
+            "Lista firmada de credenciales anuladas",
+            "The signed list of revoked credentials",
+        ]))]
+    pub list: Option<PathBuf>,
+    #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+        help = say([
+            "Día en que se muestra [si falta: hoy]",
+            "The day it is shown [default: today]",
+        ]))]
+    pub on: Option<LocalDate>,
+}
+
+/// A credential to sign.
+#[derive(Clone, Debug, Args)]
+pub struct CredentialSign {
+    #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+    pub key: PathBuf,
+    #[arg(value_name = "JSON",
+        help = say([
+            "Salida de `credential issue -o json`; - para stdin",
+            "The output of `credential issue -o json`; - for stdin",
+        ]), group = "named")]
+    pub issued: Option<PathBuf>,
+    /// Whose, to be asked of the cluster.
+    #[command(flatten)]
+    pub named: Named,
+    #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+        help = say([
+            "Primer día de validez [si falta: hoy]",
+            "The first day it is valid [default: today]",
+        ]))]
+    pub from: Option<LocalDate>,
+    #[arg(long, help = say([
+        "Para verificadores ajenos a cupo: vence cuando su último día termina en todo México",
+        "For verifiers other than cupo: it expires when its last day is over in all of Mexico",
+    ]))]
+    pub for_others: bool,
+}
+
+/// A credential to draw.
+#[derive(Clone, Debug, Args)]
+pub struct CredentialPicture {
+    #[arg(value_name = "FILE|-", help = say(Help::CredentialText))]
+    pub text: PathBuf,
+    /// Where the pictures go.
+    #[command(flatten)]
+    pub to: CredentialPictures,
+}
+
+/// Signing keys.
+#[derive(Clone, Debug, Subcommand)]
+pub enum CredentialKey {
+    #[command(about = say(["Crea una llave secreta", "Make a secret key"]))]
+    New {
+        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        to: PathBuf,
+    },
+    #[command(about = say([
+        "Agrega esta llave a la lista de llaves públicas",
+        "Add this key to the list of public keys",
+    ]))]
+    Publish {
+        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        key: PathBuf,
+        #[arg(long, value_name = "FILE",
+            help = say([
+                "Lista anterior de llaves públicas, que se conservan",
+                "The previous list of public keys, which are kept",
+            ]))]
+        with: Option<PathBuf>,
+        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+            help = say([
+                "Primer día en que firma [si falta: hoy]",
+                "The first day it signs [default: today]",
+            ]))]
+        from: Option<LocalDate>,
+        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+            help = say(["Último día en que firma", "The last day it signs"]))]
+        until: LocalDate,
+        #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
+            help = say([
+                "Hasta qué día es válido lo que firmó",
+                "Until which day its signatures are valid",
+            ]))]
+        honoured_until: LocalDate,
+    },
+}
+
+/// In which forms a credential is drawn: at least one.
+#[derive(Clone, Debug, Args)]
+#[group(id = "pictures", required = true, multiple = true)]
+pub struct CredentialPictures {
+    #[arg(long, value_name = "FILE", help = say(["La tarjeta, en SVG", "The card, as SVG"]))]
+    pub svg: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", help = say(["El código QR, en PNG", "The QR code, as PNG"]))]
+    pub png: Option<PathBuf>,
+    #[arg(long, value_name = "FILE",
+        help = say([
+            "La tarjeta en una hoja, en PDF",
+            "The card on a sheet, as PDF",
+        ]))]
+    pub pdf: Option<PathBuf>,
+}
+
+/// Bytes of what an issue said as JSON.
+const ISSUED_BYTES_MAX: usize = 16 << 10;
+
+/// Pixels a side of a QR code's module: sharp on a screen, and printed at 300 dots an inch.
+const MODULE_PIXELS: u32 = 8;
+
+sheet! {
+    /// A list of void credentials that was signed.
+    SIGNED_LIST signed_list(credentials: usize, bytes: usize) {
+        "credentials" "credenciales" | "credentials" => Cell::Whole(credentials as u64);
+        "bytes" "bytes" | "bytes" => Cell::Whole(bytes as u64);
+    }
+}
+
+sheet! {
+    /// A credential that is good.
+    HOLDS holds(held: &Verified) {
+        let Credential { person, generation, issued, expires } = held.credential;
+        "number" "persona" | "person" => Cell::Text(Uuid::from_u128(person.0.get()).to_string());
+        "generation" "credencial" | "credential" => Cell::Number(generation.into());
+        "issued_date" "desde" | "from" => Cell::Text(issued.to_string());
+        "expires_date" "último día" | "last day" => Cell::Text(expires.to_string());
+        "key" "llave" | "key" => Cell::Text(held.key.to_string());
+        "list_age_seconds" "edad de la lista" | "age of the list" => match held.revocations {
+            RevocationsKnown::Nothing => Cell::Nothing,
+            RevocationsKnown::List { age_seconds, .. } => Cell::Age { seconds: age_seconds },
+        };
+    }
+}
+
+/// Makes a signing key, or publishes its public half.
+pub(crate) fn key(about: &CredentialKey) -> Result<Exit, Failure> {
+    match about {
+        CredentialKey::New { to } => {
+            let issuer = Issuer::generate(&fresh::<KEY_BYTES>()?);
+            files::write_secret(to, issuer.to_text().as_bytes())?;
+            writeln!(std::io::stdout(), "{}", issuer.key_id())?;
+        }
+        CredentialKey::Publish { key, with, from, until, honoured_until } => {
+            let issuer = issuer(key)?;
+            let mut keys: Vec<PublishedKey> = match with {
+                Some(file) => published(file)?.iter().cloned().collect(),
+                None => Vec::new(),
+            };
+            let wrong = |error: PublishedKeysError| files::wrong(key, error.texts());
+            let (from, until, honoured) =
+                (day_or_today(*from)?, day(*until)?, day(*honoured_until)?);
+            keys.push(PublishedKey::of(&issuer, from, until, honoured).map_err(wrong)?);
+            let keys = PublishedKeys::new(keys).map_err(wrong)?;
+            std::io::stdout().write_all(keys.to_text().as_bytes())?;
+        }
+    }
+    Ok(Exit::Done)
+}
+
+/// Signs what was issued, by what issuing said or as the register has it.
+pub(crate) async fn sign(context: &Context, wanted: &CredentialSign) -> Result<Exit, Failure> {
+    let issuer = issuer(&wanted.key)?;
+    let (number, generation, until) = match &wanted.issued {
+        Some(file) => issued(file)?,
+        None => {
+            let person = Some(reference(&wanted.named)?);
+            let session = &context.session;
+            let (author, institution_code) = (session.author(), session.institution());
+            let request = GetPersonRequest { person, institution_code, author };
+            let answer = asked!(context, read, PeopleServiceClient::get_person, request)?;
+            let person = answer.person.unwrap_or_default();
+            let held = person.credential.ok_or(PeopleError::NoCredential)?;
+            (person.number, held.generation, held.until_date)
+        }
+    };
+    let expires = Day::parse(&until).and_then(|until| until.0.checked_sub(1)).map(Day);
+    let credential = Credential {
+        person: person(&number).ok_or(PeopleError::NoCredential)?,
+        generation: u16::try_from(generation).map_err(|_| PeopleError::NoCredential)?,
+        issued: day_or_today(wanted.from)?,
+        expires: expires.ok_or(PeopleError::NoCredential)?,
+    };
+    let ends = if wanted.for_others { Midnight::Mexico } else { Midnight::Utc };
+    let signed = issuer.issue_until(credential, ends);
+    let signed = signed.map_err(|error| PeopleError::impossible(error.texts()))?;
+    writeln!(std::io::stdout(), "{}", signed.to_text())?;
+    Ok(Exit::Done)
+}
+
+/// The number, generation and end that `issue -o json` said.
+fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
+    let text = files::text(file, ISSUED_BYTES_MAX)?;
+    let parsed = || {
+        let said: serde_json::Value = serde_json::from_str(&text).ok()?;
+        let number = Uuid::parse_str(said["number"].as_str()?).ok()?;
+        let generation = u32::try_from(said["generation"].as_u64()?).ok()?;
+        let number = Bytes::copy_from_slice(number.as_bytes());
+        Some((number, generation, said["until_date"].as_str()?.to_owned()))
+    };
+    let problem = [
+        "da la salida de `cupo credential issue -o json`",
+        "give what `cupo credential issue -o json` said",
+    ];
+    parsed().ok_or_else(|| files::wrong(file, problem.map(String::from)))
+}
+
+/// Verifies a credential with files alone.
+pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit, Failure> {
+    let mut verifier = Verifier::new(published(&shown.keys)?);
+    if let Some(file) = &shown.list {
+        let bytes = files::bytes(file, REVOCATION_LIST_BYTES_MAX)?;
+        verifier.take_list(&bytes).map_err(|error| files::wrong(file, error.texts()))?;
+    }
+    let at_seconds = client::records::now().seconds();
+    let presented = Presented { day: day_or_today(shown.on)?, at_seconds };
+    let held = verifier.verify(&signed(&shown.text)?, presented);
+    let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts().into() })?;
+    context.thing(&HOLDS, &holds(&held))?;
+    match held.revocations {
+        RevocationsKnown::Nothing => Notice::NoRevocations.tell(context.language),
+        RevocationsKnown::List { overdue: false, .. } => {}
+        RevocationsKnown::List { overdue: true, .. } => {
+            Notice::RevocationsOverdue.tell(context.language);
+            return Ok(Exit::Other);
+        }
+    }
+    Ok(Exit::Done)
+}
+
+/// Draws a credential.
+pub(crate) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
+    let signed = signed(&wanted.text)?;
+    let wrong = |error: PictureError| files::wrong(&wanted.text, error.texts());
+    if let Some(file) = &wanted.to.svg {
+        files::write(file, identity::card(&signed).map_err(wrong)?.svg().as_bytes())?;
+    }
+    if let Some(file) = &wanted.to.png {
+        let picture = Picture::of(&signed).map_err(wrong)?;
+        files::write(file, &picture.png(MODULE_PIXELS).map_err(wrong)?)?;
+    }
+    if let Some(file) = &wanted.to.pdf {
+        let sheet = identity::sheet(std::slice::from_ref(&signed)).map_err(wrong)?;
+        files::write(file, &identity::pdf(&[sheet]))?;
+    }
+    Ok(Exit::Done)
+}
+
+/// Signs the list of what the register says is void.
+pub(crate) async fn list(
+    context: &Context,
+    key: &Path,
+    to: &Path,
+    next: Duration,
+) -> Result<Exit, Failure> {
+    let issuer = issuer(key)?;
+    let mut void: Vec<(PersonId, u16)> = Vec::new();
+    let page_size = client::limits::PAGE_SIZE_MAX;
+    let mut request = ListVoidCredentialsRequest { page_size, page_token: String::new() };
+    loop {
+        let page = asked!(context, read, PeopleServiceClient::list_void_credentials, request)?;
+        void.extend(page.credentials.iter().filter_map(entry));
+        if page.next_page_token.is_empty() {
+            break;
+        }
+        request.page_token = page.next_page_token;
+    }
+    let now = client::records::now().seconds();
+    let count = void.len();
+    let list = RevocationList::new(now, now + next.as_secs().max(1), void);
+    let list = list.map_err(|error| PeopleError::impossible(error.texts()))?;
+    let signed = list.sign(&issuer);
+    files::write(to, &signed)?;
+    context.thing(&SIGNED_LIST, &signed_list(count, signed.len()))?;
+    Ok(Exit::Done)
+}
+
+fn entry(void: &VoidCredential) -> Option<(PersonId, u16)> {
+    Some((person(&void.number)?, u16::try_from(void.generation).ok()?))
+}
+
+fn person(number: &[u8]) -> Option<PersonId> {
+    let number = u128::from_be_bytes(number.try_into().ok()?);
+    NonZeroU128::new(number).map(PersonId)
+}
+
+fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
+    let text = zeroize::Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
+    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+}
+
+fn published(file: &Path) -> Result<PublishedKeys, PeopleError> {
+    let text = files::text(file, KEY_FILE_BYTES_MAX)?;
+    PublishedKeys::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+}
+
+fn signed(file: &Path) -> Result<SignedCredential, PeopleError> {
+    let text = files::text(file, CREDENTIAL_TEXT_CHARACTERS_MAX + 2)?;
+    SignedCredential::from_text(text.trim()).map_err(|error| files::wrong(file, error.texts()))
+}
+
+/// The day of central Mexico, by this machine's clock.
+fn today() -> Day {
+    ledger::model::Day::of(client::records::now()).into()
+}
+
+fn day(date: LocalDate) -> Result<Day, PeopleError> {
+    let beyond = || {
+        PeopleError::impossible([
+            format!("{date} está fuera de los años 0-9999"),
+            format!("{date} is beyond the years 0-9999"),
+        ])
+    };
+    Day::parse(&date.to_string()).ok_or_else(beyond)
+}
+
+/// A day that was said, or today.
+fn day_or_today(said: Option<LocalDate>) -> Result<Day, PeopleError> {
+    said.map_or_else(|| Ok(today()), day)
+}
+
+/// Random bytes of the system's own generator.
+pub(crate) fn fresh<const BYTES: usize>() -> Result<Fresh<BYTES>, PeopleError> {
+    use rand::TryRngCore;
+    let mut bytes = [0; BYTES];
+    let drawn = rand::rngs::OsRng.try_fill_bytes(&mut bytes);
+    drawn.map_err(|error| PeopleError::NoRandomness(error.to_string()))?;
+    Ok(Fresh::new(bytes))
+}

@@ -1,0 +1,136 @@
+//! `cupo credential`.
+
+pub(crate) mod files;
+
+use super::credential::files::{
+    CredentialKey, CredentialPicture, CredentialSign, CredentialVerify,
+};
+use super::options::named::{Named, reference};
+use super::{Context, Failure};
+use crate::messages::Help;
+use clap::Subcommand;
+use client::records;
+use std::path::PathBuf;
+use std::time::Duration;
+use terminal::{Exit, say};
+use wire::v1::ChangeCredentialRequest;
+use wire::v1::change_credential_request::Change;
+use wire::v1::people_service_client::PeopleServiceClient;
+use written::values;
+
+/// Credentials.
+#[derive(Debug, Subcommand)]
+pub enum Credential {
+    /// Change one.
+    #[command(flatten)]
+    Change(CredentialChange),
+    #[command(subcommand,
+        about = say([
+            "Las llaves con que se firman",
+            "The keys they are signed with",
+        ]))]
+    Key(CredentialKey),
+    #[command(about = say([
+        "Firma una credencial y escribe su texto (CUPO1)",
+        "Sign a credential and write its text (CUPO1)",
+    ]))]
+    Sign(CredentialSign),
+    #[command(about = say([
+        "Verifica una credencial, sin servidor",
+        "Verify a credential, without a server",
+    ]))]
+    Verify(CredentialVerify),
+    #[command(about = say(["Dibuja una credencial", "Draw a credential"]))]
+    Picture(CredentialPicture),
+    #[command(about = say([
+        "Firma la lista de credenciales anuladas",
+        "Sign the list of revoked credentials",
+    ]))]
+    List {
+        #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+        key: PathBuf,
+        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        to: PathBuf,
+        #[arg(long, value_parser = values::duration, default_value = "24h", value_name = "24h",
+            help = say(["Cuándo saldrá la siguiente lista", "When the next list is due"]))]
+        next: Duration,
+    },
+}
+
+/// What becomes of somebody's credential.
+#[derive(Clone, Debug, Subcommand)]
+pub enum CredentialChange {
+    #[command(about = say([
+        "Expide la primera credencial, según el calendario",
+        "Issue the first credential, according to the calendar",
+    ]))]
+    Issue {
+        /// Whose.
+        #[command(flatten)]
+        named: Named,
+        #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "YYYY",
+            value_parser = clap::value_parser!(u32).range(0..=9_999),
+            help = say([
+                "Año de nacimiento, si se identifica por número; no se guarda",
+                "Year of birth, if the person is given by number; it is not stored",
+            ]))]
+        birth_year: u32,
+    },
+    #[command(about = say([
+        "Expide una nueva porque la última vence",
+        "Issue a new one because the last one expires",
+    ]))]
+    Renew(Named),
+    #[command(about = say([
+        "Expide una nueva porque la última se perdió",
+        "Issue a new one because the last one was lost",
+    ]))]
+    Replace(Named),
+    #[command(about = say(["Suspende una credencial", "Suspend a credential"]))]
+    Suspend(Named),
+    #[command(about = say([
+        "Reactiva una credencial suspendida",
+        "Reactivate a suspended credential",
+    ]))]
+    Reinstate(Named),
+    #[command(about = say(["Anula una credencial", "Revoke a credential"]))]
+    Revoke(Named),
+}
+
+/// Answers a question about credentials.
+///
+/// # Errors
+/// Why it was not done.
+pub(super) async fn run(context: &Context, about: &Credential) -> Result<Exit, Failure> {
+    match about {
+        Credential::Change(change) => alter(context, change).await,
+        Credential::Key(key) => files::key(key),
+        Credential::Sign(wanted) => files::sign(context, wanted).await,
+        Credential::Verify(shown) => files::verify(context, shown),
+        Credential::Picture(wanted) => files::picture(wanted),
+        Credential::List { key, to, next } => files::list(context, key, to, *next).await,
+    }
+}
+
+async fn alter(context: &Context, change: &CredentialChange) -> Result<Exit, Failure> {
+    let (named, change, birth_year) = match change {
+        CredentialChange::Issue { named, birth_year } => (named, Change::Issue, *birth_year),
+        CredentialChange::Renew(named) => (named, Change::Renew, 0),
+        CredentialChange::Replace(named) => (named, Change::Replace, 0),
+        CredentialChange::Suspend(named) => (named, Change::Suspend, 0),
+        CredentialChange::Reinstate(named) => (named, Change::Reinstate, 0),
+        CredentialChange::Revoke(named) => (named, Change::Revoke, 0),
+    };
+    let (author, request_id) = context.said();
+    let request = ChangeCredentialRequest {
+        person: Some(reference(named)?),
+        change: change.into(),
+        birth_year,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let answer = asked!(context, ask, PeopleServiceClient::change_credential, request)?;
+    context.thing(&records::CREDENTIAL, &records::credential(&answer))?;
+    Ok(Exit::Done)
+}

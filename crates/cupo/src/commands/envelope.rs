@@ -1,0 +1,317 @@
+//! `cupo envelope`.
+
+use super::credential::files::fresh;
+use super::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::Help;
+use crate::paper::note;
+use crate::paper::note::Note;
+use clap::{Args, Subcommand};
+use client::ClientError;
+use identity::limits::{
+    ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
+};
+use identity::{Destination, FacilityKey, FacilityPublicKey, OpenError, Spanish};
+use ledger::model::{Clues, CommitmentId, PersonId};
+use std::io::Write;
+use std::num::NonZeroU128;
+use std::path::{Path, PathBuf};
+use terminal::output::Cell;
+use terminal::{Exit, say, sheet};
+use uuid::Uuid;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{
+    AttachEnvelopeRequest, Consistency, GetFacilityRequest, PublishEnvelopeKeyRequest,
+    ReleaseEnvelopeRequest, ShredEnvelopeRequest,
+};
+use written::values;
+use zeroize::Zeroizing;
+
+/// What identifies a patient, sealed to one facility.
+#[derive(Debug, Subcommand)]
+pub enum Envelope {
+    #[command(subcommand, about = say(["Las llaves de un establecimiento", "A facility's keys"]))]
+    Key(EnvelopeKey),
+    #[command(about = say([
+        "Escribe una nota de traslado de ejemplo",
+        "Print a sample transfer note",
+    ]))]
+    NoteSample,
+    #[command(about = say([
+        "Cifra un archivo para el establecimiento de una reserva",
+        "Encrypt a file for a booking's facility",
+    ]))]
+    Seal {
+        #[arg(value_name = "FILE|-",
+            help = say([
+                "Archivo que se cifra, hasta 16 KiB; - para stdin",
+                "The file to encrypt, up to 16 KiB; - for stdin",
+            ]))]
+        file: PathBuf,
+        #[arg(long, value_name = "FILE",
+            help = say([
+                "Llave pública del establecimiento [si falta: la del catálogo]",
+                "The facility's public key [default: the one in the catalogue]",
+            ]))]
+        key: Option<PathBuf>,
+        /// For what.
+        #[command(flatten)]
+        of: EnvelopeOf,
+        #[arg(long,
+            help = say([
+                "Exige que sea una nota de traslado completa",
+                "Require a complete transfer note",
+            ]))]
+        note: bool,
+        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        to: PathBuf,
+    },
+    #[command(about = say([
+        "Adjunta un sobre cifrado a una reserva",
+        "Attach an encrypted envelope to a booking",
+    ]))]
+    Attach {
+        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+            help = say(Help::BookingId))]
+        booking: u64,
+        #[arg(value_name = "FILE|-", help = say(Help::SealedFile))]
+        file: PathBuf,
+    },
+    #[command(about = say([
+        "Entrega el sobre de una reserva; la entrega queda en la bitácora",
+        "Get the envelope of a booking; the release is recorded",
+    ]))]
+    Release {
+        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+            help = say(Help::BookingId))]
+        booking: u64,
+        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        to: PathBuf,
+    },
+    #[command(about = say([
+        "Descifra un sobre con la llave del establecimiento",
+        "Decrypt an envelope with the facility's key",
+    ]))]
+    Open {
+        #[arg(value_name = "FILE|-", help = say(Help::SealedFile))]
+        file: PathBuf,
+        #[arg(long, value_name = "FILE", help = say(Help::FacilityKey))]
+        key: PathBuf,
+        /// For what it was sealed.
+        #[command(flatten)]
+        of: EnvelopeOf,
+    },
+    #[command(about = say([
+        "Destruye el sobre de una reserva",
+        "Destroy the envelope of a booking",
+    ]))]
+    Shred {
+        #[arg(value_parser = values::commitment, value_name = "BOOKING",
+            help = say(Help::BookingId))]
+        booking: u64,
+    },
+}
+
+/// What an envelope is bound to, beside its facility.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct EnvelopeOf {
+    #[arg(long, value_parser = values::commitment, value_name = "BOOKING",
+        help = say(Help::BookingId))]
+    pub booking: u64,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::OfPerson))]
+    pub person: Uuid,
+}
+
+/// A facility's keys.
+#[derive(Clone, Debug, Subcommand)]
+pub enum EnvelopeKey {
+    #[command(about = say([
+        "Crea la llave secreta de un establecimiento",
+        "Make a facility's secret key",
+    ]))]
+    New {
+        #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        facility: Clues,
+        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        to: PathBuf,
+    },
+    #[command(about = say([
+        "Publica la llave pública en el catálogo, y la escribe",
+        "Publish the public key in the catalogue, and print it",
+    ]))]
+    Publish {
+        #[arg(value_name = "FILE", help = say(Help::FacilityKey))]
+        key: PathBuf,
+    },
+}
+
+sheet! {
+    /// An envelope of a booking; one that was only written to a file has no revision.
+    SEALED written(name: &str, sha256: &[u8], revision: Option<u64>) {
+        "name" "nombre" | "name" => Cell::text(name);
+        "sha256" "SHA-256" | "SHA-256" => Cell::Text(audit::hexadecimal(sha256));
+        "revision" "revisión" | "revision" => revision.map_or(Cell::Nothing, Cell::Number);
+    }
+}
+
+/// Answers a question about envelopes.
+///
+/// # Errors
+/// Why it was not done.
+pub(super) async fn run(context: &Context, about: &Envelope) -> Result<Exit, Failure> {
+    match about {
+        Envelope::Key(about) => key(context, about).await,
+        Envelope::NoteSample => {
+            std::io::stdout().write_all(note::sample().as_bytes())?;
+            Ok(Exit::Done)
+        }
+        Envelope::Seal { file, key, of, note, to } => {
+            let plaintext = Zeroizing::new(if *note {
+                let text = Zeroizing::new(files::text(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?);
+                Note::parse(&text).map_err(|error| files::ill(file, error.texts()))?;
+                text.as_bytes().to_vec()
+            } else {
+                files::bytes(file, ENVELOPE_PLAINTEXT_BYTES_MAX)?
+            });
+            let key = public_key(context, key.as_deref(), of).await?;
+            seal(context, &plaintext, &key, of, to)
+        }
+        Envelope::Open { file, key, of } => open(file, key, of),
+        Envelope::Attach { booking, file } => attach(context, *booking, file).await,
+        Envelope::Release { booking, to } => release(context, *booking, to).await,
+        Envelope::Shred { booking } => {
+            let (author, request_id) = context.said();
+            let name = name_of(*booking);
+            let request = ShredEnvelopeRequest { name, policy_version: None, author, request_id };
+            let done = asked!(context, ask, BookingServiceClient::shred_envelope, request)?;
+            context.changed(&request.name, done.revision)
+        }
+    }
+}
+
+fn name_of(booking: u64) -> String {
+    format!("bookings/{booking}")
+}
+
+async fn key(context: &Context, about: &EnvelopeKey) -> Result<Exit, Failure> {
+    match about {
+        EnvelopeKey::New { facility, to } => {
+            let key = FacilityKey::generate(*facility, &fresh::<KEY_BYTES>()?);
+            files::write_secret(to, key.to_text().as_bytes())?;
+            writeln!(std::io::stdout(), "{}", key.public().fingerprint())?;
+        }
+        EnvelopeKey::Publish { key } => {
+            let public = secret(key)?.public();
+            let (author, request_id) = context.said();
+            let request = PublishEnvelopeKeyRequest {
+                name: format!("facilities/{}", public.facility()),
+                public_key: public.as_bytes().to_vec().into(),
+                policy_version: None,
+                author,
+                request_id,
+            };
+            asked!(context, ask, CatalogueServiceClient::publish_envelope_key, request)?;
+            std::io::stdout().write_all(public.to_text().as_bytes())?;
+        }
+    }
+    Ok(Exit::Done)
+}
+
+/// The key in a file, or the newest that the facility of a booking published. A booking that is
+/// looked up must be the person's: its facility could not open what is sealed for somebody else.
+async fn public_key(
+    context: &Context,
+    file: Option<&Path>,
+    of: &EnvelopeOf,
+) -> Result<FacilityPublicKey, Failure> {
+    if let Some(file) = file {
+        let text = files::text(file, KEY_FILE_BYTES_MAX)?;
+        return Ok(
+            FacilityPublicKey::parse(&text).map_err(|error| files::wrong(file, error.texts()))?
+        );
+    }
+    let booked = context.commitment(&name_of(of.booking), None).await?;
+    if booked.person[..] != of.person.as_bytes()[..] {
+        return Err(PeopleError::OtherPatient { booking: of.booking }.into());
+    }
+    let mut parts = booked.service.splitn(3, '/');
+    let name: Vec<&str> = parts.by_ref().take(2).collect();
+    let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+    let request = GetFacilityRequest { name: name.join("/"), consistency };
+    let found = asked!(context, read, CatalogueServiceClient::get_facility, request)?;
+    let facility = found.facility.ok_or(ClientError::Incomplete { what: "facility" })?;
+    let newest = facility.envelope_keys.first();
+    let newest = newest.ok_or(PeopleError::NoFacilityKey { facility: facility.name })?;
+    let clues = Clues::parse(&newest.clues).ok();
+    let key = clues.zip(newest.public_key[..].try_into().ok());
+    let key = key.and_then(|(clues, key)| FacilityPublicKey::new(clues, key));
+    Ok(key.ok_or(ClientError::Incomplete { what: "envelope_keys" })?)
+}
+
+fn seal(
+    context: &Context,
+    plaintext: &[u8],
+    public: &FacilityPublicKey,
+    of: &EnvelopeOf,
+    to: &Path,
+) -> Result<Exit, Failure> {
+    let destination = destination(of, public.facility())?;
+    let sealed = identity::seal(plaintext, public, &destination, fresh()?);
+    let sealed = sealed.map_err(|error| PeopleError::impossible(error.texts()))?;
+    files::write(to, &sealed.to_bytes())?;
+    context.thing(&SEALED, &written(&name_of(of.booking), &sealed.hash(), None))?;
+    Ok(Exit::Done)
+}
+
+fn open(file: &Path, key: &Path, of: &EnvelopeOf) -> Result<Exit, Failure> {
+    let key = secret(key)?;
+    let bytes = files::bytes(file, ENVELOPE_BYTES_MAX)?;
+    let wrong = |error: OpenError| files::wrong(file, error.texts());
+    let envelope = identity::Envelope::from_bytes(&bytes).map_err(wrong)?;
+    let destination = destination(of, key.public().facility())?;
+    let plaintext = identity::open(&envelope, &key, &destination).map_err(wrong)?;
+    std::io::stdout().write_all(&plaintext)?;
+    Ok(Exit::Done)
+}
+
+async fn attach(context: &Context, booking: u64, file: &Path) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let request = AttachEnvelopeRequest {
+        name: name_of(booking),
+        sealed: files::bytes(file, ENVELOPE_BYTES_MAX)?.into(),
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let done = asked!(context, ask, BookingServiceClient::attach_envelope, request)?;
+    context.changed(&request.name, done.revision)
+}
+
+async fn release(context: &Context, booking: u64, to: &Path) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let name = name_of(booking);
+    let request =
+        ReleaseEnvelopeRequest { name: name.clone(), policy_version: None, author, request_id };
+    let done = asked!(context, ask, BookingServiceClient::release_envelope, request)?;
+    files::write(to, &done.sealed)?;
+    context.thing(&SEALED, &written(&name, &done.sha256, Some(done.revision)))?;
+    Ok(Exit::Done)
+}
+
+fn secret(file: &Path) -> Result<FacilityKey, PeopleError> {
+    let text = Zeroizing::new(files::text(file, KEY_FILE_BYTES_MAX)?);
+    FacilityKey::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+}
+
+fn destination(of: &EnvelopeOf, facility: Clues) -> Result<Destination, PeopleError> {
+    let nobody = || {
+        PeopleError::impossible(
+            ["nadie tiene el número cero", "nobody has the number zero"].map(String::from),
+        )
+    };
+    let person = NonZeroU128::new(of.person.as_u128()).ok_or_else(nobody)?;
+    let (commitment, person) = (CommitmentId(of.booking), PersonId(person));
+    Ok(Destination { commitment, facility, person })
+}

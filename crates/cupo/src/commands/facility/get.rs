@@ -1,0 +1,81 @@
+//! `cupo facility get`.
+
+use crate::commands::{Context, Failure};
+use client::limits::PAGE_SIZE_MAX;
+use client::{ClientError, records};
+use ledger::model::{Clues, Moment};
+use terminal::output::Format;
+use terminal::{Exit, tell};
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
+
+/// Shows a facility with its services and their beds: to people as three tables, in JSON as one
+/// record, in CSV as a line for each service.
+///
+/// # Errors
+/// Why it cannot be shown.
+pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
+    let facility = context.facility(clues).await?;
+    let beds = beds(context, &facility).await?;
+    let now = records::now();
+    match context.format {
+        Format::Table => tables(context, &facility, &beds, now)?,
+        Format::Json | Format::Ndjson => {
+            context.thing(&records::WHOLE, &records::whole(&facility, &beds, now))?;
+        }
+        Format::Csv => {
+            let mut offers: Vec<_> =
+                records::offers(&facility, &beds, now).into_iter().map(Some).collect();
+            if offers.is_empty() {
+                offers.push(None);
+            }
+            let rows = offers.into_iter().map(|offer| records::with_offer(&facility, offer));
+            context.records(&records::WITH_OFFER, &rows.collect::<Vec<_>>())?;
+        }
+    }
+    Ok(Exit::Done)
+}
+
+/// The beds of a facility: all its services are on one page.
+pub(crate) async fn beds(context: &Context, facility: &Facility) -> Result<Vec<Capacity>, Failure> {
+    let request = ListCapacitiesRequest {
+        parent: facility.name.clone(),
+        page_size: PAGE_SIZE_MAX,
+        ..Default::default()
+    };
+    let found = asked!(context, read, CapacityServiceClient::list_capacities, request)?;
+    Ok(found.capacities)
+}
+
+fn tables(
+    context: &Context,
+    facility: &Facility,
+    beds: &[Capacity],
+    now: Moment,
+) -> Result<(), Failure> {
+    context.thing(&records::FACILITY, &records::facility(facility))?;
+    if !facility.services.is_empty() {
+        tell(&"");
+        let rows: Vec<_> = facility.services.iter().map(records::service).collect();
+        context.records(&records::SERVICE, &rows)?;
+    }
+    if !beds.is_empty() {
+        tell(&"");
+        let rows: Vec<_> = beds.iter().map(|beds| records::capacity(beds, now)).collect();
+        context.records(&records::CAPACITY, &rows)?;
+    }
+    Ok(())
+}
+
+impl Context {
+    /// A facility by its present code or a former one.
+    ///
+    /// # Errors
+    /// There is none, or nobody says.
+    pub async fn facility(&self, clues: Clues) -> Result<Facility, ClientError> {
+        let request = GetFacilityRequest { name: format!("facilities/{clues}"), consistency: None };
+        let found = asked!(self, read, CatalogueServiceClient::get_facility, request)?;
+        found.facility.ok_or(ClientError::Incomplete { what: "facility" })
+    }
+}

@@ -1,0 +1,64 @@
+//! `cupo facility list`.
+
+use crate::commands::context::Page;
+use crate::commands::options::need::Kind;
+use crate::commands::{Context, Failure};
+use crate::messages::Help;
+use clap::Args;
+use client::records;
+use terminal::{Exit, say};
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::{ListFacilitiesRequest, ServiceFilter};
+use written::values;
+use written::values::error::ValueError;
+
+/// Which facilities to list.
+#[derive(Clone, Debug, Args)]
+pub struct FacilityList {
+    #[arg(long, value_name = "OC", value_parser = any_or_one, help = say(Help::StateFilter))]
+    pub state: Option<String>,
+    #[arg(long, default_value = "", hide_default_value = true, value_name = "IMB",
+        help = say(Help::InstitutionFilter))]
+    pub institution: String,
+    #[arg(long, value_enum, help = say(Help::Kind), hide_possible_values = true,
+        value_name = "bed|outpatient|teleconsultation")]
+    pub kind: Option<Kind>,
+    #[arg(long,
+        help = say(["Incluye los cerrados y los unidos a otro", "Include closed and merged ones"]))]
+    pub closed: bool,
+    /// Which page.
+    #[command(flatten)]
+    pub page: Page,
+}
+
+/// The letters of a state; nothing for all of them.
+fn any_or_one(text: &str) -> Result<String, ValueError> {
+    if text.is_empty() { Ok(String::new()) } else { values::state(text) }
+}
+
+/// Lists a page of facilities.
+///
+/// # Errors
+/// Why there is no list.
+pub async fn run(context: &Context, wanted: &FacilityList) -> Result<Exit, Failure> {
+    let offers = match wanted.kind {
+        None => ServiceFilter::Unspecified,
+        Some(Kind::Bed) => ServiceFilter::Bed,
+        Some(Kind::Outpatient) => ServiceFilter::Outpatient,
+        Some(Kind::Teleconsultation) => ServiceFilter::Teleconsultation,
+    };
+    let request = ListFacilitiesRequest {
+        page_size: wanted.page.page_size,
+        page_token: wanted.page.page_token.clone(),
+        state: wanted.state.clone().unwrap_or_default(),
+        institution_code: wanted.institution.to_uppercase(),
+        offers: offers.into(),
+        show_closed: wanted.closed,
+        ..Default::default()
+    };
+    let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
+    let rows: Vec<_> = page.facilities.iter().map(records::facility).collect();
+    context.records(&records::FACILITY, &rows)?;
+    context.ends(rows.len(), page.next_page_token);
+    Ok(Exit::Done)
+}

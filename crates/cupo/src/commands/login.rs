@@ -1,0 +1,273 @@
+//! `cupo login`, `cupo logout` and `cupo context`: who somebody is, said once.
+
+use super::context::Common;
+use super::{Failure, PeopleError};
+use crate::contexts::{Contexts, Kept, SignedIn};
+use crate::files;
+use crate::messages::Notice;
+use access::limits::TOKEN_BYTES_MAX;
+use access::{Pkce, Provider, Said, Tokens};
+use clap::{Args, Subcommand};
+use client::records::{self, NO_PLACE};
+use prost_types::Timestamp;
+use std::io;
+use std::path::{Path, PathBuf};
+use terminal::language::Texts;
+use terminal::output::{Cell, Printer};
+use terminal::{Exit, language, say, sheet};
+use written::values;
+
+/// Signs in.
+#[derive(Clone, Debug, Args)]
+pub struct Login {
+    #[arg(long, value_name = "URL", conflicts_with = "token",
+        help = say([
+            "El proveedor OpenID Connect de la institución [si falta: el de la vez anterior]",
+            "The institution's OpenID Connect provider [default: the one used before]",
+        ]))]
+    pub issuer: Option<String>,
+    #[arg(long, value_name = "ID", default_value = "cupo", hide_default_value = true,
+        requires = "issuer",
+        help = say([
+            "Cómo llama el proveedor a este programa (client_id) [si falta: cupo]",
+            "What the provider calls this program (client_id) [default: cupo]",
+        ]))]
+    pub client: String,
+    #[arg(long, default_value = "openid", hide_default_value = true, requires = "issuer",
+        help = say([
+            "Qué se le pide al proveedor (scope) [si falta: openid]",
+            "What is asked of the provider (scope) [default: openid]",
+        ]))]
+    pub scope: String,
+    #[arg(long, value_name = "URI", requires = "issuer",
+        help = say([
+            "Para qué servicio es el token, si el proveedor lo pide (RFC 8707)",
+            "The service the token is for, if the provider wants to know (RFC 8707)",
+        ]))]
+    pub resource: Option<String>,
+    #[arg(long, value_name = "FILE|-",
+        help = say([
+            "Un token que ya se tiene; - para stdin",
+            "A token obtained otherwise; - for stdin",
+        ]))]
+    pub token: Option<PathBuf>,
+}
+
+/// Named contexts.
+#[derive(Clone, Debug, Subcommand)]
+pub enum Contextual {
+    #[command(about = say(["Lista los contextos", "List the contexts"]))]
+    List,
+    #[command(about = say([
+        "Muestra un contexto [si falta: el actual]",
+        "Show a context [default: the current one]",
+    ]))]
+    Show {
+        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        name: Option<String>,
+    },
+    #[command(about = say([
+        "Usa este contexto desde ahora, y guarda en él las opciones que se den",
+        "Use this context from now on, and keep in it the options that are given",
+    ]))]
+    Use {
+        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        name: String,
+    },
+    #[command(about = say([
+        "Borra un contexto, con su sesión",
+        "Remove a context, with its login",
+    ]))]
+    Remove {
+        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        name: String,
+    },
+}
+
+sheet! {
+    /// A context, and who is signed in there.
+    CONTEXT context(name: &str, is_current: bool, kept: &Kept) {
+        let said = kept.token.as_ref().and_then(|token| Said::read(token.reveal()));
+        let text = |text: &Option<String>| text.as_deref().map_or(Cell::Nothing, Cell::text);
+        let file = |file: &Option<PathBuf>| {
+            file.as_ref().map_or(Cell::Nothing, |file| Cell::text(file.display().to_string()))
+        };
+        let claim = |claim| said.as_ref().and_then(|said| said.text(claim));
+        "name" "nombre" | "name" => Cell::text(name);
+        "current" "actual" | "current" => Cell::Flag(is_current);
+        "cluster" "clúster" | "cluster" => text(&kept.cluster);
+        "authority" "autoridad" | "authority" => file(&kept.authority);
+        "certificate" "certificado" | "certificate" => file(&kept.certificate);
+        "author" "autor" | "author" => text(&kept.author);
+        "facility" "establecimiento" | "facility" => text(&kept.facility);
+        "on_behalf_of" "institución" | "institution" => text(&kept.on_behalf_of);
+        "issuer" "proveedor" | "provider" => claim("iss").map_or(Cell::Nothing, Cell::text);
+        "subject" "usuario" | "user" => claim("sub").map_or(Cell::Nothing, Cell::text);
+        "until_time" "hasta" | "until" => until(said.as_ref().and_then(Said::until));
+    }
+}
+
+/// A time in seconds of Unix time.
+pub(super) fn until(seconds: Option<u64>) -> Cell {
+    let seconds = seconds.and_then(|seconds| i64::try_from(seconds).ok());
+    let time = seconds.map(|seconds| Timestamp { seconds, nanos: 0 });
+    records::moment(time.as_ref(), NO_PLACE)
+}
+
+/// Signs in, and keeps the login with the options that are given.
+///
+/// # Errors
+/// Nobody is signed in.
+pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
+    let named = common.context.as_deref();
+    let (provider, tokens) = match &wanted.token {
+        Some(file) => (None, brought(file)?),
+        None => {
+            let provider = provider(named, wanted)?;
+            let tokens = confirmed(&provider)?;
+            (Some(provider), tokens)
+        }
+    };
+    let said = Said::read(tokens.access.reveal());
+    // cupo's own issuer calls people as `--author` does; what others call them is theirs to know.
+    let author = said.as_ref().and_then(|said| said.text("sub"));
+    let author = author.filter(|subject| values::author(subject).is_ok()).map(str::to_owned);
+    let changed = Contexts::change(|contexts| {
+        let name = contexts.name(named).to_owned();
+        let kept = contexts.all.entry(name.clone()).or_default();
+        common.keep(kept);
+        kept.author = author;
+        kept.provider = provider;
+        kept.take(tokens);
+        contexts.current.clone_from(&name);
+        Ok::<_, PeopleError>((name, kept.clone()))
+    });
+    let (name, kept) = changed?;
+    show(common, &name, true, &kept)
+}
+
+/// A token that somebody got otherwise.
+fn brought(file: &Path) -> Result<Tokens, PeopleError> {
+    let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
+    match Said::read(&text) {
+        Some(said) if said.until().is_some_and(|until| until <= records::now().seconds()) => {
+            let (es, en) = ("el token ya venció", "the token has expired");
+            Err(files::ill(file, Texts { es: es.into(), en: en.into() }))
+        }
+        Some(_) => Ok(Tokens { access: text.into(), refresh: None }),
+        None => Err(no_token(file)),
+    }
+}
+
+/// That a file holds no token.
+pub(super) fn no_token(file: &Path) -> PeopleError {
+    let problem = Texts { es: "no es un token (JWT)".into(), en: "it is no token (JWT)".into() };
+    files::ill(file, problem)
+}
+
+/// Where to sign in: as it is said, or as before.
+fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError> {
+    let Login { issuer, client, scope, resource, .. } = wanted;
+    if let Some(issuer) = issuer.clone() {
+        let (client, scope, resource) = (client.clone(), scope.clone(), resource.clone());
+        return Ok(SignedIn { issuer, client, scope, resource, refresh: None });
+    }
+    let contexts = Contexts::read()?;
+    let known = contexts.all.get(contexts.name(named)).and_then(|kept| kept.provider.clone());
+    known.map(|known| SignedIn { refresh: None, ..known }).ok_or(PeopleError::NoProvider)
+}
+
+/// The tokens of whoever confirms the provider's code in a browser.
+fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
+    let refused = |error: access::SignInError| PeopleError::NotSignedIn(error.texts().into());
+    let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
+    let (resource, pkce) = (wanted.resource.as_deref(), Pkce::new(rand::random()));
+    let invitation = provider.invite(&wanted.scope, resource, &pkce).map_err(refused)?;
+    let (address, code) = (invitation.address(), invitation.code());
+    Notice::Confirm { address, code }.tell(language::spoken());
+    provider.await_tokens(&invitation, &pkce).map_err(refused)
+}
+
+/// Forgets the login, here and at the provider, and keeps the rest of the context.
+///
+/// # Errors
+/// There is no such context, or its file cannot be changed.
+pub fn logout(common: &Common) -> Result<Exit, Failure> {
+    let signed_in = Contexts::change(|contexts| {
+        contexts.chosen(common.context.as_deref())?;
+        let name = contexts.name(common.context.as_deref()).to_owned();
+        let Some(kept) = contexts.all.get_mut(&name) else { return Ok(None) };
+        (kept.token, kept.author) = (None, None);
+        let signed_in = kept.provider.clone();
+        if let Some(provider) = &mut kept.provider {
+            provider.refresh = None;
+        }
+        Ok::<_, PeopleError>(signed_in)
+    })?;
+    if let Some(SignedIn { issuer, client, refresh: Some(refresh), .. }) = signed_in {
+        // Without an answer it ends there by itself, later.
+        drop(
+            Provider::find(&issuer, &client).and_then(|provider| provider.forget(refresh.reveal())),
+        );
+    }
+    Ok(Exit::Done)
+}
+
+/// Answers a question about contexts.
+///
+/// # Errors
+/// There is no such context, or its file cannot be read or changed.
+pub fn contexts(common: &Common, about: &Contextual) -> Result<Exit, Failure> {
+    match about {
+        Contextual::List => {
+            let Contexts { current, all } = Contexts::read()?;
+            let rows = all.iter().map(|(name, kept)| context(name, *name == current, kept));
+            let rows: Vec<_> = rows.collect();
+            printer(common).records(&CONTEXT, &rows)?;
+            if rows.is_empty() {
+                Notice::NothingFound.tell(language::spoken());
+            }
+            Ok(Exit::Done)
+        }
+        Contextual::Show { name } => {
+            let contexts = Contexts::read()?;
+            let named = name.as_deref().or(common.context.as_deref());
+            let (name, kept) = (contexts.name(named), contexts.chosen(named)?);
+            show(common, name, name == contexts.current, &kept)
+        }
+        Contextual::Use { name } => {
+            let kept = Contexts::change(|contexts| {
+                let mut given = Kept::default();
+                common.keep(&mut given);
+                if given == Kept::default() {
+                    contexts.chosen(Some(name))?;
+                }
+                let kept = contexts.all.entry(name.clone()).or_default();
+                common.keep(kept);
+                contexts.current.clone_from(name);
+                Ok::<_, PeopleError>(kept.clone())
+            })?;
+            show(common, name, true, &kept)
+        }
+        Contextual::Remove { name } => {
+            Contexts::change(|contexts| {
+                contexts.chosen(Some(name))?;
+                contexts.all.remove(name);
+                if contexts.current == *name {
+                    contexts.current.clear();
+                }
+                Ok::<_, PeopleError>(())
+            })?;
+            Ok(Exit::Done)
+        }
+    }
+}
+
+fn show(common: &Common, name: &str, is_current: bool, kept: &Kept) -> Result<Exit, Failure> {
+    printer(common).thing(&CONTEXT, &context(name, is_current, kept))?;
+    Ok(Exit::Done)
+}
+
+fn printer(common: &Common) -> Printer<io::Stdout> {
+    Printer::new(io::stdout(), common.output, language::spoken())
+}

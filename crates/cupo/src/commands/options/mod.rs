@@ -1,0 +1,4 @@
+//! Option groups that several commands share.
+
+pub(crate) mod named;
+pub(crate) mod need;

@@ -1,0 +1,87 @@
+//! Somebody, as the command line names them and requests carry them.
+
+use crate::commands::PeopleError;
+use crate::files;
+use bytes::Bytes;
+use clap::Args;
+use std::path::{Path, PathBuf};
+use terminal::say;
+use uuid::Uuid;
+use wire::v1::person_reference::Person;
+use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
+use written::values;
+use written::values::error::{ValueError, wrong};
+
+/// Somebody, in one of three ways. A CURP is never an argument: arguments stand in the list of
+/// processes and in the shell's history.
+#[derive(Clone, Debug, Args)]
+#[group(id = "named", required = true, multiple = false)]
+pub struct Named {
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(["Por su número (UUID)", "By their number (UUID)"]))]
+    pub number: Option<Uuid>,
+    #[arg(long, value_name = "FILE|-",
+        help = say([
+            "Por la CURP de este archivo; - para stdin. En el comando quedaría en el historial",
+            "By the CURP in this file; - for stdin. In the command it would stay in the history",
+        ]))]
+    pub curp: Option<PathBuf>,
+    #[arg(long, value_parser = temporary, value_name = "KIND:CLUES:LABEL",
+        help = say([
+            "Por tipo (newborn, foreigner o unidentified), CLUES y pulsera",
+            "By kind (newborn, foreigner or unidentified), CLUES and wristband",
+        ]))]
+    pub temporary: Option<TemporaryIdentifier>,
+}
+
+/// `newborn:OCIMB000123:W-17`.
+fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
+    let parsed = || {
+        let (kind, rest) = text.split_once(':')?;
+        let (clues, label) = rest.split_once(':')?;
+        let kind = match kind {
+            "newborn" => Standing::Newborn,
+            "foreigner" => Standing::Foreigner,
+            "unidentified" => Standing::Unidentified,
+            _ => return None,
+        };
+        let clues = ledger::model::Clues::parse(clues).ok()?.to_string();
+        let fits = (1..=identity::limits::TEMPORARY_CHARACTERS_MAX).contains(&label.len());
+        fits.then(|| TemporaryIdentifier { kind: kind.into(), clues, label: label.to_owned() })
+    };
+    parsed().ok_or_else(|| {
+        wrong(
+            "se escribe newborn:OCIMB000123:PULSERA (o foreigner, unidentified), hasta 32 letras \
+             y sin nombre",
+            "it is written newborn:OCIMB000123:WRISTBAND (or foreigner, unidentified), up to 32 \
+             characters and no name",
+        )
+    })
+}
+
+/// Bytes of a file with a CURP: one line, with room for blanks.
+const CURP_FILE_BYTES_MAX: usize = 256;
+
+/// Somebody as a request carries them. A CURP is checked here, so that a mistyped one stays on this
+/// machine.
+pub(crate) fn reference(named: &Named) -> Result<PersonReference, PeopleError> {
+    let person = match (&named.number, &named.curp, &named.temporary) {
+        (Some(number), _, _) => return Ok(numbered(*number)),
+        (_, Some(file), _) => Some(Person::Curp(curp(file)?)),
+        (_, _, Some(temporary)) => Some(Person::Temporary(temporary.clone())),
+        (None, None, None) => None,
+    };
+    Ok(PersonReference { person, ..Default::default() })
+}
+
+/// Somebody by number.
+pub(crate) fn numbered(number: Uuid) -> PersonReference {
+    let person = Some(Person::Number(Bytes::copy_from_slice(number.as_bytes())));
+    PersonReference { person, ..Default::default() }
+}
+
+/// Reads and validates the CURP in a file.
+pub(crate) fn curp(file: &Path) -> Result<String, PeopleError> {
+    let text = files::line(file, CURP_FILE_BYTES_MAX)?;
+    values::curp(&text).map_err(|error| files::ill(file, error.texts()))
+}

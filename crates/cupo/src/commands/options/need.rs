@@ -1,0 +1,115 @@
+//! What is needed, as `place find` and `referral request` take it.
+
+use crate::messages::Help;
+use clap::{Args, ValueEnum};
+use ledger::model::Moment;
+use terminal::say;
+use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
+use written::location::Near;
+use written::values::error::ValueError;
+use written::values::time::Time;
+use written::values::{self, choices, time};
+
+/// What kind of place is wanted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Kind {
+    /// A bed.
+    #[value(alias = "cama")]
+    Bed,
+    /// A visit.
+    #[value(aliases = ["consulta", "cita", "visita", "visit"])]
+    Outpatient,
+    /// A teleconsultation.
+    #[value(alias = "teleconsulta")]
+    Teleconsultation,
+}
+
+/// What is needed, and from where the way is counted.
+#[derive(Clone, Debug, Args)]
+pub struct Needed {
+    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true, help = say(Help::Kind),
+        value_name = "bed|outpatient|teleconsultation")]
+    pub kind: Kind,
+    #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,
+        help = say(["Área de la cama [si falta: general]", "The bed's area [default: general]"]))]
+    pub area: Option<i32>,
+    #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
+        help = say(["Grupo de edad", "Age group"]))]
+    pub age: Option<i32>,
+    #[arg(long, help = say(["Con aislamiento", "With isolation"]))]
+    pub isolation: bool,
+    #[arg(long, help = say(["Con ventilador", "With a ventilator"]))]
+    pub ventilator: bool,
+    #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
+        help = say([
+            "Especialidad, por nombre o número [si falta: general-practice]",
+            "Specialty, by name or number [default: general-practice]",
+        ]))]
+    pub specialty: Option<i32>,
+    #[arg(long, value_name = "LAT,LON", value_parser = written::location::near,
+        help = say([
+            "Cerca de LAT,LON",
+            "Near LAT,LON",
+        ]), allow_hyphen_values = true)]
+    pub near: Option<Near>,
+    #[arg(long, value_name = "TIME", value_parser = time::from,
+        help = say([
+            "Desde este día u hora (2027-01-13 9:00, la del paciente) [si falta: ahora]",
+            "From this day or time (2027-01-13 9:00, the patient's) [default: now]",
+        ]))]
+    pub from: Option<Time>,
+    #[arg(long, value_name = "TIME", value_parser = time::until,
+        help = say([
+            "Hasta este día u hora [si falta: 30 días después de --from]",
+            "Until this day or time [default: 30 days after --from]",
+        ]))]
+    pub until: Option<Time>,
+    #[arg(long, value_parser = choices::level, value_name = "first|second|third",
+        help = say(["De este nivel de atención o mayor", "Of this level of care or higher"]))]
+    pub level: Option<i32>,
+    #[arg(long, value_parser = choices::sex, value_name = "female|male",
+        help = say([
+            "Sexo del paciente; si falta, solo servicios que admiten a ambos",
+            "The patient's sex; without it, only services that admit both",
+        ]))]
+    pub sex: Option<i32>,
+}
+
+impl Needed {
+    /// From when and until when, by the clocks near the patient.
+    ///
+    /// # Errors
+    /// When a time can be read in two ways, or nobody says of which place it is.
+    pub fn span(&self) -> Result<[Option<Moment>; 2], ValueError> {
+        let moment = |time: Option<Time>| time.map(|time| time.near(self.near)).transpose();
+        Ok([moment(self.from)?, moment(self.until)?])
+    }
+}
+
+/// What is needed, without how far and at which institutions.
+pub fn message(wanted: &Needed) -> Need {
+    // The arguments are not taken where this fails.
+    let [from, until] = wanted.span().unwrap_or_default();
+    let slot = || SlotNeed {
+        specialty: wanted.specialty.unwrap_or(Specialty::GeneralPractice.into()),
+        earliest_time: from.and_then(wire::time::timestamp),
+        latest_time: until.and_then(wire::time::timestamp),
+    };
+    let kind = match wanted.kind {
+        Kind::Bed => need::Kind::Bed(BedNeed {
+            area: wanted.area.unwrap_or(BedArea::General.into()),
+            age_group: wanted.age.unwrap_or_default(),
+            isolation: wanted.isolation,
+            ventilator: wanted.ventilator,
+        }),
+        Kind::Outpatient => need::Kind::Outpatient(slot()),
+        Kind::Teleconsultation => need::Kind::Teleconsultation(slot()),
+    };
+    Need {
+        kind: Some(kind),
+        near: wanted.near.map(|at| Position { latitude: at.latitude, longitude: at.longitude }),
+        level: wanted.level.unwrap_or_default(),
+        sex: wanted.sex.unwrap_or_default(),
+        ..Need::default()
+    }
+}

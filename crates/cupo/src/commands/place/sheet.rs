@@ -1,0 +1,298 @@
+//! `cupo place sheet`: a printable list of a region's beds, kept fresh for the hour when the
+//! network or the quorum is gone.
+
+use crate::commands::{Context, Failure};
+use crate::messages::Notice;
+use crate::paper::{Regional, Ward};
+use calendar::Zone;
+use clap::Args;
+use client::limits::PAGE_SIZE_MAX;
+use client::records;
+use ledger::model::Moment;
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use terminal::{Exit, Explain, Explanation, say};
+use wire::v1;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use written::location::Near;
+use written::values;
+
+/// A printable list of the beds of a region.
+#[derive(Clone, Debug, Args)]
+pub struct PlaceSheet {
+    #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
+        value_parser = values::state,
+        help = say(["Entidades, por sus dos letras", "States, by their two letters"]))]
+    pub states: Vec<String>,
+    #[arg(long, value_name = "LAT,LON", value_parser = written::location::near, allow_hyphen_values = true,
+        help = say(["Primero lo más cercano a este punto", "The nearest to this point first"]))]
+    pub near: Option<Near>,
+    #[arg(long, value_name = "FILE.html",
+        help = say([
+            "Archivo HTML; se reemplaza completo",
+            "HTML file; it is replaced as a whole",
+        ]))]
+    pub to: PathBuf,
+    #[arg(long, value_name = "60s", value_parser = values::duration,
+        help = say(["Cada cuánto se actualiza", "How often it is updated"]))]
+    pub every: Option<Duration>,
+}
+
+/// Why the list is not where it was wanted.
+#[derive(Debug, thiserror::Error)]
+pub enum SheetError {
+    /// It cannot be written.
+    #[error("cannot write {file}: {error}")]
+    File {
+        /// Where to.
+        file: String,
+        /// Why not.
+        error: std::io::Error,
+    },
+    /// A state has no hospital here.
+    #[error("no facility of {state} has beds")]
+    State {
+        /// Which.
+        state: String,
+    },
+}
+
+/// Writes the list; and with `--every` writes it again and again, until it is stopped. What cannot
+/// be renewed stays as it is: that is what it is for.
+///
+/// # Errors
+/// Why there is none: the first one has to be written.
+pub async fn run(context: &Context, wanted: &PlaceSheet) -> Result<Exit, Failure> {
+    renew(context, wanted).await?;
+    let Some(pause) = wanted.every else { return Ok(Exit::Done) };
+    let file = wanted.to.display().to_string();
+    loop {
+        tokio::time::sleep(pause).await;
+        if let Err(error) = renew(context, wanted).await {
+            let (file, why) = (file.clone(), error.explain().what);
+            Notice::SheetKept { file, why }.tell(context.language);
+        }
+    }
+}
+
+async fn renew(context: &Context, wanted: &PlaceSheet) -> Result<(), Failure> {
+    let list = read(context, wanted).await?;
+    write(&wanted.to, &list.html(context.language))
+        .map_err(|error| SheetError::File { file: wanted.to.display().to_string(), error })?;
+    let (file, rows) = (wanted.to.display().to_string(), list.rows());
+    Notice::SheetWritten { file, rows }.tell(context.language);
+    Ok(())
+}
+
+/// Replaces the file as a whole: who opens it, and who prints it, never sees half of one.
+fn write(file: &Path, page: &str) -> std::io::Result<()> {
+    let mut unfinished = file.as_os_str().to_owned();
+    unfinished.push(".part");
+    let mut out = std::fs::File::create(&unfinished)?;
+    out.write_all(page.as_bytes())?;
+    out.sync_all()?;
+    std::fs::rename(&unfinished, file)
+}
+
+async fn read(context: &Context, wanted: &PlaceSheet) -> Result<Regional, Failure> {
+    let mut found = Found::default();
+    for state in &wanted.states {
+        found.facilities(context, state).await?;
+        found.capacities(context, state).await?;
+    }
+    let now = records::now();
+    let zone = found.zone().and_then(|name| Zone::parse(name).ok());
+    let read = zone.unwrap_or(Zone::CAPITAL).told(now);
+    let silent = found.beds.iter().filter(|beds| is_silent(beds)).count();
+    let full = found.beds.iter().filter(|beds| !is_silent(beds) && beds.available == 0).count();
+    let mut areas: BTreeMap<i32, Vec<Ward>> = BTreeMap::new();
+    for beds in found.beds.iter().filter(|beds| !is_silent(beds) && beds.available > 0) {
+        let Some(v1::service_kind::Kind::Bed(kind)) =
+            beds.kind.as_ref().and_then(|kind| kind.kind.as_ref())
+        else {
+            continue;
+        };
+        if let Some(ward) = found.ward(context, wanted, beds, kind) {
+            areas.entry(kind.area).or_default().push(ward);
+        }
+    }
+    let areas = areas.into_iter().map(|(area, mut wards)| {
+        wards.sort_by(|a, b| (a.kilometres, &a.name).cmp(&(b.kilometres, &b.name)));
+        (records::bed_area(area).human(context.language), wards)
+    });
+    let areas = areas.collect();
+    let (states, revision) = (wanted.states.clone(), found.revision);
+    Ok(Regional { states, read, revision, areas, full, silent })
+}
+
+fn is_silent(beds: &v1::Capacity) -> bool {
+    beds.heard_time.is_none() || beds.freshness() == v1::Freshness::Silent
+}
+
+/// What was read so far.
+#[derive(Default)]
+struct Found {
+    facilities: BTreeMap<String, v1::Facility>,
+    beds: Vec<v1::Capacity>,
+    revision: u64,
+}
+
+/// A list may be older than an answer: the hour it is made for is one without a quorum. What is on
+/// it says of each ward when it was heard.
+fn stale() -> Option<v1::Consistency> {
+    use v1::consistency::Want;
+    let day = prost_types::Duration { seconds: 86_400, nanos: 0 };
+    Some(v1::Consistency { want: Some(Want::MaxStaleness(day)) })
+}
+
+impl Found {
+    async fn facilities(&mut self, context: &Context, state: &str) -> Result<(), Failure> {
+        let mut request = v1::ListFacilitiesRequest {
+            page_size: PAGE_SIZE_MAX,
+            state: state.to_owned(),
+            offers: v1::ServiceFilter::Bed.into(),
+            consistency: stale(),
+            ..Default::default()
+        };
+        loop {
+            let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
+            let named = page.facilities.into_iter().map(|found| (found.name.clone(), found));
+            self.facilities.extend(named);
+            request.page_token = page.next_page_token;
+            if request.page_token.is_empty() {
+                break;
+            }
+        }
+        // An empty list would be taken for hospitals without room.
+        let own = |found: &v1::Facility| records::code(&found.name).starts_with(state);
+        if self.facilities.values().any(own) {
+            return Ok(());
+        }
+        Err(SheetError::State { state: state.to_owned() }.into())
+    }
+
+    async fn capacities(&mut self, context: &Context, state: &str) -> Result<(), Failure> {
+        let mut request = v1::ListCapacitiesRequest {
+            parent: "facilities/-".to_owned(),
+            page_size: PAGE_SIZE_MAX,
+            state: state.to_owned(),
+            consistency: stale(),
+            ..Default::default()
+        };
+        loop {
+            let page = asked!(context, read, CapacityServiceClient::list_capacities, request)?;
+            self.beds.extend(page.capacities);
+            self.revision = page.revision;
+            request.page_token = page.next_page_token;
+            if request.page_token.is_empty() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// The zone of the first facility.
+    fn zone(&self) -> Option<&str> {
+        self.facilities.values().next().map(|facility| facility.time_zone.as_str())
+    }
+
+    fn ward(
+        &self,
+        context: &Context,
+        wanted: &PlaceSheet,
+        beds: &v1::Capacity,
+        kind: &v1::BedType,
+    ) -> Option<Ward> {
+        let facility = self.facilities.get(beds.name.split("/services/").next()?)?;
+        let human = |cell: terminal::output::Cell| cell.human(context.language);
+        let fit: Vec<String> = records::attributes(kind).into_iter().map(human).collect();
+        let heard = beds.heard_time.as_ref().and_then(|time| wire::time::moment("", time).ok());
+        let zone = Zone::parse(&facility.time_zone).ok();
+        let position = facility.position.unwrap_or_default();
+        Some(Ward {
+            clues: records::code(&facility.name).to_owned(),
+            name: facility.display_name.clone(),
+            telephone: facility.telephone.clone(),
+            institution: records::code(&facility.institution).to_owned(),
+            level: human(records::level(facility.level)),
+            fit: fit.join(", "),
+            free: beds.available,
+            heard: heard.map_or_else(String::new, |moment| clock(zone, moment)),
+            aged: beds.freshness() != v1::Freshness::Fresh,
+            kilometres: wanted.near.map(|near| {
+                kilometres((near.latitude, near.longitude), (position.latitude, position.longitude))
+            }),
+        })
+    }
+}
+
+/// Hours and minutes on the clocks of a zone.
+fn clock(zone: Option<Zone>, moment: Moment) -> String {
+    zone.map_or_else(String::new, |zone| zone.local(moment).time.to_string()[..5].to_owned())
+}
+
+/// The great circle between two points in degrees (haversine formula), in whole kilometres.
+fn kilometres(from: (f64, f64), to: (f64, f64)) -> u32 {
+    const RADIUS: f64 = 6_371.0;
+    let (dy, dx) = ((to.0 - from.0).to_radians(), (to.1 - from.1).to_radians());
+    let across = from.0.to_radians().cos() * to.0.to_radians().cos();
+    let half = (dy / 2.0).sin().powi(2) + across * (dx / 2.0).sin().powi(2);
+    (2.0 * RADIUS * half.sqrt().min(1.0).asin()).round() as u32
+}
+
+impl Explain for SheetError {
+    fn explain(&self) -> Explanation {
+        match self {
+            Self::File { file, error } => Explanation::new(
+                Exit::Other,
+                "SHEET_FILE",
+                [format!("no puedo escribir {file}"), format!("cannot write {file}")],
+                [error.to_string(), error.to_string()],
+                [
+                    "revisa la ruta, los permisos y el espacio",
+                    "check the path, its permissions and the space",
+                ],
+            ),
+            Self::State { state } => Explanation::new(
+                Exit::NotFound,
+                "SHEET_STATE",
+                [
+                    format!("ningún establecimiento de {state} tiene camas"),
+                    format!("no facility of {state} has beds"),
+                ],
+                ["", ""],
+                [
+                    "revisa las dos letras con que empiezan sus CLUES",
+                    "check the two letters that its CLUES begin with",
+                ],
+            ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn distances_are_those_of_the_globe() {
+        let (mexico, oaxaca, tijuana) = ((19.43, -99.13), (17.06, -96.72), (32.51, -117.04));
+        assert_eq!(kilometres(mexico, mexico), 0);
+        assert_eq!(kilometres(mexico, oaxaca), 366);
+        assert_eq!(kilometres(mexico, tijuana), 2_300);
+    }
+
+    #[test]
+    fn a_list_takes_the_place_of_the_former_as_a_whole() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let file = directory.path().join("list.html");
+        for page in ["a longer one", "short"] {
+            write(&file, page).expect("there is room");
+            assert_eq!(std::fs::read_to_string(&file).expect("it is there"), page);
+        }
+        assert_eq!(std::fs::read_dir(directory.path()).expect("it is there").count(), 1);
+        assert!(write(&directory.path().join("nowhere/list.html"), "").is_err());
+    }
+}

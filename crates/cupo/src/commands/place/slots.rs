@@ -1,0 +1,165 @@
+//! `cupo place slots`: the days on which a service has room, and the hours of one of them.
+
+use crate::commands::context::Page;
+use crate::commands::schedule::calendar;
+use crate::commands::{Context, Failure, PeopleError};
+use calendar::{LocalDate, Zone};
+use clap::Args;
+use client::records;
+use ledger::model::Clues;
+use terminal::{Exit, say};
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::{self, ListSlotsRequest};
+use written::values;
+use written::values::hours::{self, Part};
+use written::values::time::Time;
+
+/// Which days and hours suit.
+#[derive(Clone, Debug, Default, Args)]
+pub struct Suiting {
+    #[arg(long, value_parser = hours::weekday, value_delimiter = ',', value_name = "thursday,…",
+        help = say([
+            "Solo estos días de la semana: jueves, o lunes,martes",
+            "Only these days of the week: thursday, or monday,tuesday",
+        ]))]
+    pub weekday: Vec<i32>,
+    #[arg(long, value_parser = hours::part, value_name = "8:00-12:00|morning|…",
+        help = say([
+            "Solo a estas horas del establecimiento: 8:00-12:00, mañana, tarde o noche",
+            "Only at these hours there: 8:00-12:00, morning, afternoon or evening",
+        ]))]
+    pub hours: Option<Part>,
+}
+
+impl Suiting {
+    /// As the public messages have it; none where everything suits.
+    #[must_use]
+    pub fn message(&self) -> Option<v1::Hours> {
+        let any = self.weekday.is_empty() && self.hours.is_none();
+        let Part { from_minute, until_minute } = self.hours.unwrap_or_default();
+        (!any).then(|| v1::Hours { weekdays: self.weekday.clone(), from_minute, until_minute })
+    }
+}
+
+/// Whose slots.
+#[derive(Clone, Debug, Args)]
+pub struct PlaceSlots {
+    #[arg(value_name = "PLACE", value_parser = facility, help = say([
+        "Un lugar que mostró place find, o facilities/CLUES/services/CÓDIGO",
+        "A place that place find showed, or facilities/CLUES/services/CODE",
+    ]))]
+    pub place: (Clues, String),
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD", help = say([
+        "Las horas de este día [si falta: los próximos días con lugares]",
+        "The hours of this day [default: the next days with room]",
+    ]))]
+    pub day: Option<LocalDate>,
+    /// Which days and hours suit.
+    #[command(flatten)]
+    pub suiting: Suiting,
+    /// Which page.
+    #[command(flatten)]
+    pub page: Page,
+}
+
+/// The facility of a place, and the place.
+fn facility(text: &str) -> Result<(Clues, String), values::error::ValueError> {
+    let code = text.strip_prefix("facilities/").and_then(|rest| rest.split('/').next());
+    let clues = values::clues(code.unwrap_or(text))?;
+    Ok((clues, text.to_owned()))
+}
+
+/// Lists days with room, or the free slots of a day.
+///
+/// # Errors
+/// Why there is no list.
+pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure> {
+    let (clues, parent) = wanted.place.clone();
+    let mut request = ListSlotsRequest {
+        parent,
+        page_size: wanted.page.page_size,
+        page_token: wanted.page.page_token.clone(),
+        hours: wanted.suiting.message(),
+        by_day: wanted.day.is_none(),
+        ..Default::default()
+    };
+    if let Some(day) = wanted.day {
+        let zone = Zone::parse(&context.facility(clues).await?.time_zone).unwrap_or(Zone::CAPITAL);
+        let midnight = |day: Option<LocalDate>| {
+            day.map(|day| Time::Day(day).at(zone))
+                .transpose()
+                .map_err(|error| Failure::from(PeopleError::impossible(error.texts())))
+        };
+        // Of today the server knows best what can still be booked.
+        let ahead = midnight(Some(day))?.filter(|begins| *begins > records::now());
+        request.earliest_time = ahead.and_then(stamp);
+        request.latest_time = midnight(day.plus_days(1))?.and_then(stamp);
+    }
+    let page = asked!(context, read, CapacityServiceClient::list_slots, request)?;
+    let days: Vec<_> = page.days.iter().map(records::free_day).collect();
+    let slots: Vec<_> = page.slots.iter().map(records::slot).collect();
+    // Servers of the first release know slots alone.
+    match wanted.day.is_none() && slots.is_empty() {
+        true => context.records(&records::FREE_DAY, &days)?,
+        false => context.records(&records::SLOT, &slots)?,
+    }
+    context.ends(days.len() + slots.len(), page.next_page_token);
+    if let Some(day) =
+        wanted.day.filter(|_| slots.is_empty() && request.parent.contains("/services/"))
+    {
+        calendar::tell_of_day(context, clues, records::code(&request.parent), day).await;
+    }
+    if wanted.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
+        tell_next_day(context, &request).await?;
+    }
+    Ok(if days.is_empty() && slots.is_empty() { Exit::NoCapacity } else { Exit::Done })
+}
+
+/// Names the next date with a free slot after the empty day of `request`. If there is none, names
+/// the first free date from now on.
+async fn tell_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), Failure> {
+    let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
+    let from = end.filter(|end| *end > records::now()).and_then(stamp);
+    let texts = if let Some(date) = first_free_date(context, request, from).await? {
+        [
+            format!("la siguiente fecha con lugar es el {date}: --day {date}"),
+            format!("the next date with a free slot is {date}: --day {date}"),
+        ]
+    } else if let Some(date) = first_free_date(context, request, None).await? {
+        [
+            format!("después no hay lugar; antes sí, desde el {date}: --day {date}"),
+            format!("no later date has a free slot; the first one is on {date}: --day {date}"),
+        ]
+    } else {
+        ["ninguna fecha tiene lugar".to_owned(), "no date has a free slot".to_owned()]
+    };
+    context.tell(texts);
+    Ok(())
+}
+
+/// The first date with a free slot that matches the service and hours of `like`.
+async fn first_free_date(
+    context: &Context,
+    like: &ListSlotsRequest,
+    earliest_time: Option<prost_types::Timestamp>,
+) -> Result<Option<String>, Failure> {
+    let mut request = ListSlotsRequest {
+        by_day: true,
+        page_size: 1,
+        earliest_time,
+        latest_time: None,
+        ..like.clone()
+    };
+    loop {
+        let page = asked!(context, read, CapacityServiceClient::list_slots, request)?;
+        // A page can be empty when the server stops scanning at its limit.
+        if !page.days.is_empty() || page.next_page_token.is_empty() {
+            return Ok(page.days.into_iter().next().map(|day| day.date));
+        }
+        request.page_token = page.next_page_token;
+    }
+}
+
+fn stamp(moment: ledger::model::Moment) -> Option<prost_types::Timestamp> {
+    wire::time::timestamp(moment)
+}

@@ -1,0 +1,299 @@
+//! `cupo hold create`, `hold extend`, `booking create` and `booking transfer`: what takes places
+//! and answers with their numbers.
+
+use super::instead;
+use crate::commands::booking::get::Booked;
+use crate::commands::booking::stranded;
+use crate::commands::{Context, Failure};
+use crate::messages::{Help, Notice};
+use bytes::Bytes;
+use clap::Args;
+use clap::builder::RangedI64ValueParser;
+use client::{ClientError, records};
+use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
+use terminal::output::Cell;
+use terminal::{Exit, say};
+use uuid::Uuid;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::{
+    BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
+    Place, TransferBookingRequest, TransferSeriesRequest, place,
+};
+use written::values::{self, choices};
+
+/// Where a place is to be taken, and for whom.
+#[derive(Clone, Debug, Args)]
+pub struct Taking {
+    #[arg(required = true, value_name = "PLACE", help = say(Help::Places))]
+    pub places: Vec<String>,
+    #[arg(long, value_name = "PLACE,…",
+        help = say([
+            "Otro lugar que se toma junto, todos o ninguno: opciones en orden de preferencia, \
+             separadas por comas; se puede repetir, hasta 8 lugares",
+            "Another place taken together, all or none: options in order of preference, \
+             separated by commas; may be repeated, up to 8 places",
+        ]))]
+    pub also: Vec<String>,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    pub person: Option<Uuid>,
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(Help::Triage))]
+    pub triage: Option<i32>,
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+        value_parser = arrival_seconds(), help = say(Help::Arrival))]
+    pub arrival_seconds: u32,
+    #[arg(long, value_name = "REASON", help = say(Help::Overcapacity))]
+    pub overcapacity: Option<String>,
+    #[arg(long, requires = "person",
+        help = say([
+            "Además de la cama o la cita que la persona ya tiene: se quieren las dos",
+            "Beside the bed or visit that the person has already: both are wanted",
+        ]))]
+    pub another: bool,
+}
+
+/// A hold to be created.
+#[derive(Clone, Debug, Args)]
+pub struct HoldCreate {
+    /// Where and for whom.
+    #[command(flatten)]
+    pub taking: Taking,
+    #[arg(long, value_name = "N",
+        help = say([
+            "Segundos, de 5 a 7200 [si falta: 300, o hasta la respuesta de la persona]",
+            "Seconds, 5 to 7200 [default: 300, or until the person's answer is due]",
+        ]), value_parser = hold_seconds())]
+    pub seconds: Option<u32>,
+    #[arg(long, requires = "person",
+        help = say([
+            "Aparta el lugar mientras se pide el consentimiento, si hace falta",
+            "Hold the place while the person is asked for consent, if it is needed",
+        ]))]
+    pub ask_person: bool,
+}
+
+/// A hold and the number that proves it was granted.
+#[derive(Clone, Debug, Args)]
+pub struct Fenced {
+    #[arg(value_parser = values::commitment, value_name = "HOLD",
+        help = say([
+            "Número del apartado",
+            "The hold's number",
+        ]))]
+    pub hold: u64,
+    #[arg(long, value_name = "N",
+        help = say([
+            "Número de resguardo que se dio con el apartado",
+            "The fencing number that came with the hold",
+        ]))]
+    pub fencing: u64,
+}
+
+/// How long a hold may be kept.
+pub(crate) fn hold_seconds() -> RangedI64ValueParser<u32> {
+    RangedI64ValueParser::new().range(i64::from(HOLD_SECONDS_MIN)..=i64::from(HOLD_SECONDS_MAX))
+}
+
+/// How long a bed may wait for its patient.
+pub(crate) fn arrival_seconds() -> RangedI64ValueParser<u32> {
+    RangedI64ValueParser::new().range(0..=i64::from(ARRIVAL_SECONDS_MAX))
+}
+
+/// A booking and where it is to go.
+#[derive(Clone, Debug, Args)]
+pub struct BookingPlaces {
+    /// Which.
+    #[command(flatten)]
+    pub booking: Booked,
+    #[arg(value_name = "PLACE",
+        help = say([
+            "Lugares en orden de preferencia [si falta: el siguiente, como en `booking stranded`]",
+            "Places in order of preference [default: the next, as in `booking stranded`]",
+        ]))]
+    pub places: Vec<String>,
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+        value_parser = arrival_seconds(), help = say(Help::Arrival))]
+    pub arrival_seconds: u32,
+    #[arg(long, conflicts_with = "arrival_seconds", help = say([
+        "Recorre igual las citas siguientes de su serie; usa el primer lugar",
+        "Shift the following visits of its series alike; uses the first place",
+    ]))]
+    pub following: bool,
+}
+
+/// Holds the first place that has room.
+///
+/// # Errors
+/// Why none was held.
+pub async fn hold(context: &Context, wanted: &HoldCreate) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let request = CreateHoldRequest {
+        legs: legs(&wanted.taking),
+        hold_seconds: wanted.seconds.unwrap_or_default(),
+        arrival_seconds: wanted.taking.arrival_seconds,
+        person: person(&wanted.taking),
+        triage: wanted.taking.triage.unwrap_or_default(),
+        ask_person: wanted.ask_person,
+        overcapacity_reason: wanted.taking.overcapacity.clone().unwrap_or_default(),
+        another: wanted.taking.another,
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let answer = asked!(context, ask, BookingServiceClient::create_hold, request);
+    answered(context, answer, &wanted.taking.places).await
+}
+
+/// Books the first place that has room.
+///
+/// # Errors
+/// Why none was booked.
+pub async fn book(context: &Context, taking: &Taking) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let request = BookRequest {
+        legs: legs(taking),
+        arrival_seconds: taking.arrival_seconds,
+        person: person(taking),
+        triage: taking.triage.unwrap_or_default(),
+        overcapacity_reason: taking.overcapacity.clone().unwrap_or_default(),
+        another: taking.another,
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let answer = asked!(context, ask, BookingServiceClient::book, request);
+    answered(context, answer, &taking.places).await
+}
+
+/// Moves a booking to the first place that has room.
+///
+/// # Errors
+/// Why it was not moved.
+pub async fn transfer(context: &Context, to: &BookingPlaces) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let name = format!("bookings/{}", to.booking.booking);
+    let places = match to.places.as_slice() {
+        [] => stranded::next(context, &name).await?,
+        named => named.to_vec(),
+    };
+    if places.is_empty() {
+        Notice::NothingFound.tell(context.language);
+        return Ok(Exit::NoCapacity);
+    }
+    if to.following {
+        let (place, policy_version) = (places[0].clone(), None);
+        let request = TransferSeriesRequest { name, place, policy_version, author, request_id };
+        let answer = asked!(context, ask, BookingServiceClient::transfer_series, request)?;
+        let rows: Vec<_> = answer.bookings.iter().map(records::schedules::exchanged).collect();
+        context.records(&records::schedules::EXCHANGED, &rows)?;
+        tell_in_the_way(context, &answer.in_the_way).await;
+        return Ok(Exit::Done);
+    }
+    let request = TransferBookingRequest {
+        name,
+        candidates: candidates(&places),
+        arrival_seconds: to.arrival_seconds,
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let answer = asked!(context, ask, BookingServiceClient::transfer_booking, request);
+    answered(context, answer, &places).await
+}
+
+/// Keeps a hold longer; its fencing number changes.
+///
+/// # Errors
+/// Why it is not kept.
+pub async fn extend(context: &Context, hold: &Fenced, seconds: u32) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let request = ExtendHoldRequest {
+        name: format!("holds/{}", hold.hold),
+        fencing: hold.fencing,
+        hold_seconds: seconds,
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let answer = asked!(context, ask, BookingServiceClient::extend_hold, request)?;
+    let grant = Grant { name: request.name, id: hold.hold, ..Default::default() };
+    let answer = GrantResponse {
+        grants: vec![grant],
+        fencing: answer.fencing,
+        revision: answer.revision,
+        expire_time: answer.expire_time,
+        in_the_way: Vec::new(),
+    };
+    granted(context, answer).await
+}
+
+/// Prints what was taken of these places, or says where else there is room when all were taken.
+async fn answered(
+    context: &Context,
+    answer: Result<GrantResponse, ClientError>,
+    places: &[String],
+) -> Result<Exit, Failure> {
+    match answer {
+        Ok(answer) => granted(context, answer).await,
+        Err(error) => Err(instead::named(context, error, places).await),
+    }
+}
+
+/// Prints what was taken. The answer names no time zone, so the commitments are asked for it;
+/// what was granted is told also when nobody says.
+async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, Failure> {
+    let mut taken = Vec::new();
+    for grant in &mut answer.grants {
+        let Ok(known) = context.commitment(&grant.name, Some(answer.revision)).await else { break };
+        grant.place.clone_from(&known.place);
+        taken.push(known);
+    }
+    let zone = taken.first().map(|first| first.time_zone.clone()).unwrap_or_default();
+    let row = |grant| records::grant(grant, &answer, &zone);
+    let rows: Vec<_> = answer.grants.iter().map(row).collect();
+    match rows.as_slice() {
+        [one] => context.thing(&records::GRANT, one)?,
+        several => context.records(&records::GRANT, several)?,
+    }
+    tell_in_the_way(context, &answer.in_the_way).await;
+    if taken.iter().any(|one| one.modality != 0) {
+        for Commitment { name, .. } in taken.iter().filter(|one| one.modality == 0) {
+            context.tell([
+                format!("aviso: {name} no es a la hora de la teleconsulta; revisa la zona horaria"),
+                format!("warning: {name} is not at the teleconsultation's time; check the zones"),
+            ]);
+        }
+    }
+    Ok(Exit::Done)
+}
+
+/// Says what else the person has that is in the way, and how it is given up.
+pub(crate) async fn tell_in_the_way(context: &Context, names: &[String]) {
+    for name in names {
+        let other = context.commitment(name, None).await.unwrap_or_default();
+        let starts = records::time(other.slot_start_time.as_ref(), &other.time_zone);
+        let starts = match starts {
+            Cell::Time { local, .. } => local,
+            _ => String::new(),
+        };
+        let place = other.place;
+        Notice::InTheWay { name: name.clone(), place, starts }.tell(context.language);
+    }
+}
+
+fn legs(taking: &Taking) -> Vec<Leg> {
+    let first = Leg { candidates: candidates(&taking.places) };
+    let further = taking.also.iter().map(|options| {
+        let options: Vec<String> = options.split(',').map(|one| one.trim().to_owned()).collect();
+        Leg { candidates: candidates(&options) }
+    });
+    std::iter::once(first).chain(further).collect()
+}
+
+pub(crate) fn candidates(places: &[String]) -> Vec<Place> {
+    let named = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
+    places.iter().map(named).collect()
+}
+
+fn person(taking: &Taking) -> Bytes {
+    taking.person.map(|id| Bytes::copy_from_slice(id.as_bytes())).unwrap_or_default()
+}

@@ -1,0 +1,164 @@
+//! `cupo policy`.
+
+use super::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::Notice;
+use clap::Subcommand;
+use ledger::model::InstitutionCode;
+use std::io::Write;
+use std::path::PathBuf;
+use terminal::output::{Cell, Format};
+use terminal::{Exit, say, sheet};
+use wire::v1;
+use wire::v1::consistency::Want;
+use wire::v1::policy_service_client::PolicyServiceClient;
+use wire::v1::{
+    Consistency, GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse,
+};
+use written::import::put_institutions;
+use written::policy;
+
+/// The policy.
+#[derive(Debug, Subcommand)]
+pub enum Policy {
+    #[command(about = say([
+        "Muestra la política vigente, en TOML",
+        "Show the policy in force, as TOML",
+    ]))]
+    Show {
+        #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+            help = say([
+                "Qué versión [si falta: la vigente]",
+                "Which version [default: the one in force]",
+            ]))]
+        version: u32,
+    },
+    #[command(about = say(["Pone en vigor otra política", "Put another policy in force"]))]
+    Put {
+        #[arg(value_name = "FILE.toml|-",
+            help = say([
+                "Archivo TOML; - para stdin [si falta: la política incluida]",
+                "The TOML file; - for stdin [default: the included policy]",
+            ]))]
+        file: Option<PathBuf>,
+        #[arg(long, value_name = "N",
+            help = say([
+                "Versión que reemplaza [si falta: la vigente]",
+                "The version it replaces [default: the one in force]",
+            ]))]
+        replaces: Option<u32>,
+    },
+    #[command(about = say([
+        "Escribe la política incluida en el programa",
+        "Print the policy included in the program",
+    ]))]
+    Sample,
+}
+
+/// Bytes of a policy's file: the most rules and cohorts take a tenth of it.
+const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
+
+sheet! {
+    /// A policy with its text.
+    SHOWN shown(version: u32, policy: String, revision: u64) {
+        "version" "versión" | "version" => Cell::Number(version.into());
+        "policy" "política" | "policy" => Cell::text(policy);
+        "revision" "revisión" | "revision" => Cell::Number(revision);
+    }
+}
+
+sheet! {
+    /// A policy that was put in force.
+    IN_FORCE now_in_force(answer: &PutPolicyResponse) {
+        "version" "versión" | "version" => Cell::Number(answer.version.into());
+        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
+    }
+}
+
+/// Answers a question about the policy.
+///
+/// # Errors
+/// Why it was not done.
+pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failure> {
+    match about {
+        Policy::Sample => {
+            std::io::stdout().write_all(policy::SHIPPED.as_bytes())?;
+            Ok(Exit::Done)
+        }
+        Policy::Show { version } => show(context, *version).await,
+        Policy::Put { file, replaces } => {
+            let policy = match file {
+                Some(file) => policy::read(&files::text(file, POLICY_FILE_BYTES_MAX)?)?,
+                None => policy::shipped(),
+            };
+            let policy_version = match replaces {
+                Some(version) => *version,
+                None => in_force(context).await?.version,
+            };
+            let answer = put(context, policy, policy_version).await?;
+            context.thing(&IN_FORCE, &now_in_force(&answer))?;
+            Ok(Exit::Done)
+        }
+    }
+}
+
+/// Puts the policy that comes with the program in force where there is none, and answers with its
+/// version. The institution it has answer for those for whom none does is entered with it.
+///
+/// # Errors
+/// Why it was not done; what was done stands, and doing it again does no harm.
+pub(in crate::commands) async fn begin(context: &Context) -> Result<u32, Failure> {
+    let policy = policy::shipped();
+    let named = InstitutionCode::parse(&policy.unaffiliated_institution_code);
+    put_institutions(&context.session, &named.into_iter().collect()).await?;
+    Ok(put(context, policy, 0).await?.version)
+}
+
+/// Puts a policy in the place of the version named; 0 for none.
+async fn put(
+    context: &Context,
+    policy: v1::Policy,
+    replaced: u32,
+) -> Result<PutPolicyResponse, Failure> {
+    let policy_version = Some(replaced).filter(|version| *version > 0);
+    let (author, request_id) = context.said();
+    let policy = Some(policy);
+    let request = PutPolicyRequest { policy, policy_version, author, request_id };
+    Ok(asked!(context, ask, PolicyServiceClient::put_policy, request)?)
+}
+
+/// People are shown the file that they may put in force again; programs get it as one text.
+async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
+    let answer = get(context, version).await?;
+    let Some(policy) = &answer.policy else {
+        Notice::NothingFound.tell(context.language);
+        return Ok(Exit::NotFound);
+    };
+    let unwritable = |error: toml::ser::Error| {
+        PeopleError::impossible([
+            format!("no se puede escribir como TOML ({error})"),
+            error.to_string(),
+        ])
+    };
+    let text = policy::text(policy).map_err(unwritable)?;
+    if context.format == Format::Table {
+        write!(std::io::stdout(), "# version {}\n{text}", answer.version)?;
+    } else {
+        context.thing(&SHOWN, &shown(answer.version, text, answer.revision))?;
+    }
+    Ok(Exit::Done)
+}
+
+/// The policy in force; without one its version is 0.
+///
+/// # Errors
+/// What a server refused, or that nobody answered in time.
+pub(in crate::commands) async fn in_force(context: &Context) -> Result<GetPolicyResponse, Failure> {
+    get(context, 0).await
+}
+
+async fn get(context: &Context, version: u32) -> Result<GetPolicyResponse, Failure> {
+    let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+    let request = GetPolicyRequest { version, consistency };
+    Ok(asked!(context, read, PolicyServiceClient::get_policy, request)?)
+}

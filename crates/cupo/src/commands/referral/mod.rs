@@ -1,0 +1,497 @@
+//! `cupo referral`.
+
+pub(crate) mod sheet;
+
+use super::context::Page;
+use super::options::need;
+use super::options::need::Needed;
+use super::place::find;
+use super::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::{Help, Notice};
+use bytes::Bytes;
+use calendar::Zone;
+use clap::{Args, Subcommand};
+use client::{ClientError, records};
+use ledger::model::{Clues, Moment};
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use terminal::output::Format;
+use terminal::{Exit, say};
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::referral_service_client::ReferralServiceClient;
+use written::findings;
+use written::values::time::Time;
+use written::values::{self, choices, time};
+
+/// Referrals.
+#[derive(Debug, Subcommand)]
+pub enum Referral {
+    #[command(about = say(["Solicita un lugar para un paciente", "Request a place for a patient"]))]
+    Request(Box<ReferralRequest>),
+    #[command(about = say(["Asigna el nivel de triage", "Set the triage level"]))]
+    Triage {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+        #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
+            required_unless_present = "findings", help = say(Help::Triage))]
+        triage: Option<i32>,
+        #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+        findings: Option<PathBuf>,
+    },
+    #[command(about = say([
+        "Muestra el nivel que sugieren las reglas de triage",
+        "Show the level that the triage rules suggest",
+    ]))]
+    Suggest {
+        #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+        findings: PathBuf,
+    },
+    #[command(about = say(["Escribe un ejemplo de hallazgos", "Print sample findings"]))]
+    FindingsSample,
+    #[command(about = say([
+        "Muestra una referencia y sus ofertas",
+        "Show a referral and its offers",
+    ]))]
+    Show {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+    },
+    #[command(about = say([
+        "Escribe la hoja de traslado para imprimir (PDF)",
+        "Write the transfer sheet to print (PDF)",
+    ]))]
+    Sheet {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+        #[arg(long, value_name = "FILE|-",
+            help = say([
+                "Nota de traslado, en TOML; - para stdin. Sin ella, la parte clínica queda en \
+                 blanco",
+                "Transfer note, in TOML; - for stdin. Without it the clinical part is left blank",
+            ]))]
+        note: Option<PathBuf>,
+        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        to: PathBuf,
+    },
+    #[command(about = say(["Lista las referencias abiertas", "List open referrals"]))]
+    List(ReferralList),
+    #[command(about = say(["Responde una oferta", "Answer an offer"]))]
+    Answer(OfferReply),
+    #[command(about = say([
+        "Registra el avance del traslado",
+        "Record how far the transfer has come",
+    ]))]
+    Advance {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+        #[arg(long, value_parser = choices::progress, help = say([
+            "La etapa que alcanzó",
+            "The stage reached",
+        ]),
+            value_name = "transport-arranged|departed|admitted")]
+        to: i32,
+        #[arg(long, value_name = "TIME", value_parser = time::expected,
+            help = say([
+                "Hora prevista de llegada, en la hora de allá: 14:30, o 2027-01-13 9:00",
+                "Expected time of arrival, by the clocks there: 14:30, or 2027-01-13 9:00",
+            ]))]
+        expected: Option<Time>,
+    },
+    #[command(about = say([
+        "Cierra una referencia que ya no se necesita",
+        "Close a referral that is no longer needed",
+    ]))]
+    Close {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+        #[arg(long, value_parser = choices::close_reason, help = say(["Por qué", "Why"]),
+            value_name = "withdrawn|died|improved|taken-elsewhere")]
+        reason: i32,
+    },
+    #[command(about = say([
+        "Agenda la contrarreferencia, o registra por qué no la hay",
+        "Book the return appointment, or record why there is none",
+    ]))]
+    Return {
+        #[arg(value_parser = values::referral, value_name = "REFERRAL",
+            help = say(Help::ReferralId))]
+        id: u64,
+        #[arg(value_name = "PLACE", required_unless_present = "reason",
+            conflicts_with = "reason",
+            help = say([
+                "Lugares en la unidad de origen, en orden de preferencia",
+                "Places at the referring facility, in order of preference",
+            ]))]
+        places: Vec<String>,
+        #[arg(long, value_parser = choices::return_reason, value_name = "REASON",
+            help = say(["Por qué no hay cita", "Why there is no appointment"]))]
+        reason: Option<i32>,
+    },
+    #[command(about = say([
+        "Lista las ofertas que un establecimiento debe responder",
+        "List the offers that a facility has to answer",
+    ]))]
+    Offers {
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        clues: Clues,
+        /// Which page.
+        #[command(flatten)]
+        page: Page,
+    },
+    #[command(about = say([
+        "Lista las contrarreferencias pendientes",
+        "List patients who are due to return",
+    ]))]
+    Returns {
+        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+            help = say([
+                "CLUES de la unidad que debe contrarreferir",
+                "CLUES of the facility that has to return the patient",
+            ]))]
+        by: Option<Clues>,
+        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+            help = say(Help::ReferralOrigin))]
+        origin: Option<Clues>,
+        /// Which page.
+        #[command(flatten)]
+        page: Page,
+    },
+}
+
+/// A place that is asked for.
+#[derive(Clone, Debug, Args)]
+pub struct ReferralRequest {
+    /// What is needed.
+    #[command(flatten)]
+    pub need: Needed,
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(Help::ReferralOrigin))]
+    pub origin: Option<Clues>,
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    pub person: Option<Uuid>,
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say([
+            "CLUES de la unidad que ya atiende a la persona [si falta: la de origen]",
+            "CLUES of the facility where the person is already known [default: the referring one]",
+        ]))]
+    pub known_at: Option<Clues>,
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(Help::Triage))]
+    pub triage: Option<i32>,
+    #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+    pub findings: Option<PathBuf>,
+}
+
+/// Which referrals to list.
+#[derive(Clone, Debug, Args)]
+pub struct ReferralList {
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(Help::ReferralOrigin))]
+    pub origin: Option<Clues>,
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say([
+            "CLUES de la unidad que recibió la oferta o al paciente",
+            "CLUES of the facility that got the offer or the patient",
+        ]))]
+    pub asked: Option<Clues>,
+    #[arg(long, value_parser = choices::stage, value_name = "requested|searching|offered|…",
+        help = say(["Solo en esta etapa", "Only at this stage"]))]
+    pub stage: Option<i32>,
+    #[arg(long, help = say(["Solo las que agotaron su tiempo", "Only those whose time ran out"]))]
+    pub escalated: bool,
+    #[arg(long, help = say(["Sin decir de quién son", "Without saying whose they are"]))]
+    pub without_people: bool,
+    #[arg(long, value_name = "OC", value_parser = values::state,
+        help = say(Help::StateFilter))]
+    pub state: Option<String>,
+    /// Which page.
+    #[command(flatten)]
+    pub page: Page,
+}
+
+/// What a facility says to an offer.
+#[derive(Clone, Debug, Args)]
+pub struct OfferReply {
+    #[arg(value_parser = values::referral, value_name = "REFERRAL", help = say(Help::ReferralId))]
+    pub id: u64,
+    #[arg(long, value_name = "N", help = say(["Número de la oferta", "The offer's number"]))]
+    pub offer: u32,
+    #[arg(long, required_unless_present = "refuse", conflicts_with = "refuse",
+        help = say(["Acepta", "Accept"]))]
+    pub accept: bool,
+    #[arg(long, value_parser = choices::refusal, value_name = "REASON",
+        help = say([
+            "Rechaza, con la razón: no-bed, no-staff…",
+            "Refuse, with the reason: no-bed, no-staff…",
+        ]))]
+    pub refuse: Option<i32>,
+    #[arg(long, value_name = "REASON", conflicts_with = "refuse",
+        help = say(Help::Overcapacity))]
+    pub overcapacity: Option<String>,
+}
+
+/// Answers a question about referrals.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: &Referral) -> Result<Exit, Failure> {
+    let (author, request_id) = context.said();
+    let policy_version = None;
+    let answer = match about {
+        Referral::Show { id } => return show(context, *id).await,
+        Referral::List(wanted) => return list(context, wanted).await,
+        Referral::Offers { clues, page } => return offers(context, *clues, page).await,
+        Referral::Returns { by, origin, page } => {
+            return returns(context, *by, *origin, page).await;
+        }
+        Referral::Sheet { id, note, to } => {
+            return sheet::run(context, *id, note.as_deref(), to).await;
+        }
+        Referral::Suggest { findings } => return suggest(context, findings).await,
+        Referral::FindingsSample => {
+            std::io::stdout().write_all(findings::SAMPLE.as_bytes())?;
+            return Ok(Exit::Done);
+        }
+        Referral::Request(wanted) => {
+            let findings = found(wanted.findings.as_deref())?;
+            let request =
+                v1::CreateReferralRequest { findings, author, request_id, ..wanting(wanted) };
+            asked!(context, ask, ReferralServiceClient::create_referral, request)?
+        }
+        Referral::Triage { id, triage, findings } => {
+            let request = v1::TriageReferralRequest {
+                name: name(*id),
+                triage: triage.unwrap_or_default(),
+                suggestion: None,
+                findings: found(findings.as_deref())?,
+                policy_version,
+                author,
+                request_id,
+            };
+            asked!(context, ask, ReferralServiceClient::triage_referral, request)?
+        }
+        Referral::Answer(reply) => {
+            let request = v1::AnswerOfferRequest { author, request_id, ..replying(reply) };
+            asked!(context, ask, ReferralServiceClient::answer_offer, request)?
+        }
+        Referral::Advance { id, to, expected } => {
+            let expected = there(context, *id, *expected).await?;
+            let request = v1::AdvanceReferralRequest {
+                name: name(*id),
+                stage: *to,
+                expected_time: expected.and_then(wire::time::timestamp),
+                policy_version,
+                author,
+                request_id,
+            };
+            asked!(context, ask, ReferralServiceClient::advance_referral, request)?
+        }
+        Referral::Close { id, reason } => {
+            let (name, reason) = (name(*id), *reason);
+            let request =
+                v1::CloseReferralRequest { name, reason, policy_version, author, request_id };
+            asked!(context, ask, ReferralServiceClient::close_referral, request)?
+        }
+        Referral::Return { id, places, reason } => {
+            let returned = returning(*id, places, *reason);
+            let request = v1::ReturnReferralRequest { author, request_id, ..returned };
+            asked!(context, ask, ReferralServiceClient::return_referral, request)?
+        }
+    };
+    tell(context, about, &answer).await
+}
+
+/// Says what became of a referral, and what else whoever asked should know.
+async fn tell(
+    context: &Context,
+    about: &Referral,
+    answer: &v1::ReferralChangeResponse,
+) -> Result<Exit, Failure> {
+    let instead = find::instead(context, about, answer).await;
+    let row = records::referral_change(answer, instead.as_ref(), context.language);
+    context.thing(&records::REFERRAL_CHANGE, &row)?;
+    reasons(context, answer.suggestion.as_ref())?;
+    if !answer.others.is_empty() {
+        Notice::ReferredTwice { others: answer.others.join(", ") }.tell(context.language);
+    }
+    if matches!(about, Referral::Request(_)) && !answer.commitment.is_empty() {
+        context.tell_destination(&answer.commitment, answer.revision).await;
+    }
+    super::place::take::tell_in_the_way(context, &answer.in_the_way).await;
+    if let Some(remedies) = &instead {
+        find::tell_instead(context, remedies)?;
+    }
+    Ok(Exit::Done)
+}
+
+/// What a file says was found.
+fn found(file: Option<&Path>) -> Result<Option<v1::Findings>, Failure> {
+    let read = |file: &Path| {
+        let text = files::text(file, findings::BYTES_MAX)?;
+        findings::read(&text).map_err(|error| files::ill(file, error.texts()))
+    };
+    Ok(file.map(read).transpose()?)
+}
+
+async fn suggest(context: &Context, file: &Path) -> Result<Exit, Failure> {
+    let request = v1::SuggestTriageRequest { findings: found(Some(file))? };
+    let answer = asked!(context, read, ReferralServiceClient::suggest_triage, request)?;
+    if answer.suggestion.is_none() {
+        Notice::NothingSuggested.tell(context.language);
+    }
+    let row = records::suggested(&answer, context.language);
+    context.thing(&records::SUGGESTED, &row)?;
+    reasons(context, answer.suggestion.as_ref())?;
+    Ok(Exit::Done)
+}
+
+/// People read below why a level was suggested; programs find it within the record.
+fn reasons(context: &Context, suggestion: Option<&v1::Suggestion>) -> Result<(), Failure> {
+    let rows = records::triage_rules(suggestion, context.language);
+    if context.format == Format::Table && !rows.is_empty() {
+        context.records(&records::TRIAGE_RULE, &rows)?;
+    }
+    Ok(())
+}
+
+fn name(id: u64) -> String {
+    format!("referrals/{id}")
+}
+
+/// The moment at which the clocks of the place that a referral has taken show a time.
+async fn there(context: &Context, id: u64, time: Option<Time>) -> Result<Option<Moment>, Failure> {
+    let time = match time {
+        None => return Ok(None),
+        Some(Time::Moment(moment)) => return Ok(Some(moment)),
+        Some(shown) => shown,
+    };
+    let request = v1::GetReferralRequest { name: name(id), consistency: None };
+    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
+    let taken = answer.referral.unwrap_or_default().commitment;
+    let zone = match taken.is_empty() {
+        true => None,
+        false => Zone::parse(&context.commitment(&taken, None).await?.time_zone).ok(),
+    };
+    let moment = zone.map_or_else(|| time.near(None), |zone| time.at(zone));
+    Ok(Some(moment.map_err(|error| PeopleError::impossible(error.texts()))?))
+}
+
+fn facility(clues: Option<Clues>) -> String {
+    clues.map_or_else(String::new, |clues| format!("facilities/{clues}"))
+}
+
+pub(super) fn wanting(wanted: &ReferralRequest) -> v1::CreateReferralRequest {
+    let person = wanted.person.map(|id| Bytes::copy_from_slice(id.as_bytes()));
+    v1::CreateReferralRequest {
+        origin: facility(wanted.origin),
+        known_at: facility(wanted.known_at),
+        person: person.unwrap_or_default(),
+        need: Some(need::message(&wanted.need)),
+        triage: wanted.triage.unwrap_or_default(),
+        ..Default::default()
+    }
+}
+
+fn replying(reply: &OfferReply) -> v1::AnswerOfferRequest {
+    v1::AnswerOfferRequest {
+        name: name(reply.id),
+        offer: reply.offer,
+        accepted: reply.accept,
+        refusal: reply.refuse.unwrap_or_default(),
+        overcapacity_reason: reply.overcapacity.clone().unwrap_or_default(),
+        ..Default::default()
+    }
+}
+
+fn returning(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnReferralRequest {
+    let place = |name: &String| v1::Place { place: Some(v1::place::Place::Name(name.clone())) };
+    v1::ReturnReferralRequest {
+        name: name(id),
+        candidates: places.iter().map(place).collect(),
+        reason: reason.unwrap_or_default(),
+        ..Default::default()
+    }
+}
+
+/// People read the offers and the candidates below; programs find them within the record.
+async fn show(context: &Context, id: u64) -> Result<Exit, Failure> {
+    let request = v1::GetReferralRequest { name: name(id), consistency: None };
+    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
+    let found = answer.referral.ok_or(ClientError::Incomplete { what: "referral" })?;
+    context.thing(&records::REFERRAL, &records::referral(&found, context.language))?;
+    reasons(context, found.suggestion.as_ref())?;
+    if context.format != Format::Table {
+        return Ok(Exit::Done);
+    }
+    let offers = records::MADE_OFFER.with(found.offers.iter().map(records::made_offer));
+    let why = found.decision.unwrap_or_default();
+    let rows = records::DECISION_ROW.with(why.rows.iter().map(records::decision_row));
+    let left = records::EXCLUSION.with(why.exclusions.iter().map(records::exclusion));
+    if why.check == v1::DecisionCheck::Broken as i32 {
+        Notice::DecisionBroken.tell(context.language);
+    }
+    for table in [offers, rows, left].iter().filter(|table| !table.is_empty()) {
+        context.rows(table)?;
+    }
+    Ok(Exit::Done)
+}
+
+async fn list(context: &Context, wanted: &ReferralList) -> Result<Exit, Failure> {
+    let request = v1::ListReferralsRequest {
+        origin: facility(wanted.origin),
+        asked: facility(wanted.asked),
+        stage: wanted.stage.unwrap_or_default(),
+        escalated: wanted.escalated,
+        without_people: wanted.without_people,
+        page_size: wanted.page.page_size,
+        page_token: wanted.page.page_token.clone(),
+        consistency: None,
+        state: wanted.state.clone().unwrap_or_default(),
+    };
+    let page = asked!(context, read, ReferralServiceClient::list_referrals, request)?;
+    listed(context, &page.referrals, page.next_page_token)
+}
+
+async fn returns(
+    context: &Context,
+    by: Option<Clues>,
+    origin: Option<Clues>,
+    page: &Page,
+) -> Result<Exit, Failure> {
+    let request = v1::ListReturnsRequest {
+        parent: facility(by),
+        origin: facility(origin),
+        page_size: page.page_size,
+        page_token: page.page_token.clone(),
+        consistency: None,
+    };
+    let page = asked!(context, read, ReferralServiceClient::list_returns, request)?;
+    listed(context, &page.referrals, page.next_page_token)
+}
+
+fn listed(context: &Context, found: &[v1::Referral], token: String) -> Result<Exit, Failure> {
+    let rows: Vec<_> = found.iter().map(|one| records::referral(one, context.language)).collect();
+    context.records(&records::REFERRAL, &rows)?;
+    context.ends(rows.len(), token);
+    Ok(Exit::Done)
+}
+
+async fn offers(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Failure> {
+    let request = v1::ListOffersRequest {
+        parent: facility(Some(clues)),
+        page_size: page.page_size,
+        page_token: page.page_token.clone(),
+        consistency: None,
+    };
+    let page = asked!(context, read, ReferralServiceClient::list_offers, request)?;
+    let rows: Vec<_> = page.offers.iter().map(records::asked_offer).collect();
+    context.records(&records::ASKED_OFFER, &rows)?;
+    context.ends(rows.len(), page.next_page_token);
+    Ok(Exit::Done)
+}

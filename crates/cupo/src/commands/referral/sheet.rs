@@ -1,0 +1,82 @@
+//! `cupo referral sheet`.
+
+use crate::commands::{Context, Failure};
+use crate::files;
+use crate::paper::note::Note;
+use crate::paper::transfer;
+use crate::paper::transfer::{Party, Transfer};
+use client::limits::PAGE_SIZE_MAX;
+use client::{ClientError, records};
+use ledger::model::Clues;
+use std::path::Path;
+use terminal::Exit;
+use wire::v1;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::referral_service_client::ReferralServiceClient;
+use zeroize::Zeroizing;
+
+/// Writes a referral's sheet as a PDF, with what a note says: read before anything is asked.
+///
+/// # Errors
+/// Why it was not written.
+pub async fn run(
+    context: &Context,
+    id: u64,
+    note: Option<&Path>,
+    to: &Path,
+) -> Result<Exit, Failure> {
+    let read = |file: &Path| {
+        let text = Zeroizing::new(files::text(file, Note::BYTES_MAX)?);
+        Note::parse(&text).map_err(|error| files::ill(file, error.texts()))
+    };
+    let note = note.map(read).transpose()?;
+    let request = v1::GetReferralRequest { name: format!("referrals/{id}"), consistency: None };
+    let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
+    let referral = answer.referral.ok_or(ClientError::Incomplete { what: "referral" })?;
+    let booking = booking(context, &referral).await?;
+    let sender = party(context, &referral.origin).await?;
+    let service = match &booking {
+        Some(booking) => &booking.service,
+        None => accepted(&referral),
+    };
+    let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
+    let receiver = party(context, receiver).await?;
+    let printed = wire::time::timestamp(records::now());
+    let sheet = Transfer { referral, sender, receiver, booking, note, printed };
+    files::write_private(to, &identity::pdf(&transfer::pages(&sheet)))?;
+    Ok(Exit::Done)
+}
+
+/// The place the patient is sent to. Once they are to be returned, what the referral lives from is
+/// the visit at its origin.
+async fn booking(
+    context: &Context,
+    referral: &v1::Referral,
+) -> Result<Option<v1::Commitment>, Failure> {
+    let number = referral.commitment.rsplit('/').next().unwrap_or_default();
+    if number.is_empty() || referral.stage >= v1::ReferralStage::ReturnOwed as i32 {
+        return Ok(None);
+    }
+    Ok(Some(context.commitment(&format!("bookings/{number}"), None).await?))
+}
+
+/// The service that accepted last; empty where none has.
+fn accepted(referral: &v1::Referral) -> &str {
+    let yes = |offer: &&v1::Offer| offer.answer() == v1::OfferAnswer::Accepted;
+    referral.offers.iter().rev().find(yes).map_or("", |offer| offer.service.as_str())
+}
+
+/// An establishment by its name; none without one.
+pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
+    let Ok(clues) = Clues::parse(records::code(name)) else { return Ok(None) };
+    let facility = context.facility(clues).await?;
+    let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
+    let page = asked!(context, read, CatalogueServiceClient::list_institutions, request)?;
+    let code = records::code(&facility.institution);
+    let known = page.institutions.iter().find(|one| one.name == facility.institution);
+    let institution = match known {
+        Some(one) => format!("{} ({code})", one.display_name),
+        None => code.to_owned(),
+    };
+    Ok(Some(Party { facility, institution }))
+}

@@ -1,0 +1,206 @@
+//! `cupo remind`: reminds patients of their appointments and announces changes, at least once.
+//!
+//! A `round` applies the `journal` to the `outbox`, finds what is due (`timing`), reads those
+//! bookings and groups them (`visit`), compares them with what each patient knows (`plan`), and
+//! passes the `text` to a `channel`.
+//!
+//! Invariant: once a round has delivered everything, the last message about a visit states its
+//! true time, place and modality, even if the receiver drops ids that it has seen.
+
+mod appointment;
+mod backoff;
+mod channel;
+mod journal;
+mod outbox;
+mod plan;
+mod released;
+mod round;
+mod text;
+mod timing;
+mod visit;
+
+use super::booking::history;
+use super::{Common, Context, Failure, PeopleError};
+use crate::limits::REMINDER_HOURS_MAX;
+use crate::messages::Help;
+use access::Undelivered;
+use channel::{Channel, Destination};
+use clap::Args;
+use client::{ClientError, call, records};
+use ledger::model::{Clues, Moment};
+use outbox::Outbox;
+use plan::Options;
+use round::{Counts, Environment};
+use std::path::PathBuf;
+use std::time::Duration;
+use terminal::language::Texts;
+use terminal::output::Cell;
+use terminal::{Exit, Explain, language, say, sheet, tell};
+use text::Reminder;
+use timing::Quiet;
+use wire::v1::audit_service_client::AuditServiceClient;
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::consistency::Want;
+use wire::v1::{
+    Consistency, Facility, GetBookingRequest, GetBookingResponse, TailEventsRequest,
+    TailEventsResponse,
+};
+use written::values;
+
+/// Whom to remind, when, and by which way.
+#[derive(Clone, Debug, Args)]
+pub struct Remind {
+    #[arg(long, value_name = "FILE", help = say([
+        "Dónde se anota qué falta y qué se envió; se crea si no existe",
+        "Where it is kept what is to come and what was sent; made if it is missing",
+    ]))]
+    outbox: PathBuf,
+    #[command(flatten)]
+    destination: Destination,
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    facility: Option<Clues>,
+    #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
+        hide_default_value = true,
+        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX), help = say([
+            "Cuántas horas antes de la cita [si falta: 48,3]",
+            "How many hours before the appointment [default: 48,3]",
+        ]))]
+    before: Vec<u16>,
+    #[arg(long, value_name = "21:00-8:00|none", default_value = "21:00-8:00",
+        hide_default_value = true, value_parser = Quiet::parse, help = say([
+            "Horas del establecimiento en que no se envía nada [si falta: 21:00-8:00]",
+            "Hours at the facility in which nothing is sent [default: 21:00-8:00]",
+        ]))]
+    quiet: Quiet,
+    #[arg(long, value_name = "PESOS", value_parser = clap::value_parser!(u32).range(1..=99_999),
+        help = say([
+            "Lo que una cita perdida le cuesta a la institución; el texto lo dice",
+            "What a missed appointment costs the institution; the text says it",
+        ]))]
+    cost: Option<u32>,
+    #[arg(long, value_parser = values::duration, value_name = "60s", help = say([
+        "Repite con esta pausa [si falta: una sola vez]",
+        "Repeat with this pause [default: once]",
+    ]))]
+    every: Option<Duration>,
+}
+
+sheet! {
+    /// What a round did.
+    ROUND round_of(sent: usize, unsent: usize, outbox: &Outbox) {
+        "sent" "enviados" | "sent" => Cell::Whole(sent as u64);
+        "unsent" "sin entregar" | "not delivered" => Cell::Whole(unsent as u64);
+        "appointments" "citas por venir" | "appointments to come" =>
+            Cell::Whole(outbox.appointments() as u64);
+    }
+}
+
+/// Sends what is due, once or again and again. Once, it ends with 1 if something was not delivered.
+///
+/// # Errors
+/// What does not pass by waiting.
+pub fn run(common: &Common, wanted: &Remind) -> Result<Exit, Failure> {
+    let mut settings = wanted.destination.settings();
+    let mut channel = wanted.destination.channel(&wanted.outbox)?;
+    let mut outbox = Outbox::open(&wanted.outbox, wanted.facility)?;
+    loop {
+        // A new secret takes effect without a restart, once its file is complete.
+        let current = wanted.destination.settings();
+        if current != settings
+            && let Ok(renewed) = wanted.destination.channel(&wanted.outbox)
+        {
+            (channel, settings) = (renewed, current);
+        }
+        outbox.use_channel(settings);
+        // Each round begins anew: its login may have been renewed meanwhile.
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let done = runtime.block_on(run_round(common, wanted, &channel, &mut outbox));
+        drop(runtime);
+        outbox.save()?;
+        let Some(pause) = wanted.every else { return done };
+        match done {
+            Ok(_) => {}
+            Err(Failure::Client(error)) if passes(&error) => {
+                tell(&error.explain().what.into_language(language::spoken()));
+            }
+            Err(failure) => return Err(failure),
+        }
+        std::thread::sleep(pause);
+    }
+}
+
+fn passes(error: &ClientError) -> bool {
+    error.is_transient()
+        || matches!(error.explain().exit, Exit::NoQuorum | Exit::RateLimited | Exit::Other)
+}
+
+async fn run_round(
+    common: &Common,
+    wanted: &Remind,
+    channel: &Channel,
+    outbox: &mut Outbox,
+) -> Result<Exit, Failure> {
+    let context = &Context::new(common)?;
+    let options = Options { before: &wanted.before, quiet: wanted.quiet, cost: wanted.cost };
+    let Counts { sent, unsent } = round::run(&Live { context, channel }, options, outbox).await?;
+    if wanted.every.is_none() || sent + unsent > 0 {
+        context.thing(&ROUND, &round_of(sent, unsent, outbox))?;
+    }
+    Ok(if unsent == 0 { Exit::Done } else { Exit::Other })
+}
+
+/// The system clock, the real cluster and the configured channel.
+struct Live<'a> {
+    context: &'a Context,
+    channel: &'a Channel,
+}
+
+impl Environment for Live<'_> {
+    fn now(&self) -> Moment {
+        records::now()
+    }
+
+    async fn journal(
+        &self,
+        facility: String,
+        first: u64,
+        mut apply: impl FnMut(&TailEventsResponse) -> Result<(), PeopleError>,
+    ) -> Result<(), Failure> {
+        let session = &self.context.session;
+        let asked_by = session.author();
+        let request = TailEventsRequest { first, facility, asked_by, ..Default::default() };
+        let open = call!(AuditServiceClient::tail_events, request, endless);
+        let mut stream = session.read(open).await?;
+        while let Some(part) = stream.message().await.map_err(|status| session.cut(status))? {
+            apply(&part)?;
+        }
+        Ok(())
+    }
+
+    async fn booking(&self, id: u64) -> Result<GetBookingResponse, Failure> {
+        let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
+        let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
+        match asked!(self.context, read, BookingServiceClient::get_booking, request) {
+            Err(error) if error.explain().exit == Exit::NotFound => {
+                let commitment = Some(history::ended(self.context, id).await?);
+                Ok(GetBookingResponse { commitment, ..Default::default() })
+            }
+            response => Ok(response?),
+        }
+    }
+
+    async fn facility(&self, clues: Clues) -> Result<Facility, Failure> {
+        Ok(self.context.facility(clues).await?)
+    }
+
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
+        self.channel.send(reminder)
+    }
+
+    fn warn(&self, warning: Texts<String>) {
+        tell(&warning.into_language(self.context.language));
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,56 @@
+//! Reads the timetable of `cupo schedule publish --file`.
+
+use crate::commands::{Context, Failure};
+use crate::files;
+use client::records;
+use ledger::model::Clues;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use terminal::{Exit, Explain};
+use wire::v1::Shift;
+use written::{service, shifts};
+
+/// The shifts of a timetable by the names of their services. `facility` applies to the rows that
+/// name none.
+pub(crate) async fn read(
+    context: &Context,
+    file: &Path,
+    facility: Option<Clues>,
+) -> Result<BTreeMap<String, Vec<Shift>>, Failure> {
+    let bytes = files::table(file)?;
+    let table =
+        context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
+    let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
+    if let Some(other) = table.keys().find(is_other) {
+        context.tell([
+            format!("aviso: vale la columna clues, que nombra otra unidad: {other}"),
+            format!("warning: the column clues counts, and names another one: {other}"),
+        ]);
+    }
+    let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
+    let existing = services(context, facilities.collect()).await?;
+    // Publishing replaces all shifts of a service, so its rows go together however they spell it.
+    let mut resolved = BTreeMap::<_, Vec<_>>::new();
+    context.with_warnings(|warnings| {
+        for (name, shifts) in table {
+            // The server rejects a service that does not exist.
+            let name = service::resolve(&name, &existing, warnings).cloned().unwrap_or(name);
+            resolved.entry(name).or_default().extend(shifts);
+        }
+    });
+    Ok(resolved)
+}
+
+/// The names of the services of these facilities, under the given codes, which may be former ones.
+async fn services(context: &Context, facilities: BTreeSet<Clues>) -> Result<Vec<String>, Failure> {
+    let mut names = Vec::new();
+    for clues in facilities {
+        let services = match context.facility(clues).await {
+            Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
+            facility => facility?.services,
+        };
+        let codes = services.iter().map(|service| records::code(&service.name));
+        names.extend(codes.map(|code| format!("facilities/{clues}/services/{code}")));
+    }
+    Ok(names)
+}

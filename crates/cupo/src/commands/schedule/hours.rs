@@ -1,0 +1,467 @@
+//! `cupo schedule publish`, `show` and `except`: a clinic says its hours once.
+
+use super::file;
+use super::quotas::Quotas;
+use crate::commands::{Context, Failure, PeopleError};
+use crate::messages::{Help, Notice};
+use calendar::LocalDate;
+use clap::builder::RangedI64ValueParser;
+use clap::{Args, Subcommand};
+use client::records::{self, schedules};
+use ledger::model::Clues;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use terminal::language::Texts;
+use terminal::{Exit, say};
+use uuid::Uuid;
+use wire::v1;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use written::{shifts, values};
+
+/// The hours from which slots are made.
+#[derive(Debug, Subcommand)]
+pub enum Standing {
+    #[command(about = say([
+        "Publica el horario de un servicio, o los de una tabla; sustituye al anterior",
+        "Publish the hours of a service, or those of a table; replaces the former ones",
+    ]))]
+    Publish(Box<Publish>),
+    #[command(about = say([
+        "Muestra los horarios de un establecimiento",
+        "Show the hours of a facility",
+    ]))]
+    Show {
+        /// Whose.
+        #[command(flatten)]
+        of: Services,
+        #[arg(long,
+            help = say([
+                "Muestra cierres, jornadas extra y días festivos",
+                "Show closures, extra sessions and holidays",
+            ]))]
+        exceptions: bool,
+        #[arg(long, conflicts_with = "exceptions",
+            help = say([
+                "Muestra las inasistencias y el sobrecupo que permiten",
+                "Show no-shows, and the overbooking that they allow",
+            ]))]
+        no_shows: bool,
+    },
+    #[command(about = say([
+        "Anota un cierre o una jornada extra, aun con meses de anticipación",
+        "Enter a closure or an extra session, even months ahead",
+    ]))]
+    Except(Except),
+}
+
+/// One service of a facility, or all that have hours.
+#[derive(Debug, Args)]
+pub struct Services {
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    pub(crate) clues: Clues,
+    #[arg(value_name = "CODE",
+        help = say([
+            "Clave del servicio [si falta: todos los que tienen horario]",
+            "The service's code [default: all that have hours]",
+        ]))]
+    pub(crate) service: Option<String>,
+}
+
+/// What is to happen to those who are booked.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct Care {
+    #[arg(long,
+        help = say([
+            "No cambia nada: solo muestra qué pasaría",
+            "Change nothing: only show what would happen",
+        ]))]
+    pub(crate) preview: bool,
+    #[arg(long,
+        help = say([
+            "Acepta que haya citas que pierdan su hora; quedan por mover",
+            "Agree that appointments lose their hour; they remain to be moved",
+        ]))]
+    pub(crate) strand: bool,
+}
+
+/// One shift, or a table of them.
+#[derive(Debug, Args)]
+pub struct Publish {
+    #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
+        help = say(Help::Clues))]
+    clues: Option<Clues>,
+    #[arg(value_name = "CODE", required_unless_present = "file", help = say(Help::ServiceCode))]
+    service: Option<String>,
+    #[arg(long, value_name = "FILE",
+        conflicts_with_all = [
+            "service", "days", "from", "to", "minutes", "buffer", "capacity", "every_weeks",
+            "month_weeks", "first_date", "last_date", "on_holidays", "practitioner",
+        ],
+        help = say([
+            "Tabla con un turno por fila: servicio, días, desde, hasta, minutos; - es stdin",
+            "A table with one shift a row: service, days, from, to, minutes; - is stdin",
+        ]))]
+    file: Option<PathBuf>,
+    #[arg(long, value_parser = shifts::days, value_name = "DAYS",
+        required_unless_present = "file",
+        help = say(["Los días: lun-vie, o mar,jue", "The days: mon-fri, or tue,thu"]))]
+    days: Option<shifts::Days>,
+    #[arg(long, value_parser = shifts::hour, value_name = "8:00",
+        required_unless_present = "file",
+        help = say(["Hora de la primera cita", "When the first slot begins"]))]
+    from: Option<shifts::Hour>,
+    #[arg(long, value_parser = shifts::hour, value_name = "14:00",
+        required_unless_present = "file",
+        help = say([
+            "Fin del turno; puede ser del día siguiente",
+            "When the shift ends; may be on the next day",
+        ]))]
+    to: Option<shifts::Hour>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        required_unless_present = "file",
+        help = say(["Minutos por cita", "Minutes of a slot"]))]
+    minutes: Option<u32>,
+    #[arg(long, value_name = "N",
+        help = say(["Minutos entre dos citas", "Minutes between two slots"]))]
+    buffer: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+    capacity: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N", requires = "first_date",
+        help = say([
+            "Una de cada N semanas, desde --first-date",
+            "One week in N, from --first-date",
+        ]))]
+    every_weeks: Option<u32>,
+    #[arg(long, value_parser = shifts::weeks, value_name = "1,3,last",
+        help = say([
+            "Solo el primero, tercero, último… de esos días en el mes",
+            "Only the first, third, last… of those days in a month",
+        ]))]
+    month_weeks: Option<shifts::Weeks>,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["Primer día [si falta: hoy]", "The first day [default: today]"]))]
+    first_date: Option<LocalDate>,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["Último día [si falta: sin fin]", "The last day [default: no end]"]))]
+    last_date: Option<LocalDate>,
+    #[arg(long,
+        help = say(["También en días festivos oficiales", "On official holidays too"]))]
+    on_holidays: bool,
+    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+        help = say(["Matrícula de quien atiende el turno", "The staff number of who holds it"]))]
+    practitioner: Option<u32>,
+    #[command(flatten)]
+    quotas: Quotas,
+    #[arg(long, value_name = "N",
+        help = say([
+            "Días de anticipación para reservar [si falta: igual que antes, o 90]",
+            "Days ahead that can be booked [default: as before, or 90]",
+        ]))]
+    horizon_days: Option<u32>,
+    #[arg(long, value_parser = shifts::minute, value_name = "7:00",
+        help = say([
+            "Hora a la que se abre un día más [si falta: igual que antes, o 7:00]",
+            "When one more day opens [default: as before, or 7:00]",
+        ]))]
+    release: Option<u32>,
+    #[arg(long, value_name = "PERCENT",
+        help = say([
+            "Sobrecupo máximo por inasistencias, de 0 a 20 [si falta: igual que antes, o 0]",
+            "The most overbooking for no-shows, 0 to 20 [default: as before, or 0]",
+        ]))]
+    overbooking: Option<u32>,
+    #[arg(long, value_name = "URL",
+        help = say([
+            "Enlace de las teleconsultas, con {room} por la sala; vacío lo quita",
+            "The link of teleconsultations, with {room} for the room; empty removes it",
+        ]))]
+    video_link: Option<String>,
+    #[arg(long, value_name = "NUMBER",
+        help = say([
+            "Teléfono de las teleconsultas; vacío lo quita",
+            "The number of teleconsultations; empty removes it",
+        ]))]
+    telephone: Option<String>,
+    #[command(flatten)]
+    care: Care,
+}
+
+/// A closure or an extra session.
+#[derive(Debug, Args)]
+pub struct Except {
+    #[command(flatten)]
+    of: Services,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["El día, o el primero", "The day, or the first one"]))]
+    day: LocalDate,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["El último día, si son varios", "The last day, where there are several"]))]
+    last_date: Option<LocalDate>,
+    #[arg(long, value_parser = shifts::minute, value_name = "9:00",
+        help = say(["Desde esta hora [si falta: 0:00]", "From this hour on [default: 0:00]"]))]
+    from: Option<u32>,
+    #[arg(long, value_parser = shifts::minute, value_name = "12:00",
+        help = say(["Hasta esta hora [si falta: 24:00]", "Until this hour [default: 24:00]"]))]
+    to: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N",
+        requires_all = ["service", "from", "to"],
+        help = say([
+            "Jornada extra con citas de N minutos [si falta: es un cierre]",
+            "An extra session with slots of N minutes [default: a closure]",
+        ]))]
+    minutes: Option<u32>,
+    #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
+        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+    capacity: Option<u32>,
+    #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
+        help = say([
+            "Matrícula de quien falta, o de quien da la jornada extra",
+            "The staff number of who is absent, or holds the extra session",
+        ]))]
+    practitioner: Option<u32>,
+    #[arg(long, conflicts_with = "minutes",
+        help = say([
+            "Quita la excepción de esos días y horas",
+            "Remove the exception of these days and hours",
+        ]))]
+    remove: bool,
+    #[command(flatten)]
+    care: Care,
+}
+
+/// A message takes 0 for "not said", so nobody may say it.
+fn positive() -> RangedI64ValueParser<u32> {
+    RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
+}
+
+/// Asks for one change for each service, each under an identity that follows from the command's.
+/// Several are all tried first, so that a mistake in one changes none.
+macro_rules! each {
+    ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
+        let (requests, care): (Vec<_>, Care) = ($requests.collect(), $care);
+        let tried = (requests.len() > 1 && !care.preview).then_some(true);
+        let mut answers = Vec::new();
+        for preview in tried.into_iter().chain([care.preview]) {
+            answers.clear();
+            for (index, mut request) in (0..).zip(requests.iter().cloned()) {
+                let id = Uuid::from_u128($context.session.request_id().as_u128() ^ index);
+                (request.author, request.request_id) = ($context.session.author(), id.to_string());
+                (request.preview, request.strand) = (preview, care.strand);
+                match asked!($context, ask, CapacityServiceClient::$call, request) {
+                    Ok(answer) => answers.push(answer),
+                    Err(error) => {
+                        let done = if preview { &[][..] } else { &answers };
+                        stopped($context, &request.service, requests.len(), done)?;
+                        return Err(error.into());
+                    }
+                }
+            }
+        }
+        answers
+    }};
+}
+
+/// Computes the slots of these services again.
+pub(crate) async fn recompute(
+    context: &Context,
+    services: Vec<String>,
+    care: Care,
+) -> Result<Vec<v1::ScheduleResponse>, Failure> {
+    let request = |service| v1::RecomputeScheduleRequest { service, ..Default::default() };
+    Ok(each!(context, recompute_schedule, care, services.into_iter().map(request)))
+}
+
+/// Shows or changes hours.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
+    match about {
+        Standing::Show { of, no_shows: true, .. } => {
+            let rows: Vec<_> = of.hours(context).await?.iter().map(schedules::attendance).collect();
+            context.records(&schedules::ATTENDANCE, &rows)?;
+            context.ends(rows.len(), String::new());
+        }
+        Standing::Show { of, exceptions, .. } => show(context, of, *exceptions).await?,
+        Standing::Publish(said) => {
+            let requests = said.shifts(context).await?.into_iter().map(|(service, shifts)| {
+                let (horizon_days, release_minute) = (said.horizon_days, said.release);
+                v1::PublishScheduleRequest {
+                    service,
+                    shifts,
+                    horizon_days,
+                    release_minute,
+                    overbooking_max_percent: said.overbooking,
+                    video_link: said.video_link.clone(),
+                    telephone: said.telephone.clone(),
+                    ..Default::default()
+                }
+            });
+            changed(
+                context,
+                &each!(context, publish_schedule, said.care, requests),
+                said.care.preview,
+            )?;
+        }
+        Standing::Except(said) => {
+            let requests =
+                said.of.names(context, said.practitioner).await?.into_iter().map(|service| {
+                    let (exception, remove) = (Some(said.exception()), said.remove);
+                    v1::ExceptScheduleRequest { service, exception, remove, ..Default::default() }
+                });
+            let answers = each!(context, except_schedule, said.care, requests);
+            changed(context, &answers, said.care.preview)?;
+            if answers.is_empty() {
+                match said.practitioner {
+                    Some(number) => context.tell([
+                        format!("la matrícula {number} no tiene turnos aquí; revísala"),
+                        format!("practitioner {number} has no shift here; check the number"),
+                    ]),
+                    None => Notice::NothingFound.tell(context.language),
+                }
+                return Ok(Exit::NotFound);
+            }
+        }
+    }
+    Ok(Exit::Done)
+}
+
+async fn show(context: &Context, of: &Services, exceptions: bool) -> Result<(), Failure> {
+    let found = of.hours(context).await?;
+    if exceptions {
+        let rows: Vec<_> = found.iter().flat_map(schedules::exceptions).collect();
+        context.records(&schedules::EXCEPTION, &rows)?;
+        context.ends(rows.len(), String::new());
+    } else {
+        let rows =
+            found.iter().flat_map(|of| of.shifts.iter().map(|one| schedules::shift(of, one)));
+        context.records(&schedules::SHIFT, &rows.collect::<Vec<_>>())?;
+        context.ends(found.len(), String::new());
+    }
+    Ok(())
+}
+
+fn changed(
+    context: &Context,
+    answers: &[v1::ScheduleResponse],
+    preview: bool,
+) -> Result<(), Failure> {
+    context
+        .records(&schedules::CHANGE, &answers.iter().map(schedules::change).collect::<Vec<_>>())?;
+    let mut stranded = BTreeMap::new();
+    let affected = answers.iter().filter(|_| !preview).flat_map(|answer| &answer.affected);
+    for booking in affected.filter_map(|one| one.booking.as_ref()).filter(|one| one.stranded) {
+        if let Some(Ok(clues)) = booking.service.split('/').nth(1).map(Clues::parse) {
+            *stranded.entry(clues).or_default() += 1;
+        }
+    }
+    for (clues, count) in stranded {
+        Notice::Stranded { clues, count }.tell(context.language);
+    }
+    Ok(())
+}
+
+/// Says at which of several services it stopped, and what was changed before.
+fn stopped(
+    context: &Context,
+    service: &str,
+    all: usize,
+    done: &[v1::ScheduleResponse],
+) -> Result<(), Failure> {
+    if all > 1 {
+        context.tell([
+            format!("Se detuvo en {service}. Servicios cambiados: {} de {all}.", done.len()),
+            format!("Stopped at {service}. Services changed: {} of {all}.", done.len()),
+        ]);
+    }
+    if done.is_empty() { Ok(()) } else { changed(context, done, false) }
+}
+
+impl Services {
+    pub(crate) async fn hours(&self, context: &Context) -> Result<Vec<v1::Schedule>, Failure> {
+        let request = v1::GetSchedulesRequest {
+            parent: format!("facilities/{}", self.clues),
+            consistency: Some(v1::Consistency {
+                want: Some(v1::consistency::Want::Linearizable(true)),
+            }),
+        };
+        let mut found =
+            asked!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
+        found.retain(|one| {
+            self.service.as_ref().is_none_or(|code| code == records::code(&one.service))
+        });
+        Ok(found)
+    }
+
+    /// The one that is named; else all that have hours, or shifts of this practitioner.
+    pub(crate) async fn names(
+        &self,
+        context: &Context,
+        practitioner: Option<u32>,
+    ) -> Result<Vec<String>, Failure> {
+        if let Some(code) = &self.service {
+            return Ok(vec![format!("facilities/{}/services/{code}", self.clues)]);
+        }
+        let mut all = self.hours(context).await?;
+        if let Some(number) = practitioner {
+            all.retain(|one| one.shifts.iter().any(|shift| shift.practitioner == number));
+        }
+        Ok(all.into_iter().map(|one| one.service).collect())
+    }
+}
+
+impl Publish {
+    async fn shifts(&self, context: &Context) -> Result<BTreeMap<String, Vec<v1::Shift>>, Failure> {
+        if let Some(file) = &self.file {
+            return file::read(context, file, self.clues).await;
+        }
+        let [from_minute, until_minute] = minutes(self.from, self.to)?;
+        let shift = v1::Shift {
+            weekdays: self.days.clone().unwrap_or_default(),
+            from_minute,
+            until_minute,
+            slot_minutes: self.minutes.unwrap_or_default(),
+            buffer_minutes: self.buffer.unwrap_or_default(),
+            capacity: self.capacity.unwrap_or_default(),
+            every_weeks: self.every_weeks.unwrap_or_default(),
+            month_weeks: self.month_weeks.clone().unwrap_or_default(),
+            first_date: date(self.first_date),
+            last_date: date(self.last_date),
+            on_holidays: self.on_holidays,
+            practitioner: self.practitioner.unwrap_or_default(),
+            quotas: Some(self.quotas.message()),
+        };
+        let named = self.clues.zip(self.service.as_ref());
+        let named = named.map(|(clues, code)| format!("facilities/{clues}/services/{code}"));
+        Ok(BTreeMap::from([(named.unwrap_or_default(), vec![shift])]))
+    }
+}
+
+impl Except {
+    fn exception(&self) -> v1::ScheduleException {
+        v1::ScheduleException {
+            first_date: self.day.to_string(),
+            last_date: date(self.last_date),
+            from_minute: self.from.unwrap_or_default(),
+            until_minute: self.to.unwrap_or_default(),
+            slot_minutes: self.minutes.unwrap_or_default(),
+            capacity: self.capacity.unwrap_or_default(),
+            practitioner: self.practitioner.unwrap_or_default(),
+        }
+    }
+}
+
+/// A day as messages have it: empty for none.
+pub(crate) fn date(day: Option<LocalDate>) -> String {
+    day.map(|day| day.to_string()).unwrap_or_default()
+}
+
+/// The minutes of `--from` and `--to`, or zeros without them. Rejects "from 9 to 6".
+fn minutes(from: Option<shifts::Hour>, to: Option<shifts::Hour>) -> Result<[u32; 2], PeopleError> {
+    let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
+    shifts::span([from, to]).map_err(|(end, error)| {
+        let (flag, Texts { es, en }) = (["--from", "--to"][end], error.texts());
+        PeopleError::impossible([format!("{flag}: {es}"), format!("{flag}: {en}")])
+    })
+}

@@ -1,0 +1,166 @@
+//! `cupo schedule close` and `open`: slots out of use and back into it, by the clinic's own clock.
+
+pub(crate) mod calendar;
+pub(crate) mod file;
+pub(crate) mod hours;
+pub(crate) mod quotas;
+pub(crate) mod subscription;
+
+use super::schedule::calendar::Calendar;
+use super::schedule::hours::Standing;
+use super::{Context, Failure};
+use crate::messages::{Help, Notice};
+use calendar::{LocalDate, LocalTime, Zone};
+use clap::{Args, Subcommand};
+use client::{ClientError, records};
+use ledger::model::{Clues, Moment};
+use terminal::{Exit, say};
+use wire::time::timestamp;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
+use written::values::{self, time};
+
+/// The hours of a service with appointments.
+#[derive(Debug, Subcommand)]
+pub enum Schedule {
+    /// The hours from which slots are made.
+    #[command(flatten)]
+    Standing(Standing),
+    /// The clocks and holidays by which they are.
+    #[command(flatten)]
+    Calendar(Calendar),
+    #[command(about = say([
+        "Cierra las citas que hoy tiene un día; except anota un cierre en el horario",
+        "Close the slots that a day has now; except enters a closure in the hours",
+    ]))]
+    Close {
+        /// When.
+        #[command(flatten)]
+        hours: Hours,
+        #[arg(long, help = say([
+            "No cambia nada: solo muestra quién tiene cita ahí",
+            "Change nothing: only show who is booked there",
+        ]))]
+        preview: bool,
+    },
+    #[command(about = say([
+        "Abre de nuevo un día o unas horas que se cerraron",
+        "Open a day or some hours again that were closed",
+    ]))]
+    Open(Hours),
+}
+
+/// Some hours of a service, as the clocks of its facility show them.
+#[derive(Clone, Debug, Args)]
+pub struct Hours {
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    pub clues: Clues,
+    #[arg(value_name = "CODE", help = say(Help::ServiceCode))]
+    pub service: String,
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(["El día (AAAA-MM-DD)", "The day (YYYY-MM-DD)"]))]
+    pub day: LocalDate,
+    #[arg(long, value_parser = time::clock, value_name = "9:00",
+        help = say([
+            "Las citas que empiezan desde esta hora [si falta: todo el día]",
+            "Slots that begin from this hour on [default: the whole day]",
+        ]))]
+    pub from: Option<LocalTime>,
+    #[arg(long, value_parser = until, value_name = "12:00",
+        help = say([
+            "Las que empiezan antes de esta hora [si falta: hasta medianoche]",
+            "Slots that begin before this hour [default: until midnight]",
+        ]))]
+    pub to: Option<Until>,
+}
+
+/// Closes or opens hours.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
+    let (hours, blocked, preview) = match about {
+        Schedule::Standing(about) => return hours::run(context, about).await,
+        Schedule::Calendar(about) => return calendar::run(context, about).await,
+        Schedule::Close { hours, preview } => (hours, true, *preview),
+        Schedule::Open(hours) => (hours, false, false),
+    };
+    let facility = context.facility(hours.clues).await?;
+    let (start, end) = hours.moments(&facility.time_zone).unwrap_or_default();
+    let service = format!("facilities/{}/services/{}", hours.clues, hours.service);
+    let (start_time, end_time) = (timestamp(start), timestamp(end));
+    let window = SlotWindow { service, start_time, end_time, blocked };
+    let (author, request_id) = context.said();
+    let request = BlockSlotsRequest {
+        window: Some(window),
+        preview,
+        author,
+        request_id,
+        ..Default::default()
+    };
+    let answer = asked!(context, ask, CapacityServiceClient::block_slots, request);
+    let is_empty = |error: &ClientError| error.reason() == Some(ErrorReason::UnknownSlot);
+    if answer.as_ref().map_or_else(is_empty, |_| !blocked) {
+        calendar::tell_of_day(context, hours.clues, &hours.service, hours.day).await;
+    }
+    let answer = answer?;
+    let rows: Vec<_> = answer.stranded.iter().map(records::commitment).collect();
+    if !blocked || rows.is_empty() && !preview {
+        return context.changed(&request.window.unwrap_or_default().service, answer.revision);
+    }
+    context.records(&records::COMMITMENT, &rows)?;
+    if preview {
+        context.ends(rows.len(), String::new());
+    } else {
+        let count = answer.stranded.iter().filter(|one| one.stranded).count();
+        Notice::Stranded { clues: hours.clues, count }.tell(context.language);
+    }
+    Ok(Exit::Done)
+}
+
+impl Hours {
+    /// From when until when; none on a day that no clock knows.
+    fn moments(&self, zone: &str) -> Option<(Moment, Moment)> {
+        let zone = Zone::parse(zone).ok()?;
+        let midnight = LocalTime::new(0, 0, 0).ok()?;
+        let start = zone.moment_or_next(self.day, self.from.unwrap_or(midnight)).ok()?;
+        let end = match self.to.and_then(|Until(to)| to) {
+            Some(to) => zone.moment_or_next(self.day, to),
+            None => zone.moment_or_next(self.day.plus_days(1)?, midnight),
+        };
+        Some((start, end.ok()?))
+    }
+}
+
+/// The hour at which something ends; none for 24:00, which no clock shows.
+#[derive(Clone, Copy, Debug)]
+pub struct Until(Option<LocalTime>);
+
+fn until(text: &str) -> Result<Until, values::error::ValueError> {
+    (text.trim() != "24:00").then(|| time::clock(text)).transpose().map(Until)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hours_are_those_of_the_clinic() {
+        let hours = |from: Option<&str>, to: Option<&str>| Hours {
+            clues: values::clues("BCSSA000015").expect("a code"),
+            service: "consulta".to_owned(),
+            day: values::day("2027-03-14").expect("a day"),
+            from: from.map(|text| time::clock(text).expect("an hour")),
+            to: to.map(|text| until(text).expect("an hour")),
+        };
+        let length = |hours: Hours| {
+            let (start, end) = hours.moments("America/Tijuana").expect("a day of clocks");
+            end.seconds_since(start) / 3_600
+        };
+        assert_eq!(length(hours(None, None)), 23, "clocks go forward on that day");
+        assert_eq!(length(hours(Some("9:00"), Some("1:00 pm"))), 4);
+        assert_eq!(length(hours(Some("20:00"), None)), 4);
+        assert_eq!(length(hours(Some("20:00"), Some("24:00"))), 4);
+        assert_eq!(length(hours(None, Some("0:00"))), 0, "it closes nothing");
+    }
+}

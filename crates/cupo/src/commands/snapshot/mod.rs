@@ -1,0 +1,139 @@
+//! `cupo snapshot`.
+
+pub(crate) mod copy;
+pub(crate) mod restore;
+
+use super::snapshot::copy::Destination;
+use super::snapshot::restore::SnapshotRestore;
+use super::{Context, Failure};
+use crate::messages::{Help, Notice};
+use audit::Jurisdiction;
+use clap::Subcommand;
+use client::{ClientError, call, records};
+use std::path::{Path, PathBuf};
+use terminal::{Exit, say};
+use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySnapshotResponse};
+use written::values;
+
+/// Copies of the state, at every server that `--cluster` names.
+#[derive(Clone, Debug, Subcommand)]
+pub enum Snapshot {
+    #[command(about = say([
+        "Guarda un respaldo verificado en cada servidor",
+        "Save a verified backup on every server",
+    ]))]
+    Save {
+        #[arg(long, value_name = "DIRECTORY",
+            help = say([
+                "Copia también el más reciente a este directorio",
+                "Also copy the newest one to this directory",
+            ]))]
+        to: Option<PathBuf>,
+        #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
+            value_parser = values::jurisdiction, value_name = "MX", requires = "to",
+            help = say(Help::AuditTo))]
+        jurisdiction: Jurisdiction,
+    },
+    #[command(about = say([
+        "Verifica los datos de los servidores y sus discos",
+        "Verify the servers' data and disks",
+    ]))]
+    Verify {
+        #[arg(long, value_name = "DIRECTORY",
+            help = say([
+                "Verifica el respaldo de este directorio, sin servidor",
+                "Verify the backup in this directory, without a server",
+            ]))]
+        of: Option<PathBuf>,
+    },
+    #[command(about = say([
+        "Funda de nuevo un clúster perdido, con lo que quedó de él",
+        "Found a lost cluster anew, from what is left of it",
+    ]))]
+    Restore(SnapshotRestore),
+}
+
+/// Writes checkpoints, or verifies the state: at every server, each on its own. It is done when
+/// every one has done it.
+///
+/// # Errors
+/// The copy's, or stdout's.
+pub async fn run(context: &Context, wanted: Snapshot) -> Result<Exit, Failure> {
+    let well = match wanted {
+        Snapshot::Restore(from) => return restore::run(context, &from).await,
+        Snapshot::Save { to, jurisdiction } => save(context, to.as_deref(), jurisdiction).await?,
+        Snapshot::Verify { of: None } => verify(context).await?,
+        Snapshot::Verify { of: Some(directory) } => verify_copy(context, &directory)?,
+    };
+    Ok(if well { Exit::Done } else { Exit::Other })
+}
+
+async fn save(
+    context: &Context,
+    to: Option<&Path>,
+    jurisdiction: Jurisdiction,
+) -> Result<bool, Failure> {
+    // What cannot take a copy is said before every server writes its whole state.
+    let to = to.map(Destination::open).transpose()?;
+    let save = SaveSnapshotRequest {};
+    let answers = context.session.ask_all(call!(ClusterServiceClient::save_snapshot, save)).await;
+    let rows = answers.iter().map(|(address, answer)| {
+        let problem = problem(context, answer);
+        records::snapshot(address, answer.as_ref().map_err(|_| problem.as_str()))
+    });
+    context.records(&records::SNAPSHOT, &rows.collect::<Vec<_>>())?;
+    let saved = answers.iter().filter_map(|(at, answer)| Some((at, answer.as_ref().ok()?)));
+    let furthest = saved.max_by_key(|(_, saved)| saved.revision);
+    if let (Some(destination), Some((address, _))) = (to, furthest) {
+        copy::take(context, address, destination, jurisdiction).await?;
+    }
+    Ok(answers.iter().all(|(_, answer)| answer.is_ok()))
+}
+
+async fn verify(context: &Context) -> Result<bool, Failure> {
+    let request = VerifySnapshotRequest {};
+    let look = call!(ClusterServiceClient::verify_snapshot, request);
+    let mut answers = context.session.ask_all(look).await;
+    // A journal of years takes longer to read than a call may wait: who still reads is asked again.
+    if answers.iter().any(reads_on) {
+        Notice::Verifying.tell(context.language);
+    }
+    while answers.iter().any(reads_on) {
+        let reading = answers.iter().filter(|answer| reads_on(answer));
+        let session = context.session.with_servers(reading.map(|(at, _)| at.clone()).collect())?;
+        let mut later = session.ask_all(look).await.into_iter();
+        for answer in answers.iter_mut().filter(|answer| reads_on(answer)) {
+            *answer = later.next().unwrap_or_else(|| unreachable!("each of them was asked"));
+        }
+    }
+    let rows = answers.iter().map(|(address, answer)| {
+        let problem = problem(context, answer);
+        records::verified(address, answer.as_ref().map_err(|_| problem.as_str()))
+    });
+    context.records(&records::VERIFIED, &rows.collect::<Vec<_>>())?;
+    Ok(answers.iter().all(|(_, answer)| answer.as_ref().is_ok_and(sound)))
+}
+
+fn verify_copy(context: &Context, directory: &Path) -> Result<bool, Failure> {
+    let found = copy::look(directory)?;
+    let shown = directory.display().to_string();
+    context.records(&records::VERIFIED, &[records::verified(&shown, Ok(&found))])?;
+    Ok(sound(&found))
+}
+
+/// Whether a server has not read everything yet.
+fn reads_on<T>((_, answer): &(String, Result<T, ClientError>)) -> bool {
+    answer.as_ref().is_err_and(|error| error.reason() == Some(ErrorReason::Verifying))
+}
+
+/// Whether what a server holds is what was agreed and written.
+fn sound(found: &VerifySnapshotResponse) -> bool {
+    found.equal && found.damage.is_empty()
+}
+
+/// What keeps a server from doing it, in the language of the process.
+fn problem<T>(context: &Context, answer: &Result<T, ClientError>) -> String {
+    let heard = |error: &ClientError| error.heard().into_language(context.language);
+    answer.as_ref().err().map(heard).unwrap_or_default()
+}

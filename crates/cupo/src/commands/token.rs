@@ -1,0 +1,223 @@
+//! `cupo token`: cupo's own issuer, for whoever has no provider at hand.
+
+use super::context::Common;
+use super::login::{self, until};
+use super::{Failure, PeopleError};
+use crate::contexts::Contexts;
+use crate::files;
+use crate::messages::Help;
+use access::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use access::{Issuer, IssuerError, Login, Said, binding};
+use clap::{Args, Subcommand};
+use ledger::model::{Clues, InstitutionCode, PersonId};
+use std::io::{self, Write};
+use std::num::NonZeroU128;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use terminal::language::Texts;
+use terminal::output::{Cell, Printer};
+use terminal::{Exit, language, say, sheet};
+use uuid::Uuid;
+use wire::v1::{Author, Role};
+use written::values::{self, choices};
+
+const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
+
+/// Tokens of cupo's own issuer.
+#[derive(Clone, Debug, Subcommand)]
+pub enum Token {
+    #[command(subcommand, about = say([
+        "Las llaves con que se firman los tokens",
+        "The keys that tokens are signed with",
+    ]))]
+    Keys(TokenKeys),
+    #[command(about = say([
+        "Expide un token y lo escribe en stdout",
+        "Issue a token and write it to stdout",
+    ]))]
+    Issue(TokenIssue),
+    #[command(about = say([
+        "Muestra lo que dice un token, sin su firma",
+        "Show what a token says, without its signature",
+    ]))]
+    Show {
+        #[arg(value_name = "FILE|-",
+            help = say([
+                "El token; - para stdin [si falta: el del contexto]",
+                "The token; - for stdin [default: the context's]",
+            ]))]
+        token: Option<PathBuf>,
+    },
+}
+
+/// Keys of cupo's own issuer.
+#[derive(Clone, Debug, Subcommand)]
+pub enum TokenKeys {
+    #[command(about = say([
+        "Crea un emisor de tokens para un clúster",
+        "Make an issuer of tokens for a cluster",
+    ]))]
+    New {
+        #[arg(value_name = "CLUSTER",
+            help = say([
+                "Nombre del clúster, como en cluster.toml",
+                "The cluster's name, as in cluster.toml",
+            ]))]
+        cluster: String,
+        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        to: PathBuf,
+    },
+    #[command(about = say([
+        "Agrega una llave nueva, que firma desde ahora; publícala antes de expedir",
+        "Add a new key, which signs from now on; publish it before issuing",
+    ]))]
+    Rotate {
+        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        keys: PathBuf,
+    },
+    #[command(about = say([
+        "Escribe las llaves públicas, para el archivo callers de los nodos",
+        "Print the public keys, for the nodes' callers file",
+    ]))]
+    Publish {
+        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        keys: PathBuf,
+    },
+}
+
+/// A token to issue.
+#[derive(Clone, Debug, Args)]
+pub struct TokenIssue {
+    #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+    pub keys: PathBuf,
+    #[arg(long = "for", value_name = "ROLE:N", value_parser = values::author,
+        help = say(["Para quién: desk:17", "For whom: desk:17"]))]
+    pub author: Author,
+    #[arg(long, value_name = "CLUES", value_parser = values::clues,
+        help = say(["Dónde trabaja", "Where they work"]))]
+    pub facility: Option<Clues>,
+    #[arg(long, value_name = "IMS", value_parser = choices::institution,
+        help = say(["De qué institución es", "Their institution"]))]
+    pub institution: Option<String>,
+    #[arg(long, value_name = "UUID", value_parser = values::person,
+        help = say(["Qué persona es, si es un ciudadano", "The person they are, of a citizen"]))]
+    pub person: Option<Uuid>,
+    #[arg(long, value_name = "N", default_value_t = 12, hide_default_value = true,
+        value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX),
+        help = say([
+            "Cuántas horas vale, hasta 24 [si falta: 12]",
+            "How many hours it is valid, up to 24 [default: 12]",
+        ]))]
+    pub hours: u64,
+    #[arg(long, value_name = "FILE",
+        help = say([
+            "Certificado (PEM) o llave pública (JWK, para DPoP) sin lo cual el token no vale",
+            "The certificate (PEM) or public key (JWK, for DPoP) without which the token is void",
+        ]))]
+    pub bound_to: Option<PathBuf>,
+}
+
+sheet! {
+    /// One thing that a token says.
+    CLAIM claim(name: &str, value: Cell) {
+        "claim" "dato" | "claim" => Cell::text(name);
+        "value" "valor" | "value" => value;
+    }
+}
+
+/// Answers a question about tokens.
+///
+/// # Errors
+/// Why it was not done. No secret is repeated.
+pub fn run(common: &Common, about: &Token) -> Result<Exit, Failure> {
+    match about {
+        Token::Keys(TokenKeys::New { cluster, to }) => {
+            let issuer = Issuer::generate(cluster).map_err(impossible)?;
+            files::write_secret(to, issuer.to_text().as_bytes())?;
+            writeln!(io::stdout(), "{}", issuer.name())?;
+        }
+        Token::Keys(TokenKeys::Rotate { keys }) => {
+            let issuer = issuer(keys)?.rotated().map_err(impossible)?;
+            let replaced = files::replace(keys, issuer.to_text().as_bytes());
+            let file = keys.display().to_string();
+            replaced.map_err(|error| PeopleError::Unwritable { file, error })?;
+        }
+        Token::Keys(TokenKeys::Publish { keys }) => {
+            io::stdout().write_all(issuer(keys)?.published().as_bytes())?;
+        }
+        Token::Issue(wanted) => {
+            let token = issuer(&wanted.keys)?.issue(&holder(wanted)?).map_err(impossible)?;
+            writeln!(io::stdout(), "{token}")?;
+        }
+        Token::Show { token } => show(common, token.as_deref())?,
+    }
+    Ok(Exit::Done)
+}
+
+fn impossible(error: IssuerError) -> PeopleError {
+    PeopleError::impossible(error.texts())
+}
+
+fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
+    let text = files::text(file, ANSWER_BYTES_MAX)?;
+    Issuer::parse(&text).map_err(|error| files::wrong(file, error.texts()))
+}
+
+fn holder(wanted: &TokenIssue) -> Result<Login, Failure> {
+    let author = wire::convert::request::author(Some(&wanted.author)).ok().flatten();
+    if wanted.author.role() == Role::Citizen && wanted.person.is_none() {
+        let problem = [
+            "el token de un ciudadano dice qué persona es: --person UUID",
+            "a citizen's token names the person they are: --person UUID",
+        ];
+        return Err(PeopleError::impossible(problem.map(String::from)).into());
+    }
+    let bound_to = |file: &PathBuf| {
+        binding(&files::bytes(file, ANSWER_BYTES_MAX)?).ok_or_else(|| {
+            files::ill(
+                file,
+                Texts {
+                    es: "no tiene un certificado en PEM ni una llave en JWK".into(),
+                    en: "it has no certificate in PEM and no key as a JWK".into(),
+                },
+            )
+        })
+    };
+    Ok(Login {
+        author: author.ok_or_else(|| impossible(IssuerError::Number))?,
+        facility: wanted.facility,
+        institution: wanted.institution.as_deref().and_then(InstitutionCode::parse),
+        person: wanted.person.and_then(|id| NonZeroU128::new(id.as_u128())).map(PersonId),
+        verified: true,
+        lasts: Duration::from_secs(wanted.hours * 3_600),
+        bound_to: wanted.bound_to.as_ref().map(bound_to).transpose()?,
+    })
+}
+
+fn show(common: &Common, token: Option<&Path>) -> Result<(), Failure> {
+    let said = match token {
+        Some(file) => {
+            let said = Said::read(files::line(file, TOKEN_BYTES_MAX)?.trim());
+            said.ok_or_else(|| login::no_token(file))?
+        }
+        None => {
+            let kept = Contexts::read()?.chosen(common.context.as_deref())?.token;
+            let said = kept.and_then(|token| Said::read(token.reveal()));
+            said.ok_or(PeopleError::NoProvider)?
+        }
+    };
+    let rows: Vec<_> = said
+        .claims
+        .iter()
+        .map(|(name, value)| {
+            let value = match (name.as_str(), value) {
+                ("exp" | "iat" | "nbf", time) => until(time.as_u64()),
+                (_, serde_json::Value::String(text)) => Cell::text(text),
+                (_, other) => Cell::text(other.to_string()),
+            };
+            claim(name, value)
+        })
+        .collect();
+    Printer::new(io::stdout(), common.output, language::spoken()).records(&CLAIM, &rows)?;
+    Ok(())
+}

@@ -1,0 +1,205 @@
+//! `cupo person verify`: a sentence for a counter, a record for programs.
+
+use super::options::named::{Named, reference};
+use super::{Context, Failure};
+use clap::Args;
+use client::records;
+use std::io::Write;
+use std::time::Duration;
+use terminal::language::{Language, Texts};
+use terminal::output::Format;
+use terminal::{Exit, say};
+use wire::v1::consistency::Want;
+use wire::v1::people_service_client::PeopleServiceClient;
+use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
+use written::values::{self, choices};
+
+/// A question of a counter.
+#[derive(Clone, Debug, Args)]
+pub struct PersonVerify {
+    /// Who.
+    #[command(flatten)]
+    pub named: Named,
+    #[arg(long, value_parser = choices::institution, value_name = "IMS",
+        help = say(["La institución que pregunta", "The institution that asks"]))]
+    pub institution: String,
+    #[arg(long, value_parser = choices::purpose, default_value = "availability",
+        value_name = "PURPOSE",
+        help = say([
+            "Para qué: availability, booking, teleconsultation, referral-documents o prescription",
+            "What for: availability, booking, teleconsultation, referral-documents or prescription",
+        ]))]
+    pub purpose: i32,
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
+        value_parser = clap::value_parser!(u32).range(0..=i64::from(u16::MAX)),
+        help = say(["Número de la credencial que mostró", "Number of the credential shown"]))]
+    pub generation: u32,
+    #[arg(long, value_parser = values::duration, value_name = "30s",
+        help = say([
+            "Antigüedad máxima de la respuesta; aun sin mayoría, la da cualquier nodo",
+            "Maximum age of the answer; any node can give it, even without a majority",
+        ]))]
+    pub max_staleness: Option<Duration>,
+}
+
+/// Says whether somebody may be seen; where they may not, the status says so too.
+///
+/// # Errors
+/// Why there is no answer.
+pub(super) async fn run(context: &Context, asked: &PersonVerify) -> Result<Exit, Failure> {
+    let staleness = asked.max_staleness.and_then(|length| length.try_into().ok());
+    let request = VerifyRequest {
+        person: Some(reference(&asked.named)?),
+        institution_code: asked.institution.clone(),
+        purpose: asked.purpose,
+        generation: asked.generation,
+        author: context.session.author(),
+        consistency: staleness.map(|length| Consistency { want: Some(Want::MaxStaleness(length)) }),
+    };
+    let answer = asked!(context, read, PeopleServiceClient::verify, request)?;
+    if context.format == Format::Table {
+        let said = sentence(&answer, &asked.institution, asked.generation > 0);
+        let known = known(&answer, asked.max_staleness.is_some());
+        let (said, known) =
+            (said.into_language(context.language), known.into_language(context.language));
+        writeln!(std::io::stdout(), "{said}{known}")?;
+    } else {
+        context.thing(&records::VERIFIED_PERSON, &records::verified_person(&answer))?;
+    }
+    Ok(if answer.permitted { Exit::Done } else { wire::reason::row(answer.reason()).exit })
+}
+
+/// The answer as it is read out.
+fn sentence(answer: &VerifyResponse, institution: &str, card_shown: bool) -> Texts<String> {
+    if !answer.permitted {
+        let reason = wire::reason::row(answer.reason());
+        let remedy = reason.remedy_here(&answer.metadata);
+        let mut facts: Vec<_> =
+            answer.metadata.iter().map(|(key, value)| format!("{key} {value}")).collect();
+        facts.sort_unstable();
+        let facts =
+            [reason.name.to_owned()].into_iter().chain(facts).collect::<Vec<_>>().join(", ");
+        return Texts {
+            es: format!(
+                "{institution} no tiene autorización para esto ahora ({facts}); una urgencia se \
+                 atiende siempre: {}",
+                remedy.es
+            ),
+            en: format!("{institution} may not see them now ({facts}): {}", remedy.en),
+        };
+    }
+    let right = right(answer);
+    let card = match (card_shown, answer.credential_good) {
+        (false, _) => Texts { es: "", en: "" },
+        (true, true) => {
+            Texts { es: "; la credencial vale hoy", en: "; the credential is good today" }
+        }
+        (true, false) => Texts {
+            es: "; la credencial NO vale: pide otra forma de saber quién es",
+            en: "; the credential is NOT good: ask for another way to know who it is",
+        },
+    };
+    Texts {
+        es: format!("{institution} puede atenderle ahora, {}{}", right.es, card.es),
+        en: format!("{institution} may see them now, {}{}", right.en, card.en),
+    }
+}
+
+/// How old the answer is, where it may be old.
+fn known(answer: &VerifyResponse, may_be_old: bool) -> Texts<String> {
+    if !may_be_old {
+        return Texts { es: String::new(), en: String::new() };
+    }
+    let seconds = answer.staleness_milliseconds.div_ceil(1_000);
+    Texts {
+        es: format!(" (según lo sabido hace {seconds} s)"),
+        en: format!(" (as known {seconds} s ago)"),
+    }
+}
+
+/// By what right, and since when.
+fn right(answer: &VerifyResponse) -> Texts<String> {
+    let since = |before: &str| match &answer.since_date {
+        date if date.is_empty() => String::new(),
+        date => format!(" {before} {date}"),
+    };
+    let [desde, since] = [since("desde"), since("since")];
+    let Some(basis) = &answer.basis else {
+        return Texts {
+            es: format!("es su institución{desde}"),
+            en: format!("it is their own institution{since}"),
+        };
+    };
+    let name = |language: Language| records::basis_kind(basis.kind).human(language);
+    let policy = basis.policy_version.unwrap_or_default();
+    match basis.kind() {
+        BasisKind::Emergency => Texts {
+            es: format!("por urgencia, que debe justificarse (política {policy})"),
+            en: format!("by emergency, to be justified (policy {policy})"),
+        },
+        _ => Texts {
+            es: format!(
+                "por {} {}{desde} (política {policy})",
+                name(Language::Es),
+                basis.reference
+            ),
+            en: format!("by {} {}{since} (policy {policy})", name(Language::En), basis.reference),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use wire::v1::{Basis, ErrorReason};
+
+    #[test]
+    fn a_counter_is_told_in_a_sentence() {
+        #[track_caller]
+        fn check(answer: &VerifyResponse, card_shown: bool, en: &str, es: &str) {
+            let said = sentence(answer, "IMS", card_shown);
+            assert_eq!((said.en.as_str(), said.es.as_str()), (en, es));
+        }
+        let own = VerifyResponse {
+            permitted: true,
+            since_date: "2026-01-01".into(),
+            ..VerifyResponse::default()
+        };
+        check(
+            &own,
+            false,
+            "IMS may see them now, it is their own institution since 2026-01-01",
+            "IMS puede atenderle ahora, es su institución desde 2026-01-01",
+        );
+        check(
+            &VerifyResponse { since_date: String::new(), ..own.clone() },
+            true,
+            "IMS may see them now, it is their own institution; the credential is NOT good: ask \
+             for another way to know who it is",
+            "IMS puede atenderle ahora, es su institución; la credencial NO vale: pide otra forma \
+             de saber quién es",
+        );
+        let basis =
+            Basis { kind: BasisKind::Consent.into(), reference: 7, policy_version: Some(2) };
+        check(
+            &VerifyResponse { basis: Some(basis), ..own },
+            false,
+            "IMS may see them now, by permission 7 since 2026-01-01 (policy 2)",
+            "IMS puede atenderle ahora, por consentimiento 7 desde 2026-01-01 (política 2)",
+        );
+        let refused = VerifyResponse {
+            reason: ErrorReason::NeedsPermission.into(),
+            metadata: [("purpose".to_owned(), "booking".to_owned())].into(),
+            ..VerifyResponse::default()
+        };
+        let old = VerifyResponse { staleness_milliseconds: 1_001, ..refused.clone() };
+        assert_eq!(known(&old, true).en, " (as known 2 s ago)");
+        assert_eq!(known(&old, false).en, "");
+        let said = sentence(&refused, "IMS", false);
+        assert!(
+            said.en.contains("(NEEDS_PERMISSION, purpose booking): in an emergency"),
+            "{said:?}"
+        );
+        assert!(said.es.contains("una urgencia se atiende siempre"), "{said:?}");
+    }
+}

@@ -1,0 +1,32 @@
+//! `cupo version`.
+
+use super::Failure;
+use super::context::Common;
+use ledger::model::FeatureLevel;
+use std::io;
+use terminal::output::{Cell, Printer};
+use terminal::{Exit, language, sheet};
+
+/// The commit that `build.rs` found; none if the sources are not in a git checkout.
+const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
+
+sheet! {
+    /// This program's version, time zone data, API, source commit and newest feature level.
+    VERSION version() {
+        "version" "versión" | "version" => Cell::text(env!("CARGO_PKG_VERSION"));
+        "time_zones" "husos horarios" | "time zones" => Cell::text(calendar::TZ_DATA_VERSION);
+        "interface" "interfaz" | "interface" => Cell::text("cupo.v1");
+        "commit" "commit" | "commit" => COMMIT.map_or(Cell::Nothing, Cell::text);
+        "newest_level" "nivel más reciente" | "newest level" =>
+            Cell::Number(FeatureLevel::NEWEST.0.into());
+    }
+}
+
+/// Says which version this is.
+///
+/// # Errors
+/// stdout's.
+pub fn run(common: &Common) -> Result<Exit, Failure> {
+    Printer::new(io::stdout(), common.output, language::spoken()).thing(&VERSION, &version())?;
+    Ok(Exit::Done)
+}

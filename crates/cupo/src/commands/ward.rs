@@ -1,0 +1,363 @@
+//! `cupo ward`.
+
+use super::facility::get;
+use super::{Context, Failure, PeopleError};
+use crate::files;
+use crate::messages::{Help, Notice};
+use calendar::{Zone, rfc3339};
+use clap::{Args, Subcommand};
+use client::limits::COUNTS_MAX;
+use client::records;
+use ledger::model::{Clues, Moment, ServiceCode};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use terminal::Explain;
+use terminal::language::Texts;
+use terminal::output::{Cell, Format};
+use terminal::{Exit, say, sheet};
+use uuid::Uuid;
+use wire::convert::capacity;
+use wire::reason;
+use wire::v1::capacity_service_client::CapacityServiceClient;
+use wire::v1::{
+    BedCount, Capacity, CountedWard, ErrorReason, Facility, Outcome, ReportCapacityRequest,
+    WardCount,
+};
+use written::counts::census::Numbers;
+use written::counts::{self, Count, is_as_before};
+use written::values;
+use written::values::error::{ValueError, wrong};
+use written::values::time::{self, Time};
+
+/// The beds of wards.
+#[derive(Debug, Subcommand)]
+pub enum Ward {
+    #[command(about = say([
+        "Reporta las camas de un servicio o de todo el hospital",
+        "Report the beds of a service, or of a whole hospital",
+    ]))]
+    Report(WardReport),
+    #[command(about = say([
+        "Muestra las últimas cuentas de un hospital; con -o csv, como tabla para report --table",
+        "Show a hospital's last counts; with -o csv as a table for report --table",
+    ]))]
+    List {
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        clues: Clues,
+    },
+}
+
+/// What was counted, and where.
+#[derive(Clone, Debug, Args)]
+pub struct WardReport {
+    #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
+        help = say(Help::Clues))]
+    pub clues: Option<Clues>,
+    #[arg(value_name = "CODE|as-before", required_unless_present = "table",
+        conflicts_with = "table",
+        help = say([
+            "Código del servicio; o «igual»: todo el hospital sigue como en su último reporte",
+            "The service's code; or `as-before`: all of the hospital is as last reported",
+        ]))]
+    pub service: Option<String>,
+    #[arg(value_name = "as-before", value_parser = as_before, conflicts_with = "Beds",
+        help = say([
+            "«igual»: el servicio sigue como en su último reporte",
+            "The service is as last reported",
+        ]))]
+    pub unchanged: Option<AsBefore>,
+    #[arg(long, value_name = "FILE", conflicts_with = "Beds",
+        help = say([
+            "Una tabla (.xlsx o CSV) con un renglón por servicio, como la da ward list; - para \
+             stdin",
+            "A table (.xlsx or CSV) with a row for each service, as ward list prints it; - for \
+             stdin",
+        ]))]
+    pub table: Option<PathBuf>,
+    /// The counts.
+    #[command(flatten)]
+    pub beds: Beds,
+    #[arg(long, value_name = "TIME", value_parser = time::done, conflicts_with = "table",
+        help = say([
+            "Cuándo se contaron, por el reloj del hospital [si falta: ahora]",
+            "When they were counted, by the hospital's clocks [default: now]",
+        ]))]
+    pub counted: Option<Time>,
+}
+
+/// Beds by their state, and by whether they may be used.
+#[derive(Clone, Copy, Debug, Args)]
+pub struct Beds {
+    #[arg(long, value_name = "N", help = say(["Camas vacías y limpias", "Empty, clean beds"]))]
+    free: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["Con un paciente", "With a patient"]))]
+    occupied: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["Por limpiar", "To be cleaned"]))]
+    dirty: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["En limpieza", "Being cleaned"]))]
+    cleaning: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["Descompuestas", "Broken or away"]))]
+    out_of_order: Option<u32>,
+    #[arg(long, value_name = "N",
+        help = say([
+            "De todas, las que pueden usarse [si falta: las que no están en las tres siguientes]",
+            "Of all, those that may be used [default: those not in the next three]",
+        ]))]
+    open: Option<u32>,
+    #[arg(long, value_name = "N",
+        help = say(["Sin personal, oxígeno u otra cosa", "Without staff, oxygen or the like"]))]
+    blocked: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["Solo para contingencias", "Only for a surge"]))]
+    surge: Option<u32>,
+    #[arg(long, value_name = "N", help = say(["Cerradas", "Closed"]))]
+    closed: Option<u32>,
+    #[arg(long, value_name = "N",
+        help = say([
+            "De las libres, en cuántas cabe un paciente [si falta: en todas]",
+            "How many of the free ones can take a patient [default: all]",
+        ]))]
+    available: Option<u32>,
+}
+
+/// The word for *all as before*.
+#[derive(Clone, Copy, Debug)]
+pub struct AsBefore;
+
+fn as_before(text: &str) -> Result<AsBefore, ValueError> {
+    match is_as_before(text) {
+        true => Ok(AsBefore),
+        false => Err(wrong(
+            "aquí solo va «igual»; las cuentas se dan con --free y --occupied",
+            "only `as-before` stands here; counts are given with --free and --occupied",
+        )),
+    }
+}
+
+/// Answers a question about wards.
+///
+/// # Errors
+/// Why it was not done.
+pub async fn run(context: &Context, about: Ward) -> Result<Exit, Failure> {
+    match about {
+        Ward::Report(wanted) => report(context, &wanted).await,
+        Ward::List { clues } => list(context, clues).await,
+    }
+}
+
+/// The columns in which most wards have no beds, where this one has none.
+fn zeros(row: &[Cell]) -> Vec<&'static str> {
+    let seldom = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
+    let none = records::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Whole(0));
+    none.map(|(column, _)| column.key).filter(|key| seldom.contains(key)).collect()
+}
+
+/// The columns that follow from the others: whoever edits these need not think of them.
+fn implied(beds: &Capacity) -> Vec<&'static str> {
+    let said = |counted: Option<BedCount>, available| {
+        let count = WardCount { beds: counted, available, ..Default::default() };
+        capacity::counted(&count).ok().flatten()
+    };
+    let whole = said(beds.beds, beds.reported_available);
+    let without_open = beds.beds.map(|counted| BedCount { open: 0, ..counted });
+    let mut implied = Vec::new();
+    if said(without_open, beds.reported_available) == whole {
+        implied.push("open");
+    }
+    if said(beds.beds, None) == whole {
+        implied.push("available");
+    }
+    implied
+}
+
+async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
+    let facility = context.facility(clues).await?;
+    let beds = get::beds(context, &facility).await?;
+    let row = |beds: &Capacity| {
+        let row = records::ward(beds, &facility.time_zone);
+        let spared = match context.format {
+            Format::Table => zeros(&row),
+            Format::Csv => implied(beds),
+            Format::Json | Format::Ndjson => Vec::new(),
+        };
+        row.without(&records::WARD, &spared)
+    };
+    let rows: Vec<_> = beds.iter().map(row).collect();
+    context.records(&records::WARD, &rows)?;
+    context.ends(rows.len(), String::new());
+    Ok(Exit::Done)
+}
+
+/// Reads everything, and then sends it.
+async fn report(context: &Context, wanted: &WardReport) -> Result<Exit, Failure> {
+    let counts = match &wanted.table {
+        Some(file) => table(context, file, wanted.clues).await?,
+        None => vec![one(wanted).map_err(PeopleError::impossible)?],
+    };
+    let mut zones = BTreeMap::new();
+    for clues in counts::clocks(&counts) {
+        let zone = Zone::parse(&context.facility(clues).await?.time_zone);
+        zones.insert(clues, zone.unwrap_or(Zone::UTC));
+    }
+    let counts = counts::timed(counts, &zones)?;
+    let mut wards = Vec::with_capacity(counts.len());
+    for part in counts.chunks(COUNTS_MAX) {
+        wards.extend(send(context, part.to_vec(), wards.is_empty()).await?);
+    }
+    let rows: Vec<_> = wards.iter().map(|ward| row(context, ward, &zones)).collect();
+    context.records(&COLUMNS, &rows)?;
+    if rows.is_empty() {
+        Notice::NothingFound.tell(context.language);
+    }
+    let reasons = wards.iter().filter_map(|ward| ward.outcome.as_ref().map(Outcome::reason));
+    let refused = reasons.into_iter().find(|reason| *reason != ErrorReason::Unspecified);
+    Ok(refused.map_or(Exit::Done, |reason| reason::row(reason).exit))
+}
+
+async fn send(
+    context: &Context,
+    counts: Vec<WardCount>,
+    is_first: bool,
+) -> Result<Vec<CountedWard>, Failure> {
+    let (author, first) = context.said();
+    let request_id = if is_first { first } else { Uuid::now_v7().to_string() };
+    let request = ReportCapacityRequest { counts, policy_version: None, author, request_id };
+    Ok(asked!(context, ask, CapacityServiceClient::report_capacity, request)?.wards)
+}
+
+async fn table(
+    context: &Context,
+    file: &Path,
+    facility: Option<Clues>,
+) -> Result<Vec<Count>, Failure> {
+    let bytes = files::table(file).map_err(|error| files::naming(file, error))?;
+    let counts =
+        context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
+    let mut wards = BTreeMap::new();
+    for clues in counts.iter().map(|count| count.clues).collect::<BTreeSet<_>>() {
+        // The table may name a facility by a former code.
+        let named = Facility { name: format!("facilities/{clues}"), ..Default::default() };
+        let beds = match get::beds(context, &named).await {
+            Err(Failure::Client(error)) if error.explain().exit == Exit::NotFound => Vec::new(),
+            beds => beds?,
+        };
+        let name = |one: &Capacity| format!("{}/services/{}", named.name, records::code(&one.name));
+        wards.extend(beds.into_iter().map(|one| (name(&one), one)));
+    }
+    Ok(context.with_warnings(|warnings| counts::known(counts, &wards, warnings))?)
+}
+
+/// What the options say of one ward, or of a whole hospital.
+fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
+    let missing = wrong("falta la CLUES o el servicio", "the CLUES or the service is missing");
+    let (Some(clues), Some(service)) = (wanted.clues, &wanted.service) else {
+        return Err(missing.texts());
+    };
+    let counted = wanted.counted;
+    let Beds { free, occupied, dirty, cleaning, out_of_order, .. } = wanted.beds;
+    let Beds { open, blocked, surge, closed, available, .. } = wanted.beds;
+    let numbers: Numbers =
+        [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
+    let whole = is_as_before(service);
+    if whole && numbers.iter().any(Option::is_some) {
+        let problem = wrong(
+            "«igual» es para todo el hospital: quita las cuentas, o di de qué servicio son",
+            "`as-before` is for the whole hospital: leave the counts out, or name their service",
+        );
+        return Err(problem.texts());
+    }
+    let code = written::service::code(service);
+    let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
+    let name = match whole {
+        true => format!("facilities/{clues}"),
+        false => format!("facilities/{clues}/services/{service}"),
+    };
+    let said = match whole || wanted.unchanged.is_some() {
+        true => WardCount { name, as_before: true, ..Default::default() },
+        false => counts::count(name, numbers)?,
+    };
+    Ok(Count { line: 0, clues, said, counted, is_saved: false })
+}
+
+const ACCEPTED: Cell =
+    Cell::Word { code: "accepted", names: Texts { es: "aceptada", en: "accepted" } };
+const REFUSED: Cell =
+    Cell::Word { code: "refused", names: Texts { es: "rechazada", en: "refused" } };
+
+sheet! {
+    /// What became of a ward's count, and what can be booked there now.
+    COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
+        let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
+        let clues = records::code(facility);
+        let outcome = outcome(ward, Clues::parse(clues).ok().and_then(|clues| zones.get(&clues)));
+        let beds = ward.capacity.as_ref();
+        let is_refused = outcome.reason() != ErrorReason::Unspecified;
+        let number = |number: Option<u32>| number.map_or(Cell::Nothing, |n| Cell::Whole(n.into()));
+        "clues" "CLUES" | "CLUES" => Cell::text(clues);
+        "service" "servicio" | "service" => Cell::text(service);
+        "result" "resultado" | "result" => if is_refused { REFUSED } else { ACCEPTED };
+        "available" "disponibles" | "available" =>
+            number(beds.and_then(|beds| beds.reported_available));
+        "bookable" "para reservar" | "bookable" => number(beds.map(|beds| beds.available));
+        "committed" "comprometidas" | "committed" => number(beds.map(|beds| beds.committed));
+        "reason" "razón" | "reason" => match is_refused {
+            true => Cell::text(reason::name(outcome.reason())),
+            false => Cell::Nothing,
+        };
+        "explanation" "explicación" | "explanation" =>
+            Cell::text(remark(ward, &outcome).into_language(context.language));
+    }
+}
+
+/// What became of a ward's count, its times as the clocks of the hospital show them.
+fn outcome(ward: &CountedWard, zone: Option<&Zone>) -> Outcome {
+    let mut outcome = ward.outcome.clone().unwrap_or_default();
+    if let Some(zone) = zone {
+        outcome.metadata.values_mut().for_each(|value| show_here(value, *zone));
+    }
+    outcome
+}
+
+/// A time that a refusal names, as the clocks of the hospital show it.
+fn show_here(value: &mut String, zone: Zone) {
+    if let Ok(moment) = rfc3339::parse(value) {
+        *value = rfc3339::format_local(Moment::from_seconds(moment.seconds()), zone);
+    }
+}
+
+/// Why a count was refused, or why fewer beds can be booked than it calls available.
+fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
+    if let Some(why) = records::refusal(outcome) {
+        return why;
+    }
+    let place = ward.name.trim_start_matches("facilities/").replace("/services/", " ");
+    let confirm = format!("cupo facility confirm {place} --beds N");
+    let beds = ward.capacity.clone().unwrap_or_default();
+    let kept = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
+    // Who confirms the last count confirms what was too much in it.
+    let beyond = (kept > beds.committed && beds.registered > 0).then_some(beds.registered);
+    let held_above = outcome.claim_held_above.or(beyond);
+    let [es, en] = if outcome.proposed_beds.is_some() {
+        [
+            format!("nada se reserva hasta que alguien confirme cuántas camas hay: {confirm}"),
+            format!("nothing is booked until somebody confirms how many beds there are: {confirm}"),
+        ]
+    } else if let Some(registered) = held_above {
+        [
+            format!("hay {registered} camas registradas; las demás no se ofrecen: {confirm}"),
+            format!("{registered} beds are registered; the others are not offered: {confirm}"),
+        ]
+    } else if let Some(by) = outcome.overcommitted {
+        [
+            format!("vienen {by} pacientes para los que no queda cama: cupo booking list"),
+            format!("{by} patients are on their way for whom no bed is left: cupo booking list"),
+        ]
+    } else if kept > 0 {
+        [
+            format!("{kept} se guardan para pacientes que vienen"),
+            format!("{kept} are kept for patients on their way"),
+        ]
+    } else {
+        Default::default()
+    };
+    Texts { es, en }
+}

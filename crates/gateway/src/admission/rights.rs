@@ -1,0 +1,284 @@
+//! Who may call what: one table of every method by role. A node with a method that has no row does
+//! not start, and what a row does not permit is refused.
+//!
+//! A row says whether a role may do something with everything, or with what is theirs alone. What
+//! that is depends on what a call touches, and is asked in one place, `relation`. The ledger judges
+//! again what it knows of: whose a booking is, and what the law permits.
+
+use crate::errors::Complaint;
+use access::Caller;
+use ledger::model::{Author, Role, Roles};
+use prost::Message;
+use prost_types::FileDescriptorSet;
+use std::fmt::Display;
+use wire::v1;
+use wire::v1::ErrorReason;
+
+/// How far a role may go with a method.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reach {
+    /// Not at all.
+    Never,
+    /// With what is theirs: their facility's, their institution's, their own, or in their hands.
+    Own,
+    /// With everything.
+    All,
+}
+
+/// Nobody with a login: whoever calls, and then the roles by their numbers.
+const COLUMNS: usize = 6;
+
+/// The right to call one method.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Right {
+    /// How far each may go; first whoever proves nothing, then the roles by their numbers.
+    reach: [Reach; COLUMNS],
+    /// What those may say they are who are taken at their word.
+    said: Roles,
+    /// Whether a citizen's account must be verified.
+    verified: bool,
+    /// Whether a helper may call it for the person whom they help.
+    pub helpers: bool,
+}
+
+/// Methods that are alike.
+type Row = (Right, &'static [&'static str]);
+
+use Reach::{All as A, Never as N, Own as O};
+
+const fn row(reach: [Reach; COLUMNS]) -> Right {
+    Right { reach, said: Roles::ANYBODY, verified: false, helpers: true }
+}
+
+/// Changes which servers there are, or looks through one.
+const fn servers(reach: [Reach; COLUMNS]) -> Right {
+    Right { said: Roles::of(&[Role::Operator, Role::Auditor]).or_nobody(), ..row(reach) }
+}
+
+/// Tells of places and rules: nobody is asked who they are.
+const EVERYBODY: Right = row([A; COLUMNS]);
+/// The same for those who have a login.
+const NAMED: Right = row([N, A, A, A, A, A]);
+/// Runs the cluster and the catalogue.
+const OPERATORS: Right = row([N, N, N, N, A, N]);
+/// Hands out what names everybody.
+const REGISTER: Right = row([N, N, N, N, A, A]);
+/// Tells what is kept of somebody.
+const RECORDS: Right = row([N, O, O, O, A, A]);
+/// Tells who they are.
+const PERSONAL: Right = Right { verified: true, ..RECORDS };
+/// Tells what happened to them.
+const HISTORY: Right = Right { helpers: false, ..PERSONAL };
+/// What a facility says, and nobody else for it.
+const FACILITY: Right = row([N, N, O, N, A, N]);
+/// What patients do, and those who see to them.
+const PATIENTS: Right = row([N, O, O, O, A, N]);
+/// What binds a patient: their word.
+const CONSENTING: Right = Right { verified: true, ..PATIENTS };
+/// What is done for patients and not by them.
+const STAFF: Right = row([N, O, O, N, A, N]);
+/// Tells staff what they have in hand.
+const IN_HAND: Right = row([N, O, O, N, A, A]);
+
+#[rustfmt::skip]
+const TABLE: &[(&str, &[Row])] = &[
+    // Columns of a row:   nobody, desk, facility, citizen, operator, auditor
+    ("AccessService", &[
+        (EVERYBODY, &["GetCaller", "GetSignInPage", "SignIn"]),
+        (row([N, O, O, O, A, O]), &["EndLogins"]),
+        (CONSENTING, &["ShareCalendar", "EndCalendar"]),
+        // Its secret is the right to it.
+        (EVERYBODY, &["GetCalendar"]),
+        (RECORDS, &["GetCalendarEntry"]),
+    ]),
+    ("AuditService", &[
+        (EVERYBODY, &["GetHead", "Prove"]),
+        (REGISTER, &["Export", "SearchEvents"]),
+        (HISTORY, &["TailEvents", "WhoSaw"]),
+    ]),
+    ("BookingService", &[
+        (row([O, A, A, O, A, A]), &["SearchPlaces"]),
+        (RECORDS, &["LookUpRequest"]),
+        (PATIENTS, &["CreateHold", "Book", "ConfirmHold", "ReleaseHold", "ExtendHold"]),
+        (PATIENTS, &["CancelBooking", "TransferBooking", "AttachEnvelope", "ShredEnvelope"]),
+        (PATIENTS, &["BookSeries", "ConfirmAttendance", "JoinWaitingList", "LeaveWaitingList"]),
+        (PATIENTS, &["CancelSeries", "TransferSeries"]),
+        (RECORDS, &["GetWaitingList"]),
+        (FACILITY, &["RecordArrival", "RecordDischarge", "RecordFulfilment", "RecordNoShow"]),
+        (FACILITY, &["DisputeBooking"]),
+        (row([N, N, O, N, N, N]), &["ReleaseEnvelope"]),
+        (STAFF, &["CorrectBooking", "ExchangeBookings", "SetModality", "StreamBookings"]),
+        (RECORDS, &["GetBooking", "GetStrandedBookings"]),
+        (HISTORY, &["ListBookingHistory"]),
+        (IN_HAND, &["ListBookings", "GetPractitionerDay"]),
+    ]),
+    ("CapacityService", &[
+        (EVERYBODY, &["GetCapacity", "ListCapacities", "ListSlots"]),
+        (NAMED, &["WatchCapacity"]),
+        (FACILITY, &["StreamCapacity", "ReportCapacity"]),
+        (FACILITY, &["PublishAgenda", "BlockSlots", "WithdrawAgenda"]),
+        (FACILITY, &["PublishSchedule", "ExceptSchedule", "RecomputeSchedule"]),
+        (EVERYBODY, &["GetSchedules"]),
+    ]),
+    ("CatalogueService", &[
+        (EVERYBODY, &["ListFacilities", "GetFacility", "ListInstitutions"]),
+        (OPERATORS, &["ImportFacilities", "CloseFacility", "MergeFacility", "ReopenFacility"]),
+        (OPERATORS, &["CloseFacilityService", "ReopenFacilityService", "ConfirmCapacity"]),
+        (OPERATORS, &["PutInstitution"]),
+        (FACILITY, &["PublishEnvelopeKey"]),
+    ]),
+    ("ClusterService", &[
+        (NAMED, &["GetStatus", "ListMembers"]),
+        (servers([N, N, N, N, A, N]), &["Initialize", "Join", "Replace", "Remove", "SaveSnapshot"]),
+        (servers([N, N, N, N, A, A]), &["VerifySnapshot"]),
+        (OPERATORS, &["Upgrade"]),
+        (REGISTER, &["CopySnapshot"]),
+        (row([N, N, O, N, A, A]), &["Watch"]),
+    ]),
+    ("ConsentService", &[
+        (CONSENTING, &["GrantConsent", "RevokeConsent", "AnswerConsentRequest", "DecideBooking"]),
+        (RECORDS, &["GetPermissions"]),
+        (PERSONAL, &["GetConsent"]),
+        (STAFF, &["CountersignConsent"]),
+        (CONSENTING, &["DisputeConsent"]),
+        (REGISTER, &["ListConsentDisputes"]),
+        (row([N, N, N, N, N, A]), &["CloseConsentDispute"]),
+    ]),
+    ("PeopleService", &[
+        (NAMED, &["GetFeeds"]),
+        (row([N, A, A, N, A, A]), &["ListVoidCredentials"]),
+        (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
+        (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
+        (CONSENTING, &["RemoveRepresentative"]),
+        // An institution's own list is its own, whoever sends it.
+        (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
+        (Right { verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
+        (PERSONAL, &["GetPerson"]),
+        (IN_HAND, &["Verify", "VerifyMany"]),
+    ]),
+    ("PolicyService", &[
+        (EVERYBODY, &["GetPolicy"]),
+        (OPERATORS, &["PutPolicy"]),
+        // The policy names the officers. An auditor may be the second one, but never the first.
+        (row([N, A, A, N, A, N]), &["EnterOrder"]),
+        (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
+        (PATIENTS, &["Justify"]),
+        (REGISTER, &["ListOrders"]),
+        // Whoever is no operator or auditor is shown what they owe themselves.
+        (NAMED, &["ListJustifications"]),
+    ]),
+    ("ReferralService", &[
+        (EVERYBODY, &["SuggestTriage"]),
+        (PATIENTS, &["CreateReferral", "AdvanceReferral", "CloseReferral"]),
+        (STAFF, &["TriageReferral", "ReturnReferral"]),
+        (FACILITY, &["AnswerOffer", "SetIntake"]),
+        (RECORDS, &["GetReferral", "ListReferrals"]),
+        (HISTORY, &["ListReferralHistory"]),
+        (IN_HAND, &["ListOffers", "ListReturns"]),
+    ]),
+];
+
+impl Right {
+    /// The right to the method of a path, `/cupo.v1.PeopleService/Verify`.
+    pub fn of(path: &str) -> Option<Self> {
+        let (service, method) = path.strip_prefix("/cupo.v1.")?.split_once('/')?;
+        let (_, rows) = TABLE.iter().find(|(name, _)| *name == service)?;
+        rows.iter().find(|(_, methods)| methods.contains(&method)).map(|(right, _)| *right)
+    }
+
+    /// How far whoever proved to be this may go; nobody is whoever proved nothing.
+    pub fn reach(&self, author: Option<Author>) -> Reach {
+        self.reach[author.map_or(0, |author| usize::from(author.role as u8))]
+    }
+
+    /// Whether those who are taken at their word say nothing that bars them.
+    pub const fn believes(&self, author: Option<Author>) -> bool {
+        self.said.cover(author)
+    }
+
+    /// Refuses whoever may not call this at all.
+    pub fn judge(&self, caller: Option<&Caller>) -> Result<(), Complaint> {
+        let author = caller.map(|caller| caller.author);
+        let verified = caller.is_some_and(|caller| caller.verified);
+        match author {
+            Some(Author { role: Role::Citizen, .. }) if self.verified && !verified => {
+                Err(ErrorReason::AccountUnverified.into())
+            }
+            _ if self.reach(author) != Reach::Never => Ok(()),
+            None => Err(ErrorReason::LoginMissing.into()),
+            Some(author) => {
+                let may = Role::ALL.iter();
+                let may = may.filter(|role| self.reach[**role as usize] != Reach::Never);
+                let may: Vec<&str> = may.map(|role| role.as_str()).collect();
+                let facts: [(&str, &dyn Display); 2] =
+                    [("login", &author), ("roles", &may.join(", "))];
+                Err(Complaint::with(ErrorReason::OtherRole, &facts))
+            }
+        }
+    }
+}
+
+/// Every method that is served, as `PeopleService/Verify`.
+fn published() -> Vec<String> {
+    let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET).expect("they were generated");
+    let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
+    let services = files.flat_map(|file| &file.service);
+    let methods = services.flat_map(|service| {
+        service.method.iter().map(|method| format!("{}/{}", service.name(), method.name()))
+    });
+    methods.collect()
+}
+
+/// A method that has no row, if there is one.
+pub(crate) fn unlisted() -> Option<String> {
+    published().into_iter().find(|method| Right::of(&format!("/cupo.v1.{method}")).is_none())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn every_method_has_one_row() {
+        assert_eq!(unlisted(), None);
+        let listed = TABLE.iter().flat_map(|(service, rows)| {
+            let methods = rows.iter().flat_map(|(_, methods)| methods.iter());
+            methods.map(move |method| format!("{service}/{method}"))
+        });
+        let listed: Vec<String> = listed.collect();
+        let published: BTreeSet<String> = published().into_iter().collect();
+        assert_eq!(listed.iter().cloned().collect::<BTreeSet<_>>(), published);
+        assert_eq!(listed.len(), published.len(), "each has one row");
+        assert_eq!(Right::of("/cupo.v1.PeopleService/Everything"), None);
+    }
+
+    #[test]
+    fn a_refusal_says_whose_login_it_is_and_who_may() {
+        let desk = Author { principal: 17, role: Role::Desk };
+        let right = Right::of("/cupo.v1.CapacityService/ReportCapacity").expect("it is listed");
+        let caller = Caller {
+            author: desk,
+            facility: None,
+            institution: None,
+            person: None,
+            verified: true,
+            issued: 0,
+            until: 0,
+        };
+        let refused = right.judge(Some(&caller)).expect_err("it is the ward's");
+        assert_eq!(refused.reason(), ErrorReason::OtherRole);
+        let told = refused.metadata();
+        assert_eq!((&*told["login"], &*told["roles"]), ("desk:17", "facility, operator"));
+        assert_eq!(right.judge(None), Err(ErrorReason::LoginMissing.into()));
+    }
+
+    #[test]
+    fn servers_are_the_operators_also_for_those_who_are_believed() {
+        let desk = Author { principal: 1, role: Role::Desk };
+        let operator = Author { principal: 1, role: Role::Operator };
+        let right = Right::of("/cupo.v1.ClusterService/Remove").expect("it is listed");
+        let covered = [None, Some(desk), Some(operator)].map(|author| right.believes(author));
+        assert_eq!(covered, [true, false, true]);
+    }
+}

@@ -1,0 +1,174 @@
+//! Pages of a list. Each begins with the entry at which the one before ended, named by its key in
+//! the order of the list. So a list never has to begin anew, however many read and whatever changes
+//! meanwhile: what stays in it comes once.
+
+use crate::errors::Complaint;
+use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
+use ledger::model::Revision;
+use prost::Message;
+use wire::v1::ErrorReason;
+use wire::{FieldError, Problem};
+
+/// What orders the entries of a list, in numbers.
+pub(crate) trait Key: Copy {
+    /// That of the first entry there could be.
+    const FIRST: Self;
+
+    /// The numbers.
+    fn numbers(&self) -> &[u64];
+
+    /// The key of these numbers; none where there are too many or too few.
+    fn read(numbers: &[u64]) -> Option<Self>;
+}
+
+impl Key for u64 {
+    const FIRST: Self = 0;
+
+    fn numbers(&self) -> &[u64] {
+        std::slice::from_ref(self)
+    }
+
+    fn read(numbers: &[u64]) -> Option<Self> {
+        <[Self; 1]>::read(numbers).map(|[number]| number)
+    }
+}
+
+impl<const N: usize> Key for [u64; N] {
+    const FIRST: Self = [0; N];
+
+    fn numbers(&self) -> &[u64] {
+        self
+    }
+
+    fn read(numbers: &[u64]) -> Option<Self> {
+        numbers.try_into().ok()
+    }
+}
+
+/// Where a list goes on. The text is opaque to callers: it names the revision, the key, and the
+/// filter it belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Token<K> {
+    /// The revision of the page before: the next one is at least as new.
+    pub revision: Revision,
+    /// The key of the next page's first entry, if that is still there then.
+    pub key: K,
+    /// The filter's fingerprint.
+    filter: u64,
+}
+
+impl<K: Key> Token<K> {
+    /// The token of a list's next page.
+    pub const fn new(revision: Revision, key: K, filter: u64) -> Self {
+        Self { revision, key, filter }
+    }
+
+    /// The token as text.
+    pub fn text(self) -> String {
+        let key: String = self.key.numbers().iter().map(|number| format!("{number:x}.")).collect();
+        format!("{:x}.{key}{:x}", self.revision.0, self.filter)
+    }
+
+    /// Reads a request's token; `None` for the first page.
+    pub fn read(text: &str, filter: u64) -> Result<Option<Self>, Complaint> {
+        if text.is_empty() {
+            return Ok(None);
+        }
+        let numbers: Option<Vec<u64>> =
+            text.splitn(8, '.').map(|part| u64::from_str_radix(part, 16).ok()).collect();
+        let token = match numbers.as_deref() {
+            Some([revision, key @ .., of]) if *of == filter => {
+                K::read(key).map(|key| Self::new(Revision(*revision), key, filter))
+            }
+            _ => None,
+        };
+        token.map(Some).ok_or_else(|| ErrorReason::PageTokenExpired.into())
+    }
+}
+
+/// What is left of a page: entries, and bytes of its message.
+pub(crate) struct Room {
+    entries: usize,
+    bytes: usize,
+}
+
+impl Room {
+    /// An empty page for so many entries.
+    pub const fn new(entries: usize) -> Self {
+        Self { entries, bytes: PAGE_BYTES_MAX }
+    }
+
+    /// Whether another entry still comes onto the page. The first one always does.
+    pub fn takes(&mut self, entry: &impl Message) -> bool {
+        // A field's number and length come before it.
+        let bytes = entry.encoded_len() + 8;
+        if self.entries == 0 || (self.bytes < bytes && self.bytes < PAGE_BYTES_MAX) {
+            return false;
+        }
+        (self.entries, self.bytes) = (self.entries - 1, self.bytes.saturating_sub(bytes));
+        true
+    }
+}
+
+/// A filter's fingerprint (FNV-1a): a request without its page.
+pub(crate) fn filter(request: &impl Message) -> u64 {
+    request.encode_to_vec().iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
+    })
+}
+
+/// How many entries a page has: what is more than `max` is less, as AIP-158 has it.
+///
+/// # Errors
+/// A negative number, which nobody can have meant.
+pub(crate) fn size(asked: i32, max: usize) -> Result<usize, Complaint> {
+    match usize::try_from(asked) {
+        Ok(0) => Ok(PAGE_SIZE_DEFAULT.min(max)),
+        Ok(asked) => Ok(asked.min(max)),
+        Err(_) => {
+            let problem = Problem::Range { given: asked.into(), min: 0, max: max as i64 };
+            Err(FieldError::new("page_size", problem).into())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tokens_are_read_back_and_refused_for_another_filter() {
+        let token = Token::new(Revision(77), u64::MAX, 5);
+        assert_eq!(Token::read(&token.text(), 5), Ok(Some(token)));
+        let long = Token::new(Revision(77), [1, 0, u64::MAX], 5);
+        assert_eq!(Token::read(&long.text(), 5), Ok(Some(long)));
+        assert_eq!(Token::<u64>::read("", 5), Ok(None));
+        for wrong in ["x", "1.2", "1.2.5.4", "1.2.-5", "1.2.6", "é.2.5", "11111111111111111.2.5"] {
+            let read = Token::<u64>::read(wrong, 5);
+            assert_eq!(read, Err(ErrorReason::PageTokenExpired.into()), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn pages_are_as_large_as_asked_within_their_bound() {
+        for (asked, expected) in [(0, 100), (1, 1), (1_000, 1_000), (1_001, 1_000)] {
+            assert_eq!(size(asked, 1_000), Ok(expected), "{asked}");
+        }
+        for asked in [-1, i32::MIN] {
+            let problem = Problem::Range { given: asked.into(), min: 0, max: 500 };
+            let wrong = FieldError::new("page_size", problem);
+            assert_eq!(size(asked, 500), Err(wrong.into()), "{asked}");
+        }
+    }
+
+    #[test]
+    fn a_page_is_bounded_by_entries_and_by_bytes() {
+        let taken = |entries: usize, entry: &String| {
+            let mut room = Room::new(entries);
+            (0..).take_while(|_: &u32| room.takes(entry)).count()
+        };
+        assert_eq!(taken(3, &"short".to_owned()), 3);
+        let long = "x".repeat(PAGE_BYTES_MAX / 10);
+        assert_eq!(taken(1_000, &long), 9);
+    }
+}

@@ -1,0 +1,222 @@
+//! Which slots suit somebody, and the next days on which a service has room.
+
+use crate::admission::Call;
+use crate::limits::PAGE_SIZE_MAX;
+use calendar::{DAY_MINUTES, Hours, Weekday, Weekdays, Zone};
+use ledger::View;
+use ledger::model::{Agenda, AgendaId, Author, Booker, Moment, Place, Service, ServiceId, SlotId};
+use router::Suits;
+use router::limits::SLOTS_LOOKED_AT_MAX;
+use std::sync::{Arc, Mutex, PoisonError};
+use wire::{FieldError, Problem, names, time, v1};
+
+/// The zone of a service's facility.
+///
+/// # Errors
+/// When this program's zone data do not have it.
+pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
+    let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
+    zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
+}
+
+/// What a caller who asks as this author is to quotas.
+pub(crate) fn booker(view: &View, call: &Call, author: Option<Author>) -> Booker {
+    view.booker(author, call.who.facility.and_then(|code| view.resolve(&code)))
+}
+
+/// When the first slot of a service begins that somebody can still book: at its counter that may be
+/// in the past.
+pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Moment) -> Moment {
+    let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
+    let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
+        let agenda = view.agenda(*id)?;
+        agenda.open(Moment::ZERO, now).find(|(index, ..)| agenda.closes(*index, booker) > now)
+    });
+    begun.map(|(_, start, _)| start).min().unwrap_or(now)
+}
+
+/// Which days and hours suit; all where nobody says.
+///
+/// # Errors
+/// When a day is none, or a part of the day ends before it begins.
+pub(crate) fn hours(given: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
+    let Some(given) = given else { return Ok(None) };
+    let read = || {
+        let mut days = Weekdays::NONE;
+        for number in &given.weekdays {
+            let day =
+                usize::try_from(i64::from(*number) - 1).ok().and_then(|at| Weekday::ALL.get(at));
+            let none = || FieldError::new("weekdays", Problem::Choice { given: *number });
+            days = days.with(*day.ok_or_else(none)?);
+        }
+        let last = u32::from(DAY_MINUTES);
+        let from = within("from_minute", given.from_minute, 0, last - 1)?;
+        let until = if given.until_minute == 0 { last } else { given.until_minute };
+        let until = within("until_minute", until, u32::from(from) + 1, last)?;
+        let days = if days.is_empty() { Weekdays::ALL } else { days };
+        Ok(Some(Hours { days, from_minute: from, until_minute: until }))
+    };
+    read().map_err(|error: FieldError| error.within("hours"))
+}
+
+fn within(field: &str, given: u32, min: u32, max: u32) -> Result<u16, FieldError> {
+    let problem = Problem::Range { given: given.into(), min: min.into(), max: max.into() };
+    let fits = (min..=max).contains(&given).then_some(given);
+    let minute = fits.and_then(|minute| u16::try_from(minute).ok());
+    minute.ok_or_else(|| FieldError::new(field, problem))
+}
+
+/// The stretches that suit within a window, by zone.
+type Known = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
+
+/// Hours that suit, with what they come to in the zones that a search has met.
+#[derive(Debug)]
+pub(crate) struct Suiting {
+    hours: Hours,
+    known: Mutex<Vec<Known>>,
+}
+
+impl Suiting {
+    /// These hours.
+    pub const fn new(hours: Hours) -> Self {
+        Self { hours, known: Mutex::new(Vec::new()) }
+    }
+}
+
+impl Suits for Suiting {
+    fn stretches(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]> {
+        let window = [earliest, latest];
+        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((.., found)) = known.iter().find(|one| one.0 == zone && one.1 == window) {
+            return Arc::clone(found);
+        }
+        let found = Zone::parse(zone).map(|zone| self.hours.stretches(zone, earliest, latest));
+        let found: Arc<[_]> =
+            found.into_iter().flatten().map(|one| (one.from, one.until)).collect();
+        known.push((zone.to_owned(), window, Arc::clone(&found)));
+        found
+    }
+}
+
+/// The slots of an agenda that begin from a moment on and before another, in order.
+pub(crate) fn between(
+    id: AgendaId,
+    agenda: &Agenda,
+    from: Moment,
+    until: Moment,
+) -> impl Iterator<Item = (Moment, SlotId)> + '_ {
+    let listed = agenda.between(from, until).filter(|index| !agenda.is_hidden(*index));
+    listed.map(move |index| (agenda.shape.slot_start(index), SlotId { agenda: id, index }))
+}
+
+/// The upcoming times of a service that were closed by hand, with adjacent slots merged.
+pub(crate) fn blocked_times(
+    view: &View,
+    service: &Service,
+    zone: Zone,
+    now: Moment,
+) -> Vec<v1::ScheduleException> {
+    // The start of each slot, its end, and the start of the slot after it.
+    let mut spans = Vec::new();
+    for agenda in service.agendas.iter().filter_map(|id| view.agenda(*id)) {
+        let blocked = agenda.blocked.iter().filter(|index| !agenda.is_dropped(**index));
+        for slot in blocked.chain(agenda.closed()).map(|index| agenda.shape.opening(*index)) {
+            let next = slot.start.plus_seconds(agenda.shape.step_seconds.into());
+            spans.extend((slot.end > now).then_some((slot.start, slot.end, next)));
+        }
+    }
+    spans.sort_unstable();
+    spans.dedup_by(|later, span| {
+        let joins = later.0 <= span.2 && zone.local(later.0).date == zone.local(span.0).date;
+        if joins {
+            (span.1, span.2) = (span.1.max(later.1), span.2.max(later.2));
+        }
+        joins
+    });
+    let minute = |moment| zone.local(moment).time.second_of_day() / 60;
+    let times = spans.into_iter().take(PAGE_SIZE_MAX).map(|(start, end, _)| {
+        let date = zone.local(start).date.to_string();
+        v1::ScheduleException {
+            first_date: date.clone(),
+            last_date: date,
+            from_minute: minute(start),
+            until_minute: minute(end),
+            ..Default::default()
+        }
+    });
+    times.collect()
+}
+
+/// The next days of a service with room in suitable slots, at most so many; and from when on there
+/// may be more.
+pub(crate) fn free_days(
+    view: &View,
+    id: ServiceId,
+    hours: &Hours,
+    [earliest, latest]: [Moment; 2],
+    limit: usize,
+    (booker, now): (Booker, Moment),
+) -> (Vec<v1::FreeDay>, Option<Moment>) {
+    let Some(service) = view.service(id) else { return Default::default() };
+    let facility = view.facility(service.facility);
+    let zone = facility.and_then(|found| Zone::parse(&found.profile.zone).ok());
+    let Some(zone) = zone else { return Default::default() };
+    let agendas = service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)));
+    let agendas: Vec<_> = agendas.collect();
+    // Its own counter may have tickets earlier than anybody else finds room.
+    let skips = booker.counter != Some(service.facility) && earliest >= now;
+    let earliest = if skips { earliest.max(view.opens(id)) } else { earliest };
+    let (mut days, mut looked_at) = (Vec::new(), 0);
+    for stretch in hours.stretches(zone, earliest, latest) {
+        if days.len() >= limit || looked_at >= SLOTS_LOOKED_AT_MAX {
+            return (days, Some(stretch.from));
+        }
+        let (mut free, mut first) = (0, None::<(Moment, SlotId)>);
+        for (id, agenda) in &agendas {
+            looked_at += agenda.shape.between(stretch.from, stretch.until);
+            for (index, start, _) in agenda.open(stretch.from, stretch.until) {
+                let places @ 1.. = agenda.left_for(index, booker, now) else { continue };
+                free += u32::from(places);
+                let slot = (start, SlotId { agenda: *id, index });
+                first = Some(first.map_or(slot, |first| first.min(slot)));
+            }
+        }
+        days.extend(first.map(|(start, slot)| v1::FreeDay {
+            date: stretch.date.to_string(),
+            free,
+            place: names::place_name(view, Place::Slot(slot)),
+            start_time: time::timestamp(start),
+            time_zone: zone.name().to_owned(),
+        }));
+    }
+    (days, None)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hours_are_read_or_refused_by_name() {
+        let given = |weekdays: &[i32], from_minute, until_minute| {
+            let weekdays = weekdays.to_vec();
+            hours(Some(&v1::Hours { weekdays, from_minute, until_minute }))
+        };
+        assert_eq!(hours(None), Ok(None));
+        assert_eq!(given(&[], 0, 0), Ok(Some(Hours::ALL)));
+        let days = Weekdays::NONE.with(Weekday::Thursday).with(Weekday::Sunday);
+        let evening = Hours { days, from_minute: 18 * 60, until_minute: DAY_MINUTES };
+        assert_eq!(given(&[4, 7], 18 * 60, 0), Ok(Some(evening)));
+        for (days, from, until, field) in [
+            (&[0][..], 0, 0, "hours.weekdays"),
+            (&[8], 0, 0, "hours.weekdays"),
+            (&[i32::MIN], 0, 0, "hours.weekdays"),
+            (&[], 1_440, 0, "hours.from_minute"),
+            (&[], 600, 600, "hours.until_minute"),
+            (&[], 0, 1_441, "hours.until_minute"),
+        ] {
+            let error = given(days, from, until).expect_err("it is none");
+            assert_eq!(error.field, field, "{days:?} {from} {until}");
+        }
+    }
+}

@@ -1,0 +1,192 @@
+//! Envelopes from sealing to refusal.
+
+use super::*;
+use crate::error::FacilityKeyError;
+use crate::key_text::hexadecimal;
+use proptest::prelude::*;
+use std::num::NonZeroU128;
+use std::sync::LazyLock;
+
+/// The file of a facility's public key.
+const PUBLISHED: &str = r#"facility = "OCIMB001234"
+public = "49e4874e25fe389ed3c9fa2fd09d077907ecc5809c8619e2127128b6a72c7c7a"
+fingerprint = "7e24-3af0-80b7-c576"
+"#;
+
+fn clues(text: &str) -> Clues {
+    Clues::parse(text).expect("five letters and six digits")
+}
+
+fn destination() -> Destination {
+    Destination {
+        commitment: CommitmentId(42),
+        facility: clues("OCIMB001234"),
+        person: PersonId(NonZeroU128::new(7).expect("it is not zero")),
+    }
+}
+
+fn key(seed: u8) -> FacilityKey {
+    let seed = std::array::from_fn(|at| seed.wrapping_add(at as u8));
+    FacilityKey::generate(destination().facility, &Fresh::new(seed))
+}
+
+fn fresh() -> Fresh<64> {
+    Fresh::new(std::array::from_fn(|at| at as u8))
+}
+
+fn sealed() -> Envelope {
+    seal(b"a name", &key(1).public(), &destination(), fresh()).expect("the key is a good one")
+}
+
+#[test]
+fn an_envelope_is_these_bytes() {
+    let sealed = sealed();
+    assert_eq!(
+        hexadecimal(&sealed.to_bytes()),
+        concat!(
+            "8501487e243af080b7c5765820693658254630f73ad8da78fb331bf976cd42f90e0e9c9e83f40c51",
+            "072a6f74175830f159b482e1e808040d5b2e53a3dc33902f80adf8d3596c2fb81c9ecaa7c32e380c",
+            "49de1f7fb111f3576b1ea183fd8d725679982c50c08380ab6ea2983e26adb4651577790e9f90",
+        )
+    );
+    assert_eq!(
+        hexadecimal(&sealed.hash()),
+        "de3c5e189851ccf656110a3699609f74e11f7c568b6278afc7c1440cbd2b7f8b"
+    );
+    let read = Envelope::from_bytes(&sealed.to_bytes()).expect("it was written so");
+    assert_eq!(read, sealed);
+    let opened = open(&read, &key(1), &destination()).expect("it is for this booking");
+    assert_eq!(opened.as_slice(), b"a name");
+}
+
+#[test]
+fn it_does_not_open_elsewhere() {
+    #[track_caller]
+    fn check(destination: &Destination, key: &FacilityKey, expected: OpenError) {
+        assert_eq!(open(&sealed(), key, destination).map(drop), Err(expected));
+    }
+    let right = destination();
+    let commitment = CommitmentId(43);
+    check(&Destination { commitment, ..right }, &key(1), OpenError::Sealed);
+    let facility = clues("OCIMB001235");
+    check(&Destination { facility, ..right }, &key(1), OpenError::Sealed);
+    let person = PersonId(NonZeroU128::new(8).expect("it is not zero"));
+    check(&Destination { person, ..right }, &key(1), OpenError::Sealed);
+    let sealed_to = key(1).public().fingerprint();
+    let held = key(2).public().fingerprint();
+    check(&right, &key(2), OpenError::Key { sealed_to, held });
+}
+
+#[test]
+fn sealing_refuses_what_does_not_fit() {
+    let seal = |bytes: usize, destination: &Destination| {
+        seal(&vec![7; bytes], &key(1).public(), destination, fresh())
+    };
+    let most = seal(ENVELOPE_PLAINTEXT_BYTES_MAX, &destination()).expect("it just fits");
+    let bytes = most.to_bytes();
+    assert!(bytes.len() <= ENVELOPE_BYTES_MAX, "{}", bytes.len());
+    assert_eq!(Envelope::from_bytes(&bytes).as_ref(), Ok(&most));
+    let bytes = ENVELOPE_PLAINTEXT_BYTES_MAX + 1;
+    assert_eq!(seal(bytes, &destination()), Err(SealError::Bytes { bytes }));
+    let elsewhere = clues("OCIMB001235");
+    let found = seal(1, &Destination { facility: elsewhere, ..destination() });
+    let own = destination().facility;
+    assert_eq!(found, Err(SealError::Facility { key: own, destination: elsewhere }));
+}
+
+#[test]
+fn without_its_wrapped_key_it_is_shredded() {
+    // Another envelope's key, even of the same booking, opens nothing.
+    let other = std::array::from_fn(|at| at as u8 + 1);
+    let other = seal(b"a name", &key(1).public(), &destination(), Fresh::new(other));
+    let mixed = Envelope { key: other.expect("the key is a good one").key, ..sealed() };
+    assert_eq!(open(&mixed, &key(1), &destination()).map(drop), Err(OpenError::Sealed));
+}
+
+#[test]
+fn nothing_of_it_shows_in_the_clear() {
+    let bytes = sealed().to_bytes();
+    assert!(!bytes.windows(6).any(|window| window == b"a name"));
+    let shown = format!("{:?} {:?} {:?}", sealed(), key(1), fresh());
+    assert!(!shown.contains(&hexadecimal(key(1).as_bytes())[..8]), "{shown}");
+}
+
+#[test]
+fn facility_keys_are_read_and_checked() {
+    let key = key(1);
+    let again = FacilityKey::parse(&key.to_text()).expect("it was written so");
+    assert_eq!(again.public(), key.public());
+    let public = key.public().to_text();
+    assert_eq!(public, PUBLISHED);
+    assert_eq!(FacilityPublicKey::parse(&public), Ok(key.public()));
+
+    #[track_caller]
+    fn check(text: &str, expected: FacilityKeyError) {
+        assert_eq!(FacilityPublicKey::parse(text), Err(expected), "{text}");
+    }
+    check("", FacilityKeyError::Malformed { line: 1 });
+    let facility = clues("OCIMB001235");
+    let seed = std::array::from_fn(|at| 1 + at as u8);
+    let moved = FacilityKey::generate(facility, &Fresh::new(seed)).public();
+    check(
+        &public.replace("001234", "001235"),
+        FacilityKeyError::Fingerprint { of_the_key: moved.fingerprint() },
+    );
+    check(&public.replace("public = \"", "public = \"0"), FacilityKeyError::Key);
+    let error = ledger::model::CluesError::Length { bytes: 10 };
+    check(&public.replace("001234", "00123"), FacilityKeyError::Facility(error));
+    let secret = key.to_text().replace("secret = \"", "secret = \"0");
+    assert_eq!(FacilityKey::parse(&secret).map(drop), Err(FacilityKeyError::Key));
+}
+
+/// An envelope and its key, made once: without optimisation that takes milliseconds.
+static SEALED: LazyLock<(Vec<u8>, FacilityKey)> = LazyLock::new(|| (sealed().to_bytes(), key(1)));
+
+#[track_caller]
+fn check_flipped(bit: usize) {
+    let (bytes, key) = &*SEALED;
+    let mut bytes = bytes.clone();
+    let bit = bit % (bytes.len() * 8);
+    bytes[bit / 8] ^= 1 << (bit % 8);
+    let found = Envelope::from_bytes(&bytes);
+    let opened = found.and_then(|envelope| open(&envelope, key, &destination()));
+    assert!(opened.is_err(), "bit {bit}");
+}
+
+#[test]
+fn a_flipped_bit_of_any_byte_is_refused() {
+    for byte in 0..SEALED.0.len() {
+        check_flipped(byte * 8 + byte % 8);
+    }
+}
+
+/// What breaks careless readers of CBOR: nothing but openings, and lengths that promise gigabytes.
+#[test]
+fn hostile_bytes_are_refused() {
+    for opening in [0x81, 0x9f, 0xa1, 0xbf, 0xc1, 0x5f, 0x5b] {
+        for length in [1, 2, 10, ENVELOPE_BYTES_MAX, ENVELOPE_BYTES_MAX + 1] {
+            let bytes = vec![opening; length];
+            let found = Envelope::from_bytes(&bytes);
+            assert_eq!(found, Err(OpenError::Malformed { bytes: length }), "{opening:#x}");
+        }
+    }
+}
+
+proptest! {
+    #[test]
+    fn any_bytes_and_text_are_taken(bytes: Vec<u8>, text: String) {
+        prop_assert!(Envelope::from_bytes(&bytes).is_err());
+        prop_assert!(FacilityKey::parse(&text).is_err());
+        prop_assert!(FacilityPublicKey::parse(&text).is_err());
+    }
+}
+
+proptest! {
+    // An exchange of keys takes milliseconds where nothing is optimised.
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    #[test]
+    fn any_flipped_bit_is_refused(bit in 0..1_000_000_usize) {
+        check_flipped(bit);
+    }
+}

@@ -1,0 +1,120 @@
+//! Key files, and tokens compared with codes computed elsewhere.
+
+use super::*;
+use crate::curp::Curp;
+use crate::key_text::hexadecimal;
+use crate::nss::Nss;
+use crate::temporary::{Temporary, TemporaryKind};
+use ledger::model::Clues;
+use proptest::prelude::*;
+use std::collections::BTreeSet;
+
+const ONE: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
+const TWO: &str = "ICEiIyQlJicoKSorLC0uLzAxMjM0NTY3ODk6Ozw9Pj8=";
+
+fn file(current: u8, keys: &[(u8, &str)]) -> String {
+    let mut text = format!("current = {current}\n");
+    for (version, secret) in keys {
+        text += &format!("[[key]]\nversion = {version}\nsecret = \"{secret}\"\n");
+    }
+    text
+}
+
+fn identifiers() -> Vec<Identifier> {
+    let facility = |code| Clues::parse(code).expect("five letters and six digits");
+    let temporary = |kind, code, label| {
+        Temporary::new(kind, facility(code), label).expect("the label is a plain one").into()
+    };
+    vec![
+        Curp::parse("AAAA991231HASBBB94").expect("its check digit holds").into(),
+        Nss::parse("12345678903").expect("its check digit holds").into(),
+        temporary(TemporaryKind::Newborn, "OCIMB001234", "RN-7"),
+        temporary(TemporaryKind::Foreigner, "OCIMB001234", "RN-7"),
+        temporary(TemporaryKind::Unidentified, "OCIMB001234", "RN-7"),
+        temporary(TemporaryKind::Newborn, "OCIMB001235", "RN-7"),
+        temporary(TemporaryKind::Newborn, "OCIMB001234", "RN-8"),
+    ]
+}
+
+#[test]
+fn key_files_are_read_and_checked() {
+    #[track_caller]
+    fn check(text: &str, expected: Result<&[u8], KeysError>) {
+        let found = Keys::parse(text);
+        let versions = found.map(|keys| keys.versions());
+        assert_eq!(versions.as_deref(), expected.as_ref().map(|v| *v), "{text}");
+    }
+    check(&file(2, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
+    check(&file(1, &[(1, ONE), (2, TWO)]), Ok(&[2, 1]));
+    check(&file(1, &[(1, &ONE.to_uppercase())]), Ok(&[1]));
+    check(&file(3, &[(1, ONE), (2, TWO)]), Err(KeysError::NoCurrent { version: 3 }));
+    check(&file(1, &[(1, ONE), (1, TWO)]), Err(KeysError::Twice { version: 1 }));
+    check(&file(1, &[(1, ONE), (2, ONE)]), Err(KeysError::Same { one: 1, other: 2 }));
+    check(&file(0, &[(0, ONE)]), Err(KeysError::Zero));
+    check(&file(1, &[(1, &ONE[2..])]), Err(KeysError::Secret { version: 1 }));
+    check(&file(1, &[(1, &"00".repeat(32))]), Err(KeysError::Secret { version: 1 }));
+    check(&file(1, &[(1, &TWO[4..])]), Err(KeysError::Secret { version: 1 }));
+    check(&file(1, &[(1, &"-".repeat(64))]), Err(KeysError::Secret { version: 1 }));
+    check("current = 1\nkey = []\n", Err(KeysError::Count { count: 0 }));
+    check("current = 1\n[[key]]\nversion = 300\n", Err(KeysError::Malformed { line: 3 }));
+    check("current = 1\n\nkey = \"x\"", Err(KeysError::Malformed { line: 3 }));
+    check(&file(1, &[(1, ONE)]).replace("secret", "sekret"), Err(KeysError::Malformed { line: 4 }));
+    check(&"#".repeat(70_000), Err(KeysError::Bytes { bytes: 70_000 }));
+    let many: Vec<String> = (1..10).map(|n| format!("{n:02x}").repeat(16) + &ONE[..32]).collect();
+    let many: Vec<(u8, &str)> =
+        many.iter().map(String::as_str).zip(1..).map(|(s, v)| (v, s)).collect();
+    check(&file(1, &many), Err(KeysError::Count { count: 9 }));
+}
+
+#[test]
+fn a_refusal_repeats_no_secret() {
+    let spoilt = [
+        file(1, &[(1, ONE)]).replace("secret = ", "secret "),
+        file(1, &[(1, ONE), (2, ONE)]),
+        file(1, &[(1, &format!("{ONE}00"))]),
+        file(1, &[(1, ONE)]).replace("version = 1", &format!("version = \"{ONE}\"")),
+    ];
+    for text in spoilt {
+        let refusal = Keys::parse(&text).expect_err("the file is spoilt");
+        let shown = format!("{refusal} {refusal:?}");
+        assert!(!shown.contains(&ONE[..8]), "{shown}");
+    }
+    let keys = Keys::parse(&file(1, &[(1, ONE)])).expect("the file is right");
+    assert_eq!(format!("{keys:?}"), "Keys(current 1, of [1], …)");
+}
+
+#[test]
+fn tokens_are_those_computed_elsewhere() {
+    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
+    let expected = [
+        ("7b5c15bcf4d3462e14360a69e518fe37", "58d921fb03a35a16835326e53b681623"),
+        ("53b1d04e816874cff21960dc2e3ce0b0", "c561b5a360c2e4703c72c8c0b25eb385"),
+        ("c4f66b445418ecc6639b1c359d421596", "fe733d2863a8f88369a1335f6ab69523"),
+        ("409ef3f29aa08e2e53200419cd8a74e9", "69261c0de2532a869fff6d57cd86e3b1"),
+        ("c30f8887238cad8d53af1ba57c0f0bcf", "804a79728476f6521601369b674b709c"),
+        ("04fd940772d2d903036e355fff94cb93", "6475cc5b82cef55ad6bc6a6494ad26e3"),
+        ("869addcd976de1fba78b736b6af4ae2d", "77229b55c843c361083bcb054eb584dd"),
+    ];
+    for (identifier, (one, two)) in identifiers().iter().zip(expected) {
+        let all = keys.all(identifier);
+        let shown: Vec<_> = all.iter().map(|t| (t.version, hexadecimal(&t.bytes))).collect();
+        assert_eq!(shown, [(2, two.to_string()), (1, one.to_string())], "{identifier:?}");
+        assert_eq!(keys.current(identifier), all[1]);
+    }
+}
+
+#[test]
+fn no_two_identifiers_or_keys_share_a_token() {
+    let keys = Keys::parse(&file(1, &[(1, ONE), (2, TWO)])).expect("the file is right");
+    let identifiers = identifiers();
+    let tokens: BTreeSet<_> =
+        identifiers.iter().flat_map(|i| keys.all(i)).map(|token| token.bytes).collect();
+    assert_eq!(tokens.len(), 2 * identifiers.len());
+}
+
+proptest! {
+    #[test]
+    fn any_text_is_taken(text: String) {
+        let _ = Keys::parse(&text);
+    }
+}

@@ -1,0 +1,5 @@
+//! Persistent collections with cheap clones and incremental digests.
+
+pub(crate) mod derived;
+pub(crate) mod persistent_array;
+pub(crate) mod persistent_map;

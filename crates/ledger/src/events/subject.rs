@@ -1,0 +1,147 @@
+//! Whom and what an event is about; each new happening must say so.
+
+use crate::events::{Crossing, Happening};
+use crate::model::{CommitmentId, PersonId};
+
+impl Happening {
+    /// The commitment it is about.
+    #[must_use]
+    pub const fn commitment(&self) -> Option<CommitmentId> {
+        match self {
+            Self::Granted { commitment, .. }
+            | Self::Booked { commitment, .. }
+            | Self::Extended { commitment, .. }
+            | Self::Arrived { commitment, .. }
+            | Self::Overdue { commitment }
+            | Self::Disputed { commitment, .. }
+            | Self::Ended { commitment, .. }
+            | Self::Corrected { commitment, .. }
+            | Self::Exchanged { commitment, .. }
+            | Self::BasisChanged { commitment, .. }
+            | Self::Undecided { commitment, .. }
+            | Self::JustificationOwed { commitment, .. }
+            | Self::EnvelopeAttached { commitment, .. }
+            | Self::EnvelopeReleased { commitment, .. }
+            | Self::EnvelopeShredded { commitment, .. } => Some(*commitment),
+            Self::Referral { step, .. } => step.commitment(),
+            Self::Scheduled(what) => what.commitment(),
+            Self::InstitutionPut { .. }
+            | Self::FacilityPut { .. }
+            | Self::FacilityClosed { .. }
+            | Self::FacilityMerged { .. }
+            | Self::ServiceClosed { .. }
+            | Self::FacilityReopened { .. }
+            | Self::ServiceReopened { .. }
+            | Self::CapacityProposed { .. }
+            | Self::CapacityConfirmed { .. }
+            | Self::ClaimHeld { .. }
+            | Self::IntakeSet { .. }
+            | Self::EnvelopeKeyPublished { .. }
+            | Self::BedsChanged { .. }
+            | Self::AgendaPublished { .. }
+            | Self::SlotsBlocked { .. }
+            | Self::AgendaWithdrawn { .. }
+            | Self::Returned { .. }
+            | Self::PersonRegistered { .. }
+            | Self::PersonLinked { .. }
+            | Self::PersonUnlinked { .. }
+            | Self::PersonDied { .. }
+            | Self::Represented(_)
+            | Self::RepresentationEnded(_)
+            | Self::PersonErased { .. }
+            | Self::PersonsMerged { .. }
+            | Self::AffiliationChanged { .. }
+            | Self::CredentialChanged { .. }
+            | Self::FeedTaken { .. }
+            | Self::ConsentGranted { .. }
+            | Self::ConsentReviewed { .. }
+            | Self::ConsentRevoked { .. }
+            | Self::ConsentRequested { .. }
+            | Self::ConsentAnswered { .. }
+            | Self::ConsentRequestExpired { .. }
+            | Self::OrderEntered { .. }
+            | Self::OrderCountersigned { .. }
+            | Self::OrderEnded { .. }
+            | Self::Justified { .. }
+            | Self::JustificationOverdue { .. }
+            | Self::PolicyPut { .. }
+            | Self::HandedOut { .. }
+            | Self::Shown(_)
+            | Self::LevelRaised { .. }
+            | Self::LoginsEnded { .. }
+            | Self::Denied { .. }
+            | Self::Disclosed { .. } => None,
+        }
+    }
+
+    /// The person it names.
+    #[must_use]
+    pub const fn person(&self) -> Option<PersonId> {
+        match self {
+            Self::Granted { person, .. }
+            | Self::Ended { person, .. }
+            | Self::Exchanged { person, .. }
+            | Self::Referral { person, .. } => *person,
+            Self::Scheduled(what) => what.person(),
+            Self::Represented(one) | Self::RepresentationEnded(one) => Some(one.person),
+            Self::Shown(what) => what.person(),
+            Self::Booked { crossing: Some(Crossing { person, .. }), .. }
+            | Self::Arrived { crossing: Some(Crossing { person, .. }), .. }
+            | Self::PersonRegistered { person, .. }
+            | Self::PersonLinked { person, .. }
+            | Self::PersonUnlinked { person, .. }
+            | Self::PersonDied { person, .. }
+            | Self::PersonErased { person }
+            | Self::PersonsMerged { person, .. }
+            | Self::AffiliationChanged { person, .. }
+            | Self::CredentialChanged { person, .. }
+            | Self::ConsentGranted { person, .. }
+            | Self::ConsentReviewed { person, .. }
+            | Self::ConsentRevoked { person, .. }
+            | Self::ConsentRequested { person, .. }
+            | Self::ConsentAnswered { person, .. }
+            | Self::ConsentRequestExpired { person, .. }
+            | Self::OrderEntered { person, .. }
+            | Self::OrderCountersigned { person, .. }
+            | Self::OrderEnded { person, .. }
+            | Self::BasisChanged { person, .. }
+            | Self::Undecided { person, .. }
+            | Self::JustificationOwed { person, .. }
+            | Self::Justified { person, .. }
+            | Self::JustificationOverdue { person, .. }
+            | Self::Denied { person, .. }
+            | Self::Disclosed { person, .. }
+            | Self::EnvelopeAttached { person, .. }
+            | Self::EnvelopeReleased { person, .. }
+            | Self::EnvelopeShredded { person, .. } => Some(*person),
+            Self::Booked { crossing: None, .. }
+            | Self::Arrived { crossing: None, .. }
+            | Self::InstitutionPut { .. }
+            | Self::FacilityPut { .. }
+            | Self::FacilityClosed { .. }
+            | Self::FacilityMerged { .. }
+            | Self::ServiceClosed { .. }
+            | Self::FacilityReopened { .. }
+            | Self::ServiceReopened { .. }
+            | Self::CapacityProposed { .. }
+            | Self::CapacityConfirmed { .. }
+            | Self::ClaimHeld { .. }
+            | Self::IntakeSet { .. }
+            | Self::EnvelopeKeyPublished { .. }
+            | Self::BedsChanged { .. }
+            | Self::AgendaPublished { .. }
+            | Self::SlotsBlocked { .. }
+            | Self::AgendaWithdrawn { .. }
+            | Self::Extended { .. }
+            | Self::Overdue { .. }
+            | Self::Disputed { .. }
+            | Self::Corrected { .. }
+            | Self::Returned { .. }
+            | Self::FeedTaken { .. }
+            | Self::PolicyPut { .. }
+            | Self::HandedOut { .. }
+            | Self::LevelRaised { .. }
+            | Self::LoginsEnded { .. } => None,
+        }
+    }
+}

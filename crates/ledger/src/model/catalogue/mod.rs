@@ -1,0 +1,7 @@
+//! Types for institutions, facilities and services.
+
+pub(crate) mod clues;
+pub(crate) mod facility;
+pub(crate) mod institution;
+pub(crate) mod remote;
+pub(crate) mod service;

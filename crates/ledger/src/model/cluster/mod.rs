@@ -1,0 +1,6 @@
+//! Types for callers, requests, feature levels and restores.
+
+pub(crate) mod author;
+pub(crate) mod feature_level;
+pub(crate) mod request;
+pub(crate) mod restoration;

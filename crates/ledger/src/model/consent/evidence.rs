@@ -1,0 +1,93 @@
+//! The evidence behind a consent, and what the policy accepts for each purpose.
+
+use super::basis::{Purpose, Purposes};
+use crate::model::cluster::author::Author;
+use crate::model::ids::FacilityId;
+use crate::model::moment::Moment;
+use crate::model::numbered::numbered;
+
+/// What shows that the person gave a consent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[repr(u8)]
+pub enum Evidence {
+    /// The person or their legal representative gave it with a verified account.
+    Account = 1,
+    /// The person presented their signed credential to staff.
+    Credential = 2,
+    /// A staff member states that the person agreed.
+    StaffStatement = 3,
+}
+
+numbered!(Evidence: Account, Credential, StaffStatement);
+
+/// The evidence for a consent, and who recorded it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct Attestation {
+    /// The kind of evidence.
+    pub evidence: Evidence,
+    /// The caller who recorded the consent.
+    pub recorded_by: Author,
+    /// The facility at which that caller works.
+    pub facility: Option<FacilityId>,
+    /// The second staff member who confirmed a staff statement.
+    pub countersigned_by: Option<Author>,
+    /// Whether the one booking that a lone statement permits has taken place or was missed.
+    pub used: bool,
+}
+
+impl Attestation {
+    /// Whether one staff member's statement is the only evidence. Such a consent permits one
+    /// booking at a time, and none after that booking has taken place.
+    #[must_use]
+    pub fn is_lone_statement(&self) -> bool {
+        self.evidence == Evidence::StaffStatement && self.countersigned_by.is_none()
+    }
+}
+
+/// The purposes for which a staff statement suffices. The person's own act suffices for all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct EvidenceRules {
+    /// Purposes for which one staff member's statement suffices.
+    pub staff_statement: Purposes,
+    /// Further purposes for which it suffices once it is countersigned.
+    pub countersigned: Purposes,
+}
+
+impl EvidenceRules {
+    /// The rules of a policy that sets none: a lone statement books, and discloses no records.
+    pub const DEFAULT: Self = Self {
+        staff_statement: Purposes(Purpose::Booking as u8 | Purpose::Teleconsultation as u8),
+        countersigned: Purposes::ALL,
+    };
+
+    /// Whether this evidence suffices for a purpose.
+    #[must_use]
+    pub fn accepts(self, attestation: &Attestation, purpose: Purpose) -> bool {
+        attestation.evidence != Evidence::StaffStatement
+            || self.staff_statement.has(purpose)
+            || attestation.countersigned_by.is_some() && self.countersigned.has(purpose)
+    }
+}
+
+/// A person's report that they did not give a consent. It is open until an auditor closes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct ConsentDispute {
+    /// When the person reported it.
+    pub opened: Moment,
+    /// When an auditor closed it.
+    pub closed: Option<Moment>,
+}
+
+/// A step in the review of a consent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+#[repr(u8)]
+pub enum ConsentReview {
+    /// A second staff member confirmed the statement.
+    Countersigned = 1,
+    /// The person reported that they did not give the consent.
+    Disputed = 2,
+    /// An auditor closed that report.
+    DisputeClosed = 3,
+}
+
+numbered!(ConsentReview: Countersigned, Disputed, DisputeClosed);

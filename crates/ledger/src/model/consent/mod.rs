@@ -1,0 +1,6 @@
+//! Types for consent, judicial orders and the policy.
+
+pub(crate) mod basis;
+pub(crate) mod evidence;
+pub(crate) mod policy;
+pub(crate) mod records;

@@ -1,0 +1,71 @@
+//! The words of the field, as plain data: one word, one meaning, one file.
+
+mod added;
+pub(crate) mod beds;
+pub(crate) mod catalogue;
+pub(crate) mod cluster;
+mod commitment;
+pub(crate) mod consent;
+mod day;
+mod ids;
+mod moment;
+pub(crate) mod numbered;
+pub(crate) mod people;
+pub(crate) mod referrals;
+pub(crate) mod schedules;
+mod text;
+
+pub use added::Added;
+pub use beds::need::{Need, NeedKind};
+pub use beds::vacancy::Vacancy;
+pub use beds::ward::{BedCount, Claim, Registered, Statement, Ward};
+pub use catalogue::clues::{Clues, CluesError};
+pub use catalogue::facility::{Alias, Facility, FacilityProfile, FacilityStatus, Level, Position};
+pub use catalogue::institution::{Holiday, Holidays, Institution, InstitutionCode};
+pub use catalogue::remote::{Contact, Modality};
+pub use catalogue::service::{
+    Acceptance, AgeGroup, BedArea, BedType, Intake, Service, ServiceClass, ServiceCode,
+    ServiceKind, ServiceProfile, ServiceStatus, Sex, Specialty, Trust,
+};
+pub use cluster::author::{Author, Presence, Role, Roles};
+pub use cluster::feature_level::{Feature, FeatureLevel};
+pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};
+pub use cluster::restoration::Restoration;
+pub use commitment::{Commitment, Ending, Joint, Place, Rare, Status};
+pub use consent::basis::{Basis, BasisKind, Deed, Deeds, Extract, Purpose, Purposes, Triage};
+pub use consent::evidence::{Attestation, ConsentDispute, ConsentReview, Evidence, EvidenceRules};
+pub use consent::policy::{Cohort, Feeders, JournalDays, Policy, Rule};
+pub use consent::records::{
+    Channel, Consent, ConsentRequest, Disposal, Justification, JustificationReason, Order, Scope,
+};
+pub use day::Day;
+pub use ids::{
+    AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
+    PolicyVersion, ReferralId, ServiceId, SlotId,
+};
+pub use moment::{Moment, Revision};
+pub use people::envelope::{Envelope, EnvelopeKey, EnvelopeKeys, Fingerprint, Sealed};
+pub use people::person::{
+    Affiliation, Coverage, Credential, CredentialStatus, Link, Person, PersonId, RarePerson,
+    Standing,
+};
+pub use people::representation::{Representation, RepresentationKind, Representatives};
+pub use referrals::decision::{Decision, Excluded, Row};
+pub use referrals::offer::{Offer, OfferAnswer, OfferKind, RefusalReason};
+pub use referrals::reach::Reach;
+pub(crate) use referrals::referral::Clocks;
+pub use referrals::referral::{Referral, Suggestion};
+pub use referrals::routing::{Detour, Routing};
+pub use referrals::stage::{CloseReason, ReturnReason, Stage};
+pub use referrals::times::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes};
+pub use referrals::turn::Turn;
+pub use schedules::agenda::{Agenda, AgendaShape, Dropped, SlotList};
+pub use schedules::attendance::Attendance;
+pub use schedules::calendar::{Calendar, CalendarOwner};
+pub use schedules::opening::Opening;
+pub use schedules::quota::{Booker, Quota, Quotas, Session, Sessions, Weekly};
+pub use schedules::schedule::{Closure, Horizon, Offset, Schedule, Shift, Timetable};
+pub use schedules::staffing::{Assignment, Practitioners, Staffing};
+pub use schedules::taken::Taken;
+pub use schedules::waiting::{Waiter, WaitingList};
+pub use text::{Text, TextError};

@@ -1,0 +1,11 @@
+//! Types for schedules, agendas, quotas and waiting lists.
+
+pub(crate) mod agenda;
+pub(crate) mod attendance;
+pub(crate) mod calendar;
+pub(crate) mod opening;
+pub(crate) mod quota;
+pub(crate) mod schedule;
+pub(crate) mod staffing;
+pub(crate) mod taken;
+pub(crate) mod waiting;

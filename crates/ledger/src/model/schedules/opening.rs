@@ -1,0 +1,85 @@
+//! Slots one by one and row by row, as hours are compared with agendas.
+
+use crate::limits::SLOTS_PER_AGENDA_MAX;
+use crate::model::{AgendaShape, Moment};
+use alloc::vec::Vec;
+use core::ops::Range;
+
+/// One slot that belongs to no agenda yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Opening {
+    /// When it begins.
+    pub start: Moment,
+    /// When it ends.
+    pub end: Moment,
+    /// People it has room for.
+    pub capacity: u8,
+}
+
+impl AgendaShape {
+    /// One of its slots.
+    #[must_use]
+    pub fn opening(&self, index: u16) -> Opening {
+        let start = self.slot_start(index);
+        let end = start.plus_seconds(self.length_seconds.into());
+        Opening { start, end, capacity: self.capacity }
+    }
+
+    /// Its slots, in order.
+    pub fn openings(self) -> impl Iterator<Item = Opening> {
+        (0..u16::try_from(self.slots()).unwrap_or(u16::MAX)).map(move |index| self.opening(index))
+    }
+
+    /// Slots of one of its rows, as a row of their own; none where there are none.
+    #[must_use]
+    pub fn part(&self, slots: Range<u16>) -> Option<Self> {
+        let (start, columns) = (self.slot_start(slots.start), slots.end.checked_sub(slots.start)?);
+        (columns > 0).then_some(Self { start, columns, row_seconds: 0, rows: 1, ..*self })
+    }
+
+    /// Each of its rows.
+    pub fn each_row(self) -> impl Iterator<Item = Self> {
+        let first = move |row: u16| row.saturating_mul(self.columns);
+        (0..self.rows).filter_map(move |row| self.part(first(row)..first(row + 1)))
+    }
+
+    /// The slots of a single row that begin from one moment on and before another.
+    #[must_use]
+    pub fn within(&self, from: Moment, before: Moment) -> Option<Self> {
+        let index = |moment| u16::try_from(self.first_from(moment)).unwrap_or(u16::MAX);
+        self.part(index(from)..index(before))
+    }
+
+    /// Slots that follow each other, as agendas: one for each row of equal slots that are equally
+    /// far apart.
+    pub fn of(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
+        let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
+        let mut shapes: Vec<Self> = Vec::new();
+        for Opening { start, end, capacity } in openings {
+            let length_seconds = seconds(end, start);
+            if let Some(last) = shapes.last_mut() {
+                let step_seconds =
+                    if last.columns == 1 { seconds(start, last.start) } else { last.step_seconds };
+                let longer = Self { step_seconds, columns: last.columns + 1, ..*last };
+                if (last.length_seconds, last.capacity) == (length_seconds, capacity)
+                    && longer.slot_start(last.columns) == start
+                    && longer.slots() <= SLOTS_PER_AGENDA_MAX
+                {
+                    *last = longer;
+                    continue;
+                }
+            }
+            let (step_seconds, columns, row_seconds, rows) = (length_seconds, 1, 0, 1);
+            shapes.push(Self {
+                start,
+                step_seconds,
+                length_seconds,
+                columns,
+                row_seconds,
+                rows,
+                capacity,
+            });
+        }
+        shapes
+    }
+}

@@ -1,0 +1,65 @@
+//! Which practitioner sees the patients of each slot.
+
+use crate::collections::derived::Derived;
+use crate::model::{Agenda, Moment, Opening};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+
+/// The practitioners of an agenda's slots.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
+pub struct Staffing {
+    /// In slot order. Each applies up to the next one.
+    pub runs: Vec<Assignment>,
+    /// The slots whose practitioner has a patient in another service at the same time.
+    pub busy: Derived<BTreeSet<u16>>,
+}
+
+/// The practitioner of consecutive slots.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
+pub struct Assignment {
+    /// The index of the first slot.
+    pub first: u16,
+    /// The practitioner's staff number, if the slots have a practitioner.
+    pub practitioner: Option<u32>,
+}
+
+/// The practitioners of the shapes in a schedule command.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
+pub struct Practitioners {
+    /// One staff number per shape; 0 for none.
+    pub numbers: Vec<u32>,
+}
+
+impl Agenda {
+    /// The practitioner of a slot, if it has one.
+    #[must_use]
+    pub fn practitioner(&self, index: u16) -> Option<u32> {
+        let runs = &self.staffing.0.as_ref()?.runs;
+        runs[..runs.partition_point(|run| run.first <= index)].last()?.practitioner
+    }
+
+    /// Whether a slot's practitioner has a patient in another service at that time.
+    #[must_use]
+    #[inline]
+    pub fn is_busy(&self, index: u16) -> bool {
+        self.staffing.0.as_ref().is_some_and(|staffing| staffing.busy.contains(&index))
+    }
+
+    /// The practitioners of its slots, possibly repeated.
+    pub(crate) fn practitioners(&self) -> impl Iterator<Item = u32> + use<'_> {
+        let runs = self.staffing.0.iter().flat_map(|staffing| &staffing.runs);
+        runs.filter_map(|run| run.practitioner)
+    }
+
+    /// This practitioner's slots that overlap the given time.
+    pub(crate) fn slots_of(
+        &self,
+        practitioner: u32,
+        time: Opening,
+    ) -> impl Iterator<Item = u16> + use<'_> {
+        let length = u64::from(self.shape.length_seconds) * 1_000_000;
+        let earliest = Moment::from_micros((time.start.micros() + 1).saturating_sub(length));
+        let overlapping = self.between(earliest, time.end);
+        overlapping.filter(move |index| self.practitioner(*index) == Some(practitioner))
+    }
+}

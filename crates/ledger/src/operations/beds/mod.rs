@@ -1,0 +1,7 @@
+//! Operations on bed counts and ward reports.
+
+pub(crate) mod acknowledge;
+pub(crate) mod confirm_capacity;
+pub(crate) mod count_beds;
+pub(crate) mod heartbeat;
+pub(crate) mod report;

@@ -1,0 +1,22 @@
+//! Operations on holds and bookings.
+
+pub(crate) mod arrive;
+pub(crate) mod attend;
+pub(crate) mod book_series;
+pub(crate) mod cancel;
+pub(crate) mod cancel_series;
+pub(crate) mod confirm;
+pub(crate) mod correct;
+pub(crate) mod discharge;
+pub(crate) mod exchange;
+pub(crate) mod extend;
+pub(crate) mod fulfil;
+pub(crate) mod hold;
+pub(crate) mod move_sides;
+pub(crate) mod no_show;
+pub(crate) mod read_list;
+pub(crate) mod release;
+pub(crate) mod set_modality;
+pub(crate) mod tell;
+pub(crate) mod transfer;
+pub(crate) mod transfer_series;

@@ -1,0 +1,10 @@
+//! Operations on institutions, facilities and services.
+
+pub(crate) mod close_facility;
+pub(crate) mod close_service;
+pub(crate) mod merge_facility;
+pub(crate) mod put_facility;
+pub(crate) mod put_institution;
+pub(crate) mod reopen_facility;
+pub(crate) mod reopen_service;
+pub(crate) mod set_intake;

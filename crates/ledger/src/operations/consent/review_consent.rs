@@ -1,0 +1,116 @@
+//! Countersign a staff-recorded consent, dispute a consent, and close the dispute.
+
+use crate::events::Happening;
+use crate::model::{BasisKind, ConsentDispute, ConsentId, ConsentReview, Disposal, Moment};
+use crate::outcome::Done;
+use crate::refusal::Refusal;
+use crate::state::Step;
+
+/// A second staff member confirms that the person gave a consent that a colleague recorded.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct CountersignConsent {
+    /// The consent.
+    pub consent: ConsentId,
+}
+
+impl CountersignConsent {
+    /// Changes nothing if the consent needs no countersignature. Refusals, in order:
+    /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::ConsentOver`],
+    /// [`Refusal::SameOfficer`].
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let signer = step.author.ok_or(Refusal::RoleMissing)?;
+        let consent = step.state.permissions.consents.get(self.consent.0);
+        let consent = consent.ok_or(Refusal::UnknownConsent)?;
+        if consent.revoked > Moment::ZERO || consent.scope.until <= step.moment {
+            return Err(Refusal::ConsentOver);
+        }
+        let statement = consent.attestation.0.filter(|_| consent.is_lone_statement());
+        let Some(statement) = statement else { return Ok(Done::Plain) };
+        if statement.recorded_by.principal == signer.principal {
+            return Err(Refusal::SameOfficer);
+        }
+
+        step.review_consent(self.consent, ConsentReview::Countersigned);
+        Ok(Done::Plain)
+    }
+}
+
+/// The person reports that they did not give a consent. This withdraws it, as
+/// [`RevokeConsent`](super::RevokeConsent) does, and opens an item for the auditor. A consent that
+/// has ended can be disputed too: it may have been used.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct DisputeConsent {
+    /// The consent.
+    pub consent: ConsentId,
+    /// What happens to the bookings that depend on it; if unset, the person is asked.
+    pub bookings: Option<Disposal>,
+}
+
+impl DisputeConsent {
+    /// Returns [`Done::Withdrawn`]. A second report changes nothing. Refusals, in order:
+    /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::OtherPerson`].
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let consent = step.state.permissions.consents.get(self.consent.0);
+        let consent = consent.ok_or(Refusal::UnknownConsent)?;
+        step.judge_word(Some(consent.person), core::iter::empty())?;
+        let (is_new, is_revoked) = (consent.dispute.0.is_none(), consent.revoked > Moment::ZERO);
+
+        if is_new {
+            step.review_consent(self.consent, ConsentReview::Disputed);
+        }
+        if is_revoked {
+            return Ok(Done::Withdrawn { kept: 0, released: 0, undecided: 0 });
+        }
+        step.revoke(self.consent);
+        Ok(step.lose(BasisKind::Consent, self.consent.0, self.bookings))
+    }
+}
+
+/// An auditor has examined a disputed consent. The consent stays withdrawn.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct CloseConsentDispute {
+    /// The consent.
+    pub consent: ConsentId,
+}
+
+impl CloseConsentDispute {
+    /// Closing it again changes nothing. Refusals, in order: [`Refusal::RoleMissing`],
+    /// [`Refusal::UnknownConsent`] also for a consent that was never disputed.
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let consent = step.state.permissions.consents.get(self.consent.0);
+        let dispute = consent.and_then(|consent| consent.dispute.0);
+        if dispute.ok_or(Refusal::UnknownConsent)?.closed.is_none() {
+            step.review_consent(self.consent, ConsentReview::DisputeClosed);
+        }
+        Ok(Done::Plain)
+    }
+}
+
+impl Step<'_> {
+    /// Records a review step on a consent, and emits its event. Returns whether the consent exists.
+    pub(crate) fn review_consent(&mut self, id: ConsentId, review: ConsentReview) -> bool {
+        let (author, now) = (self.author, self.moment);
+        let permissions = &mut self.state.permissions;
+        let updated = permissions.consents.update(id.0, |consent| {
+            match (review, &mut consent.attestation.0, &mut consent.dispute.0) {
+                (ConsentReview::Countersigned, Some(statement), _) => {
+                    statement.countersigned_by = author;
+                }
+                (ConsentReview::Disputed, _, dispute) => {
+                    *dispute = Some(ConsentDispute { opened: now, closed: None });
+                }
+                (ConsentReview::DisputeClosed, _, Some(dispute)) => dispute.closed = Some(now),
+                _ => {}
+            }
+            (consent.person, consent.has_open_dispute())
+        });
+        let Some((person, is_disputed)) = updated else { return false };
+        if is_disputed {
+            permissions.disputed.insert(id);
+        } else {
+            permissions.disputed.remove(&id);
+        }
+        self.happened(None, Happening::ConsentReviewed { consent: id, person, review });
+        true
+    }
+}

@@ -1,0 +1,18 @@
+//! Operations on people, their credentials and their envelopes.
+
+pub(crate) mod attach_envelope;
+pub(crate) mod change_credential;
+pub(crate) mod disclose;
+pub(crate) mod end_logins;
+pub(crate) mod erase_person;
+pub(crate) mod feed_affiliations;
+pub(crate) mod hand_out;
+pub(crate) mod link_person;
+pub(crate) mod merge_persons;
+pub(crate) mod publish_envelope_key;
+pub(crate) mod record_death;
+pub(crate) mod register_person;
+pub(crate) mod release_envelope;
+pub(crate) mod represent;
+pub(crate) mod shred_envelope;
+pub(crate) mod unlink_person;

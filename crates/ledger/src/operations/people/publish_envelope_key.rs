@@ -1,0 +1,50 @@
+//! Publish the key to which a facility's envelopes are sealed.
+
+use crate::events::Happening;
+use crate::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
+use crate::model::{Clues, EnvelopeKey, FacilityId, Fingerprint};
+use crate::outcome::Done;
+use crate::refusal::Refusal;
+use crate::state::Step;
+
+/// A facility publishes the key to which what identifies its patients is sealed from now on. Those
+/// before it stay good for what was sealed to them; of more than
+/// [`ENVELOPE_KEYS_PER_FACILITY_MAX`] the oldest is forgotten.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct PublishEnvelopeKey {
+    /// Whose.
+    pub facility: FacilityId,
+    /// The code that the key names.
+    pub clues: Clues,
+    /// The key.
+    pub public: [u8; 32],
+    /// Its short name, computed where it came in.
+    pub fingerprint: Fingerprint,
+}
+
+impl PublishEnvelopeKey {
+    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownFacility`],
+    /// [`Refusal::FacilityClosed`]. What is the newest already changes nothing.
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let facility = step.state.open_facility(self.facility)?;
+        let newest = facility.envelope_keys().last();
+        if newest.is_some_and(|newest| newest.fingerprint == self.fingerprint) {
+            return Ok(Done::Plain);
+        }
+
+        let (clues, public, fingerprint) = (self.clues, self.public, self.fingerprint);
+        let key = EnvelopeKey { clues, public, fingerprint, since: step.moment };
+        step.state.facilities.update(u64::from(self.facility.0), |facility| {
+            let keys = &mut facility.envelope_keys.0.get_or_insert_default().keys;
+            keys.retain(|known| known.fingerprint != fingerprint);
+            keys.push(key);
+            if keys.len() > ENVELOPE_KEYS_PER_FACILITY_MAX {
+                keys.remove(0);
+            }
+        });
+        step.state.catalogue_revision = step.revision;
+        let published = Happening::EnvelopeKeyPublished { clues, fingerprint };
+        step.happened(Some(self.facility), published);
+        Ok(Done::Plain)
+    }
+}

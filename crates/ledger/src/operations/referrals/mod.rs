@@ -1,0 +1,11 @@
+//! Operations on referrals and their offers.
+
+pub(crate) mod advance_referral;
+pub(crate) mod answer_offer;
+pub(crate) mod close_referral;
+pub(crate) mod make_offers;
+pub(crate) mod offering;
+pub(crate) mod placing;
+pub(crate) mod request_referral;
+pub(crate) mod return_referral;
+pub(crate) mod triage_referral;

@@ -1,0 +1,84 @@
+//! Take slots out of use, or back into it.
+
+use crate::Scheduled;
+use crate::events::Happening;
+use crate::model::AgendaId;
+use crate::outcome::Done;
+use crate::refusal::Refusal;
+use crate::state::Step;
+use alloc::vec::Vec;
+
+/// Takes slots out of use, or back into it. What is committed there stays committed, except
+/// offers to the waiting list.
+///
+/// Slots that the hours of their service no longer have stay out of use.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
+pub struct BlockSlots {
+    /// Of which agenda.
+    pub agenda: AgendaId,
+    /// The first slot.
+    pub first: u16,
+    /// How many slots.
+    pub count: u16,
+    /// Out of use, or back.
+    pub blocked: bool,
+}
+
+impl BlockSlots {
+    /// Refusals, in order: [`Refusal::UnknownAgenda`], [`Refusal::UnknownSlot`].
+    pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
+        let agenda = u64::from(self.agenda.0);
+        let known = step.state.agendas.get(agenda).ok_or(Refusal::UnknownAgenda)?;
+        let end = u32::from(self.first) + u32::from(self.count);
+        if self.count == 0 || end > known.shape.slots() {
+            return Err(Refusal::UnknownSlot);
+        }
+        let meant = self.first.max(known.slots().start)..self.first + self.count;
+        let (opened, kept): (Vec<u16>, _) =
+            known.closed().iter().partition(|slot| !self.blocked && meant.contains(slot));
+        let slots: Vec<u16> = meant.filter(|slot| !known.is_dropped(*slot)).collect();
+
+        let service = known.service;
+        if self.blocked {
+            step.withdraw_offers(service, |slot| {
+                slot.agenda == self.agenda && slots.binary_search(&slot.index).is_ok()
+            });
+        }
+        if !opened.is_empty() {
+            step.scheduled(Scheduled::KeptClosed { agenda: self.agenda, slots: kept });
+        }
+        step.block(self.agenda, &slots, self.blocked);
+        Ok(Done::Plain)
+    }
+}
+
+/// Rising numbers as runs: the first of each, and how many it has.
+pub(crate) fn runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
+    slots.chunk_by(|one, next| one + 1 == *next).map(|run| (run[0], run.len() as u16))
+}
+
+impl Step<'_> {
+    /// Takes these slots of an agenda out of use, or back into it.
+    pub(crate) fn block(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
+        if slots.is_empty() {
+            return;
+        }
+        let service = self.state.agendas.update(u64::from(agenda.0), |agenda| {
+            for slot in slots {
+                if blocked {
+                    agenda.blocked.insert(*slot);
+                } else {
+                    agenda.blocked.remove(slot);
+                }
+            }
+            agenda.service
+        });
+        let Some(service) = service else { unreachable!("only known slots are blocked") };
+        self.state.find_opening(service, self.moment);
+        let facility =
+            self.state.services.get(u64::from(service.0)).map(|service| service.facility);
+        for (first, count) in runs(slots) {
+            self.happened(facility, Happening::SlotsBlocked { agenda, first, count, blocked });
+        }
+    }
+}

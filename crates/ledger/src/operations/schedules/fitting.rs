@@ -1,0 +1,344 @@
+//! Fitting the agendas of a service to its hours, slot by slot.
+//!
+//! A slot that the hours still have keeps its name and its bookings. One that somebody has booked
+//! also keeps its room; more room at its time is a second slot. A time that was closed by hand
+//! stays closed, however it is cut into slots, also when the hours leave it and come back.
+//!
+//! A slot keeps its practitioner if the hours allow it. Otherwise it goes, with its bookings, to
+//! another practitioner who now has that time: a substitute strands no patient.
+
+use super::block_slots::runs;
+use super::lanes::{Lane, Layout};
+use super::weekly::{Growth, pack};
+use crate::limits::AGENDAS_PER_SERVICE_MAX;
+use crate::model::{
+    Agenda, AgendaId, AgendaShape, Assignment, CommitmentId, FacilityId, Feature, Moment, Opening,
+    ServiceId, SlotId, Status,
+};
+use crate::state::{State, Step};
+use crate::{Bound, Happening, Refusal, Scheduled};
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::vec::Vec;
+
+/// What has to change so that a service has the slots of its hours.
+pub(crate) struct Fitting {
+    service: ServiceId,
+    facility: FacilityId,
+    /// Whether new agendas are weekly ones.
+    is_weekly: bool,
+    lanes: Vec<Lane>,
+    changes: BTreeMap<AgendaId, Change>,
+    /// Each with the index of its lane.
+    new: Vec<(usize, Growth)>,
+}
+
+/// What becomes of an agenda that there is.
+#[derive(Default)]
+struct Change {
+    dropped: Vec<u16>,
+    restored: Vec<u16>,
+    /// Those that are restored at a time that was closed by hand.
+    closed: Vec<u16>,
+    /// Its dropped slots that stay closed by hand, where those are others than before.
+    kept_closed: Option<Vec<u16>>,
+    /// The slots that get another practitioner.
+    reassigned: BTreeMap<u16, Option<u32>>,
+    /// How many rows are left of it, where that is fewer than before. Without any it is withdrawn.
+    rows: Option<u16>,
+}
+
+impl Change {
+    /// Finds the rows that nobody needs any more: the last ones of a weekly agenda, or all.
+    fn shorten(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
+        let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
+        let kept = self.kept_closed.as_deref().unwrap_or(agenda.closed());
+        let last = agenda.slots().rfind(|&index| {
+            let was_dropped = agenda.is_dropped(index) && !has(&self.restored, index);
+            !(was_dropped || has(&self.dropped, index))
+                || agenda.taken.at(index) > 0
+                || has(kept, index)
+                || is_correctable(index)
+        });
+        let rows = last.map_or(0, |last| last / agenda.shape.columns + 1);
+        self.rows = (rows == 0 || (agenda.is_weekly() && rows < agenda.shape.rows)).then_some(rows);
+    }
+}
+
+impl Fitting {
+    /// Slots that begin after now and before `replaced` give way to the hours; the hours give way
+    /// to all others. Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    pub fn plan(
+        step: &Step<'_>,
+        service: ServiceId,
+        layout: Layout<'_>,
+        replaced: Moment,
+    ) -> Result<Self, Refusal> {
+        let known = step.state.clinic(service)?;
+        let agenda = |id: &AgendaId| Some((*id, step.state.agendas.get(u64::from(id.0))?));
+        let agendas: Vec<_> = known.agendas.iter().filter_map(agenda).collect();
+        let is_weekly = step.state.level.supports(Feature::WeeklyAgendas);
+        // Rows beyond all that there is need no closer look.
+        let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
+        let lanes =
+            layout.lanes(service, step.moment, |row| !is_weekly || Some(row.start) < end)?;
+        // A day that opened twice would get a second slot beside each dropped one.
+        let open = known.timetable.0.as_ref().map_or(Moment::ZERO, |known| known.horizon.until);
+        if is_weekly && layout.horizon.until < open {
+            return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
+        }
+        let is_near = lanes.iter().any(|lane| lane.near > 0);
+        let (facility, changes, new) = (known.facility, BTreeMap::new(), Vec::new());
+        let mut plan = Self { service, facility, is_weekly, lanes, changes, new };
+        if is_near || replaced > step.moment {
+            plan.review(step, &agendas, replaced);
+            plan.shorten(step.state, &agendas);
+        }
+        if plan.grow(&agendas) > AGENDAS_PER_SERVICE_MAX {
+            return Err(Refusal::CatalogueFull { bound: Bound::Agendas });
+        }
+        Ok(plan)
+    }
+
+    /// Puts the missing slots into agendas. Returns how many agendas the service will have.
+    fn grow(&mut self, agendas: &[(AgendaId, &Agenda)]) -> usize {
+        let left = agendas.iter().filter_map(|(id, agenda)| {
+            let change = self.changes.get(id);
+            let rows = change.and_then(|change| change.rows).unwrap_or(agenda.shape.rows);
+            let last = (rows * agenda.shape.columns).checked_sub(1)?;
+            let reassigned = change.and_then(|change| change.reassigned.get(&last).copied());
+            let practitioner = reassigned.unwrap_or_else(|| agenda.practitioner(last));
+            Some((*id, AgendaShape { rows, ..agenda.shape }, agenda.is_weekly(), practitioner))
+        });
+        for (at, lane) in self.lanes.iter().enumerate() {
+            let growths = if self.is_weekly {
+                let own = left.clone().filter(|one| one.2 && one.3 == lane.practitioner);
+                pack(own.map(|(id, shape, ..)| (id, shape)), lane.missing().into_iter())
+            } else {
+                let slots = lane.wanted.iter().map(|one| one.slot).filter(|slot| slot.capacity > 0);
+                let new = |shape| Growth { agenda: None, before: 0, shape };
+                AgendaShape::of(slots).into_iter().map(new).collect()
+            };
+            self.new.extend(growths.into_iter().map(|growth| (at, growth)));
+        }
+        left.count() + self.new.iter().filter(|(_, growth)| growth.agenda.is_none()).count()
+    }
+
+    /// Finds what becomes of the slots that there are, and what is left to be wanted.
+    fn review(&mut self, step: &Step<'_>, agendas: &[(AgendaId, &Agenda)], replaced: Moment) {
+        let mut replaceable = Vec::new();
+        for (id, agenda) in agendas {
+            let attended = attended(step.state, agenda);
+            let mut kept = Vec::new();
+            for index in agenda.slots() {
+                let slot = agenda.shape.opening(index);
+                let stays = slot.start <= step.moment
+                    || slot.start >= replaced
+                    || attended.contains(&index);
+                let in_use = !agenda.is_dropped(index);
+                let was_kept = agenda.closed().binary_search(&index).is_ok();
+                let closed = was_kept || (in_use && agenda.blocked.contains(&index));
+                let passed_on =
+                    self.mind(slot, agenda.practitioner(index), stays && in_use, closed);
+                let is_kept = if stays { was_kept } else { closed && !passed_on };
+                kept.extend(is_kept.then_some(index));
+                replaceable.extend((!stays).then_some((*id, *agenda, index, slot)));
+            }
+            if step.state.level.supports(Feature::Quotas) && kept != agenda.closed() {
+                self.changes.entry(*id).or_default().kept_closed = Some(kept);
+            }
+        }
+        // What is booked goes first, and then what is in use.
+        replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
+            (agenda.taken.at(*index) == 0, agenda.is_dropped(*index))
+        });
+        replaceable.retain(|&(id, agenda, index, _)| !self.keep(id, agenda, index));
+        for (id, agenda, index, _) in replaceable {
+            self.reassign_or_drop(step.state, id, agenda, index);
+        }
+        for change in self.changes.values_mut() {
+            for slots in [&mut change.dropped, &mut change.restored, &mut change.closed] {
+                slots.sort_unstable();
+            }
+        }
+    }
+
+    /// Finds the rows that are no longer needed. A booking that can still be corrected needs its
+    /// slot; such bookings are looked up only if a row would go.
+    fn shorten(&mut self, state: &State, agendas: &[(AgendaId, &Agenda)]) {
+        let mut shorten = |correctable: &BTreeSet<SlotId>| {
+            let shortened = agendas.iter().filter_map(|&(id, agenda)| {
+                let change = self.changes.get_mut(&id)?;
+                change.shorten(agenda, |index| correctable.contains(&SlotId { agenda: id, index }));
+                change.rows.map(|_| id)
+            });
+            shortened.collect::<BTreeSet<_>>()
+        };
+        let shortened = shorten(&BTreeSet::new());
+        if !shortened.is_empty() && state.level.supports(Feature::CancellationUndo) {
+            shorten(&state.correctable_slots(&shortened));
+        }
+    }
+
+    /// Notes what a slot that there is means for those that are wanted at its time. Says whether
+    /// there are any.
+    fn mind(
+        &mut self,
+        slot: Opening,
+        practitioner: Option<u32>,
+        stays: bool,
+        closed: bool,
+    ) -> bool {
+        let mut is_wanted = false;
+        for lane in &mut self.lanes {
+            let is_parallel = practitioner.zip(lane.practitioner).is_some_and(|(a, b)| a != b);
+            for wanted in lane.overlapping(slot) {
+                is_wanted = true;
+                wanted.closed |= closed;
+                if stays && !is_parallel {
+                    wanted.slot.capacity = 0;
+                }
+            }
+        }
+        is_wanted
+    }
+
+    /// Keeps a slot that its own practitioner still has. Returns whether it did.
+    fn keep(&mut self, id: AgendaId, agenda: &Agenda, index: u16) -> bool {
+        let own = agenda.practitioner(index);
+        let lane = self.lanes.iter().position(|lane| lane.practitioner == own);
+        lane.is_some_and(|lane| self.claim(lane, id, agenda, index, 0))
+    }
+
+    fn reassign_or_drop(&mut self, state: &State, id: AgendaId, agenda: &Agenda, index: u16) {
+        let (own, booked) = (agenda.practitioner(index), agenda.taken.at(index) > 0);
+        for lane in 0..self.lanes.len() {
+            let other = self.lanes[lane].practitioner;
+            if other != own
+                && !(booked && state.has_patient_elsewhere((agenda, index), other, &[]))
+                && self.claim(lane, id, agenda, index, 1)
+            {
+                self.changes.entry(id).or_default().reassigned.insert(index, other);
+                return;
+            }
+        }
+        let dropped = (!agenda.is_dropped(index)).then_some(index);
+        self.changes.entry(id).or_default().dropped.extend(dropped);
+    }
+
+    /// Lets an existing slot stand for the slot of a lane at its time, if that has at least
+    /// `room_min` places unclaimed. Returns whether it did.
+    fn claim(
+        &mut self,
+        lane: usize,
+        id: AgendaId,
+        agenda: &Agenda,
+        index: u16,
+        room_min: u8,
+    ) -> bool {
+        let (slot, lane) = (agenda.shape.opening(index), &mut self.lanes[lane]);
+        let Some(wanted) = lane.find(slot).map(|at| &mut lane.wanted[at]) else { return false };
+        let (booked, was_dropped) = (agenda.taken.at(index) > 0, agenda.is_dropped(index));
+        if wanted.slot.capacity < room_min || !(booked || wanted.slot.capacity == slot.capacity) {
+            return false;
+        }
+        wanted.slot.capacity = wanted.slot.capacity.saturating_sub(slot.capacity);
+        let change = self.changes.entry(id).or_default();
+        change.restored.extend(was_dropped.then_some(index));
+        change.closed.extend((was_dropped && wanted.closed).then_some(index));
+        true
+    }
+
+    /// The holds and bookings that have a place now, and would not.
+    /// Offers to the waiting list do not count: they are withdrawn.
+    pub fn stranded(&self, step: &Step<'_>) -> Vec<CommitmentId> {
+        let (state, mut found) = (&*step.state, Vec::new());
+        for (id, change) in &self.changes {
+            let Some(agenda) = state.agendas.get(u64::from(id.0)) else { continue };
+            let loses = |index| {
+                change.dropped.binary_search(&index).is_ok() && !agenda.blocked.contains(&index)
+            };
+            let waits = |id: CommitmentId| {
+                state.commitments.get(id.0).is_some_and(|one| one.status != Status::Arrived)
+            };
+            let lost = agenda.taken.live().iter().filter(|(id, slot)| loses(*slot) && waits(*id));
+            found.extend(lost.map(|(id, _)| *id));
+        }
+        for (_, offer, _) in state.open_offers(self.service, step.moment) {
+            found.retain(|id| *id != offer);
+        }
+        found.sort_unstable();
+        found
+    }
+
+    pub fn write(&self, step: &mut Step<'_>) {
+        step.withdraw_offers(self.service, |slot| {
+            let change = self.changes.get(&slot.agenda);
+            change.is_some_and(|change| change.dropped.binary_search(&slot.index).is_ok())
+        });
+        for (&agenda, change) in &self.changes {
+            if change.rows == Some(0) {
+                step.state.withdraw(agenda);
+                step.happened(Some(self.facility), Happening::AgendaWithdrawn { agenda });
+                continue;
+            }
+            if let Some(slots) = change.kept_closed.clone() {
+                step.scheduled(Scheduled::KeptClosed { agenda, slots });
+            }
+            for (slots, dropped) in [(&change.dropped, true), (&change.restored, false)] {
+                for (first, count) in runs(slots) {
+                    let known =
+                        step.scheduled(Scheduled::SlotsDropped { agenda, first, count, dropped });
+                    assert!(known, "an agenda was lost between plan and change");
+                }
+            }
+            step.block(agenda, &change.closed, true);
+            let shortened = change.rows.is_none_or(|rows| step.set_rows(agenda, rows));
+            assert!(shortened, "a row that somebody needs was to go");
+            if !change.reassigned.is_empty() {
+                step.assign(agenda, |index| change.reassigned.get(&index).copied());
+            }
+        }
+        let any_closed = self.lanes.iter().flat_map(|lane| &lane.wanted).any(|one| one.closed);
+        for &(lane, Growth { agenda, before, shape }) in &self.new {
+            let lane = &self.lanes[lane];
+            let grown = agenda.is_none_or(|id| step.set_rows(id, shape.rows));
+            assert!(grown, "an agenda was lost between plan and change");
+            let owner = (self.service, self.facility);
+            let agenda = agenda.unwrap_or_else(|| step.publish(owner, shape, self.is_weekly));
+            step.assign(agenda, |index| (index >= before).then_some(lane.practitioner));
+            if any_closed {
+                let is_closed = |slot| lane.find(slot).is_some_and(|at| lane.wanted[at].closed);
+                let new = (0..).zip(shape.openings()).skip(before.into());
+                let closed = new.filter_map(|(index, slot)| is_closed(slot).then_some(index));
+                step.block(agenda, &closed.collect::<Vec<_>>(), true);
+            }
+        }
+    }
+}
+
+/// The slots whose patient has arrived: they are as good as begun.
+fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
+    let arrived = agenda.taken.live().iter().filter(|(id, _)| {
+        state.commitments.get(id.0).is_some_and(|one| one.status == Status::Arrived)
+    });
+    arrived.map(|(_, slot)| *slot).filter(|slot| !agenda.is_dropped(*slot)).collect()
+}
+
+impl Step<'_> {
+    /// Gives each slot of an agenda the practitioner that `new` returns for it, if it returns any.
+    fn assign(&mut self, id: AgendaId, new: impl Fn(u16) -> Option<Option<u32>>) {
+        let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else { return };
+        let practitioner = |index| new(index).unwrap_or_else(|| agenda.practitioner(index));
+        if agenda.slots().all(|index| practitioner(index) == agenda.practitioner(index)) {
+            return;
+        }
+        let mut runs: Vec<Assignment> = Vec::new();
+        for first in agenda.slots() {
+            let practitioner = practitioner(first);
+            if runs.last().and_then(|run| run.practitioner) != practitioner {
+                runs.push(Assignment { first, practitioner });
+            }
+        }
+        self.scheduled(Scheduled::PractitionersSet { agenda: id, runs });
+    }
+}

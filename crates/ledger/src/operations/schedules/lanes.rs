@@ -1,0 +1,128 @@
+//! The slots that a schedule asks for, in one lane per practitioner. The slots of one lane never
+//! overlap; those of different lanes may.
+
+use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
+use crate::model::{AgendaShape, Horizon, Moment, Opening, Practitioners, ServiceId, Sessions};
+use crate::operations::PublishAgenda;
+use crate::{Bound, Refusal};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+const INVALID: Refusal = Refusal::OutOfBounds { bound: Bound::Schedule };
+
+/// The slots in a schedule command.
+#[derive(Clone, Copy)]
+pub(crate) struct Layout<'a> {
+    pub horizon: &'a Horizon,
+    pub shapes: &'a [AgendaShape],
+    pub practitioners: Option<&'a Practitioners>,
+    pub sessions: Option<&'a Sessions>,
+}
+
+/// The slots of one practitioner, or those without one.
+pub(crate) struct Lane {
+    pub practitioner: Option<u32>,
+    /// In the order of time, without the slots that have begun.
+    pub rows: Vec<AgendaShape>,
+    /// The number of leading rows that may overlap an existing slot.
+    pub near: usize,
+    /// The slots of those rows.
+    pub wanted: Vec<Wanted>,
+}
+
+pub(crate) struct Wanted {
+    /// With the room that no agenda has yet.
+    pub slot: Opening,
+    /// Whether its time was closed by hand.
+    pub closed: bool,
+}
+
+impl Layout<'_> {
+    /// Whether it assigns slots or sessions to practitioners.
+    pub fn is_staffed(self) -> bool {
+        let mut sessions = self.sessions.iter().flat_map(|all| &all.list);
+        self.practitioners.is_some() || sessions.any(|session| session.practitioner.0.is_some())
+    }
+
+    /// Validates the layout and splits it by practitioner. `is_near` tells the rows that must be
+    /// compared with existing slots.
+    pub fn lanes(
+        self,
+        service: ServiceId,
+        now: Moment,
+        is_near: impl Fn(&AgendaShape) -> bool,
+    ) -> Result<Vec<Lane>, Refusal> {
+        self.validate_sessions()?;
+        let count: u64 = self.shapes.iter().map(|shape| u64::from(shape.slots())).sum();
+        if count > SLOTS_PER_SCHEDULE_MAX
+            || self.horizon.offsets.len() > OFFSETS_MAX
+            || self.practitioners.is_some_and(|all| all.numbers.len() != self.shapes.len())
+        {
+            return Err(INVALID);
+        }
+        let next = Moment::from_micros(now.micros().saturating_add(1));
+        let mut all = BTreeMap::<_, Vec<AgendaShape>>::new();
+        for (at, &shape) in self.shapes.iter().enumerate() {
+            PublishAgenda { service, shape }.judge_shape(now)?;
+            let practitioner = self.practitioners.map(|all| all.numbers[at]).filter(|n| *n > 0);
+            let rows = shape.each_row().filter_map(|row| row.within(next, Moment::MAX));
+            all.entry(practitioner).or_default().extend(rows);
+        }
+        let lane = |(practitioner, rows): (_, Vec<AgendaShape>)| {
+            let last = rows.last().map(|last| last.slot_start(last.columns - 1));
+            if last >= Some(self.horizon.until)
+                || !rows.is_sorted_by(|one, next| one.end() <= next.start)
+            {
+                return Err(INVALID);
+            }
+            let near = rows.partition_point(&is_near);
+            let slots = rows[..near].iter().flat_map(|row| row.openings());
+            let wanted = slots.map(|slot| Wanted { slot, closed: false }).collect();
+            Ok(Lane { practitioner, rows, near, wanted })
+        };
+        all.into_iter().map(lane).collect()
+    }
+
+    fn validate_sessions(self) -> Result<(), Refusal> {
+        let Some(Sessions { list, .. }) = self.sessions else { return Ok(()) };
+        let times =
+            list.iter().flat_map(|one| [one.from, one.until].map(|at| (one.practitioner.0, at)));
+        let single = list.iter().all(|one| one.weekly.0.is_none());
+        if !times.is_sorted() || !single || list.len() as u64 > SLOTS_PER_SCHEDULE_MAX {
+            return Err(INVALID);
+        }
+        Ok(())
+    }
+}
+
+impl Lane {
+    /// The wanted slot with exactly this time.
+    pub fn find(&self, slot: Opening) -> Option<usize> {
+        let time = |wanted: &Wanted| (wanted.slot.start, wanted.slot.end);
+        self.wanted.binary_search_by_key(&(slot.start, slot.end), time).ok()
+    }
+
+    /// The wanted slots that overlap this time.
+    pub fn overlapping(&mut self, slot: Opening) -> impl Iterator<Item = &mut Wanted> {
+        let first = self.wanted.partition_point(|wanted| wanted.slot.end <= slot.start);
+        self.wanted[first..].iter_mut().take_while(move |one| one.slot.start < slot.end)
+    }
+
+    /// The parts of its rows that no agenda has.
+    pub fn missing(&self) -> Vec<AgendaShape> {
+        let (mut found, mut rest) = (Vec::new(), &self.wanted[..]);
+        for row in &self.rows[..self.near] {
+            let (own, later) = rest.split_at(row.columns.into());
+            let mut first = 0;
+            for run in own.chunk_by(|one, next| one.slot.capacity == next.slot.capacity) {
+                let (end, capacity) = (first + run.len() as u16, run[0].slot.capacity);
+                let part = row.part(first..end).filter(|_| capacity > 0);
+                found.extend(part.map(|part| AgendaShape { capacity, ..part }));
+                first = end;
+            }
+            rest = later;
+        }
+        found.extend(&self.rows[self.near..]);
+        found
+    }
+}

@@ -1,0 +1,58 @@
+//! Rows of slots as weekly agendas: the same shift of all weeks is one record, which grows as the
+//! horizon moves. A holiday or a change of the clocks ends it, and the week after begins another.
+
+use crate::limits::{SLOTS_PER_AGENDA_MAX, WEEK_SECONDS};
+use crate::model::{AgendaId, AgendaShape, Moment};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+/// An agenda that is new or grows.
+pub(crate) struct Growth {
+    /// Which, where it is there already.
+    pub agenda: Option<AgendaId>,
+    /// The slots that it had.
+    pub before: u16,
+    /// What it becomes.
+    pub shape: AgendaShape,
+}
+
+/// All that a row must agree in to continue an agenda.
+type Row = (Moment, u32, u32, u16, u8);
+
+/// Puts each row, in the order of time, under the agenda that has the same one a week earlier; of
+/// several such, under the last.
+pub(crate) fn pack(
+    known: impl Iterator<Item = (AgendaId, AgendaShape)>,
+    rows: impl Iterator<Item = AgendaShape>,
+) -> Vec<Growth> {
+    let mut all: Vec<Growth> = known
+        .map(|(id, shape)| Growth { agenda: Some(id), before: shape.rows * shape.columns, shape })
+        .collect();
+    let mut awaited: BTreeMap<Row, usize> =
+        all.iter().enumerate().filter_map(|(at, one)| Some((next(&one.shape)?, at))).collect();
+    for row in rows {
+        let at = awaited.remove(&key(row.start, &row)).unwrap_or_else(|| {
+            let shape = AgendaShape { row_seconds: WEEK_SECONDS, rows: 0, ..row };
+            all.push(Growth { agenda: None, before: 0, shape });
+            all.len() - 1
+        });
+        all[at].shape.rows += 1;
+        if let Some(next) = next(&all[at].shape) {
+            awaited.entry(next).and_modify(|other| *other = at.max(*other)).or_insert(at);
+        }
+    }
+    all.retain(|one| one.shape.slots() > one.before.into());
+    all
+}
+
+const fn key(start: Moment, like: &AgendaShape) -> Row {
+    (start, like.step_seconds, like.length_seconds, like.columns, like.capacity)
+}
+
+/// The row that would continue an agenda, if it has room for one.
+fn next(shape: &AgendaShape) -> Option<Row> {
+    let week = u64::from(WEEK_SECONDS);
+    let fits = u64::from(shape.columns) * u64::from(shape.step_seconds) <= week
+        && shape.slots() + u32::from(shape.columns) <= SLOTS_PER_AGENDA_MAX;
+    fits.then(|| key(shape.start.plus_seconds(u64::from(shape.rows) * week), shape))
+}

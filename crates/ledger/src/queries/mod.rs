@@ -1,0 +1,5 @@
+//! Read-only queries on a view of the ledger.
+
+pub(crate) mod people;
+pub(crate) mod places;
+pub(crate) mod referrals;

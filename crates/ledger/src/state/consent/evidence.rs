@@ -1,0 +1,55 @@
+//! Which consents have enough evidence for an action, and the one booking that a lone staff
+//! statement permits.
+
+use crate::model::{Basis, BasisKind, Consent, ConsentId, Deed, Ending, EvidenceRules};
+use crate::state::{State, Wish};
+
+impl State {
+    /// Whether a consent's evidence suffices for an action. Its scope is checked elsewhere.
+    pub(crate) fn has_evidence_for(
+        &self,
+        (id, consent): (ConsentId, &Consent),
+        wish: &Wish,
+        rules: EvidenceRules,
+    ) -> bool {
+        let Some(attestation) = &consent.attestation.0 else { return true };
+        if !rules.accepts(attestation, wish.purpose) {
+            return false;
+        }
+        if !attestation.is_lone_statement() || wish.continues(id) {
+            return true;
+        }
+        let takes_place = matches!(wish.deed, Deed::Hold | Deed::Book);
+        !(attestation.used || takes_place && self.is_in_use(id))
+    }
+
+    /// Whether a live commitment of an earlier command depends on a consent. Places that one
+    /// command grants, such as a series, count as one booking.
+    fn is_in_use(&self, id: ConsentId) -> bool {
+        let dependents = self.permissions.resting.on(BasisKind::Consent, id.0);
+        let mut dependents = dependents.filter_map(|id| self.commitments.get(id.0));
+        dependents.any(|commitment| commitment.fencing <= self.revision)
+    }
+
+    /// Marks a lone statement as used when its booking has taken place or was missed. A booking
+    /// that was cancelled or moved can be replaced under the same statement.
+    pub(crate) fn use_up(&mut self, basis: &Basis, ending: Ending) {
+        let consents = &mut self.permissions.consents;
+        if basis.kind == BasisKind::Consent
+            && matches!(ending, Ending::Fulfilled | Ending::NoShow | Ending::Unreported)
+            && consents.get(basis.reference).is_some_and(Consent::is_lone_statement)
+        {
+            consents.update(basis.reference, |consent| {
+                consent.attestation.0.iter_mut().for_each(|statement| statement.used = true);
+            });
+        }
+    }
+}
+
+impl Wish {
+    /// Whether the action continues or replaces a commitment that depends on this consent.
+    pub(crate) fn continues(&self, id: ConsentId) -> bool {
+        let current = self.current.filter(|basis| basis.kind == BasisKind::Consent);
+        current.is_some_and(|basis| basis.reference == id.0)
+    }
+}

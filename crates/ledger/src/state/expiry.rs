@@ -1,0 +1,176 @@
+//! What happens by itself, in the order in which it falls due.
+
+use super::{State, Step};
+use crate::events::Happening;
+use crate::limits::{
+    CORRECTION_SECONDS, ENDED_MAX, ENDED_SECONDS, EXPIRIES_PER_ENTRY_MAX, LEGS_MAX,
+};
+use crate::model::{
+    AgendaId, CommitmentId, ConsentRequestId, Deed, Disposal, Ending, Feature, JustificationId,
+    Moment, Place, ReferralId, Status,
+};
+
+/// What falls due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
+pub(crate) enum Due {
+    /// A commitment's deadline.
+    Commitment(CommitmentId),
+    /// The last slot of an agenda or of its week, and the time to say what became of it.
+    Agenda(AgendaId),
+    /// The time of a person to say what becomes of a booking whose permission they withdrew.
+    Undecided(CommitmentId),
+    /// The time to answer a consent request.
+    ConsentRequest(ConsentRequestId),
+    /// The time to justify an emergency.
+    Justification(JustificationId),
+    /// A referral's clock. It comes last: a hold that ends at the same moment ends first, and says
+    /// so to its referral.
+    Referral(ReferralId),
+}
+
+impl State {
+    /// When something falls due next.
+    pub fn next_due(&self) -> Option<Moment> {
+        let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
+        let deadline = deadline.filter(|moment| *moment < Moment::MAX);
+        // Who is to have an end has it with the next entry.
+        let endless = self.endless().map(|_| self.moment);
+        let forgotten = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
+        [deadline, endless, forgotten].into_iter().flatten().min()
+    }
+
+    /// A booking whose patient was overdue before policy said for how long a bed is kept for them,
+    /// and how long that is in seconds. Those that have no end come last in the order of deadlines.
+    fn endless(&self) -> Option<(CommitmentId, u32)> {
+        let Some((Moment::MAX, Due::Commitment(id))) = self.deadlines.get_max() else {
+            return None;
+        };
+        Some((*id, self.permissions.policy()?.1.overdue_seconds.0?))
+    }
+
+    /// How long an ended commitment is remembered.
+    fn ended_seconds(&self) -> u64 {
+        let corrected = self.level.supports(Feature::Corrections);
+        if corrected { CORRECTION_SECONDS } else { ENDED_SECONDS }
+    }
+
+    /// The longest ended commitment still remembered: its number in that order, and when it ended.
+    fn oldest_ended(&self) -> Option<(u64, Moment)> {
+        let (number, id) = self.ended.iter_from(0).next()?;
+        // An ended commitment's deadline says when it ended.
+        self.commitments.get(id.0).map(|ended| (number, ended.deadline))
+    }
+}
+
+impl Step<'_> {
+    /// Carries out what is due, at most [`EXPIRIES_PER_ENTRY_MAX`] of it: the rest waits for the
+    /// next entry, and meanwhile every check compares deadlines itself. `commands` is the size of
+    /// the entry: more is forgotten than it can end, so memory stays bounded at any rate.
+    pub fn expire(&mut self, commands: usize) {
+        for _ in 0..EXPIRIES_PER_ENTRY_MAX {
+            let first = self.state.deadlines.get_min().copied();
+            let Some((due_at, due)) = first.filter(|(due_at, _)| *due_at <= self.moment) else {
+                // Nobody knows since when these are overdue: they have as long from now on.
+                let Some((id, seconds)) = self.state.endless() else { break };
+                self.state.set_deadline(id, self.moment.plus_seconds(u64::from(seconds)));
+                continue;
+            };
+            match due {
+                Due::Commitment(id) => self.commitment_due(id),
+                Due::Agenda(id) => self.agenda_due(id),
+                Due::Undecided(id) => self.undecided_due(id),
+                Due::ConsentRequest(id) => self.request_over(id),
+                Due::Justification(id) => self.justification_due(id, due_at),
+                Due::Referral(id) => self.referral_due(id),
+            }
+        }
+        self.forget_ended(EXPIRIES_PER_ENTRY_MAX + 2 * LEGS_MAX * commands);
+    }
+
+    fn commitment_due(&mut self, id: CommitmentId) {
+        let Some(commitment) = self.state.commitments.get(id.0) else {
+            unreachable!("a deadline belongs to a commitment that is remembered")
+        };
+        match (commitment.status, commitment.place) {
+            (Status::Held, _) => self.expire_hold(id),
+            (Status::Booked, Place::Bed(_)) if commitment.overdue => self.end(id, Ending::NoShow),
+            (Status::Booked, Place::Bed(service)) => {
+                let policy = self.state.permissions.policy();
+                let kept = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
+                let until = kept.map(|seconds| self.moment.plus_seconds(u64::from(seconds)));
+                self.state.set_deadline(id, until.unwrap_or(Moment::MAX));
+                if until.is_none() {
+                    self.state.deadlines.insert((Moment::MAX, Due::Commitment(id)));
+                }
+                self.state.commitments.update(id.0, |c| c.overdue = true);
+                let facility = self.state.services.get(u64::from(service.0)).map(|s| s.facility);
+                self.happened(facility, Happening::Overdue { commitment: id });
+            }
+            (Status::Arrived | Status::Ended(_), _) | (Status::Booked, Place::Slot(_)) => {
+                unreachable!("nothing falls due for an appointment, a patient in bed, or an end")
+            }
+        }
+    }
+
+    /// A hold ends with all that were granted with it: they are confirmed or over together.
+    fn expire_hold(&mut self, id: CommitmentId) {
+        let joined = self.state.commitments.get(id.0).map(|hold| hold.joined(id));
+        joined.into_iter().flatten().for_each(|one| self.end(one, Ending::Expired));
+    }
+
+    /// A person said nothing of a booking that lost what permitted it: policy decides, unless
+    /// something else permits it by now. Where it is only foreseen that their institution will
+    /// answer for them no longer, nothing is lost yet, and silence neither takes nor permits
+    /// anything: it rests on what permits the visit by now, or they may be asked again, and the day
+    /// decides.
+    fn undecided_due(&mut self, id: CommitmentId) {
+        let Some(booking) = self.state.commitments.get(id.0) else {
+            unreachable!("a question belongs to a booking that is remembered")
+        };
+        let Some(lost) = booking.basis().copied() else {
+            let right = self.state.right_then(booking).unwrap_or(None);
+            return self.rebase(id, right);
+        };
+        match (self.still_permitted(id, Deed::Book), self.disposal()) {
+            (Ok(other), _) => self.rebase(id, other),
+            (Err(_), Disposal::Keep) => {
+                let kept = self.kept(Some(&lost));
+                self.rebase(id, Some(kept));
+            }
+            (Err(_), Disposal::Release) => {
+                self.give_up(id);
+            }
+        }
+    }
+
+    fn justification_due(&mut self, id: JustificationId, due_at: Moment) {
+        self.state.deadlines.remove(&(due_at, Due::Justification(id)));
+        let person = self.state.permissions.justifications.update(id.0, |owed| {
+            owed.overdue = true;
+            owed.person
+        });
+        if let Some(person) = person {
+            self.happened(None, Happening::JustificationOverdue { justification: id, person });
+        }
+    }
+
+    /// Forgets ended commitments that are old enough, or too many.
+    fn forget_ended(&mut self, commitments_max: usize) {
+        for _ in 0..commitments_max {
+            let Some((number, ended_at)) = self.state.oldest_ended() else {
+                break;
+            };
+            let old = self.moment.seconds_since(ended_at) >= self.state.ended_seconds();
+            if !old && self.state.ended.len() <= ENDED_MAX {
+                break;
+            }
+            if let Some(id) = self.state.ended.remove(number) {
+                self.shred(id);
+                let forgotten = self.state.commitments.remove(id.0);
+                if let Some(series) = forgotten.and_then(|visit| visit.series()) {
+                    self.state.series.remove(&(series, id));
+                }
+            }
+        }
+    }
+}

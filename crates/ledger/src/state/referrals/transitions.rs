@@ -1,0 +1,278 @@
+//! What happens to a referral because something else did: time passed, or its place was lost.
+
+use crate::events::referral::Referred;
+use crate::limits::ARRIVAL_MARGIN_SECONDS;
+use crate::model::{
+    Added, BasisKind, CloseReason, Commitment, CommitmentId, Ending, Feature, Moment, Offer,
+    OfferAnswer, Place, Referral, ReferralId, Role, Stage, Status,
+};
+use crate::state::Step;
+use alloc::vec::Vec;
+
+impl Referral {
+    /// The offer that gave it its place.
+    pub(crate) fn accepted_offer(&mut self) -> Option<&mut Offer> {
+        self.offers.iter_mut().find(|offer| offer.answer == OfferAnswer::Accepted)
+    }
+
+    /// A search begins again: whatever place there was is gone.
+    pub(crate) fn search_again(&mut self, now: Moment) {
+        self.stage = Stage::Searching;
+        self.since = now;
+        (self.expected, self.announced) = (Moment::ZERO, Moment::ZERO);
+        (self.escalated, self.commitment) = (None, None);
+        self.round += 1;
+    }
+}
+
+impl Step<'_> {
+    /// A referral's clock ran out. This is the last column of the table in
+    /// [`crate::words::Referral`]'s file.
+    pub fn referral_due(&mut self, id: ReferralId) {
+        let Some(referral) = self.state.referrals.records.get(id.0) else {
+            unreachable!("a deadline belongs to a referral that is remembered")
+        };
+        let now = self.moment;
+        let due: Vec<Offer> =
+            referral.open_offers().filter(|offer| offer.deadline <= now).copied().collect();
+        match (referral.stage, referral.escalated) {
+            (Stage::Closed(_), _) => self.forget_referral(id),
+            (Stage::Offered, _) if !due.is_empty() => {
+                due.into_iter().for_each(|offer| self.offer_due(id, &offer));
+            }
+            // Somebody is there: whoever must act is reminded until they do.
+            (Stage::Arrived | Stage::Admitted, _) | (_, None) => self.escalate(id),
+            (Stage::ReturnOwed | Stage::Returned, Some(_)) => {
+                self.close_referral(id, CloseReason::Unreturned);
+            }
+            (_, Some(_)) => self.close_referral(id, CloseReason::Expired),
+        }
+    }
+
+    fn escalate(&mut self, id: ReferralId) {
+        let now = self.moment;
+        let stage = self.state.change_referral(id, |referral| {
+            referral.escalated = Some(now);
+            referral.stage
+        });
+        self.referred(id, None, Referred::Escalated { stage });
+    }
+
+    /// Until when a booking's patient should be there.
+    pub fn expected(&self, booking: &Commitment) -> Moment {
+        match booking.place {
+            Place::Bed(_) => booking.deadline,
+            Place::Slot(_) => {
+                self.state.start_of(booking.place).plus_seconds(ARRIVAL_MARGIN_SECONDS)
+            }
+        }
+    }
+
+    /// The commitment of a referral ended: [`Step::end`] says so of every one that names a
+    /// referral. `was` is how it stood before.
+    pub fn place_ended(&mut self, commitment: CommitmentId, was: &Commitment) {
+        let Some(id) = was.referral() else { return };
+        let Some(referral) = self.state.referrals.records.get(id.0) else { return };
+        if referral.commitment != Some(commitment) {
+            // Whoever ended it had let go of it before.
+            return;
+        }
+        let Some(Status::Ended(ending)) =
+            self.state.commitments.get(commitment.0).map(|ended| ended.status)
+        else {
+            unreachable!("what ended has an ending")
+        };
+        let held = referral.offer_of(commitment).copied();
+        // While a bed still waits for its patient nobody can say that they did not come: it is
+        // taken back.
+        let absent =
+            ending == Ending::NoShow && (was.overdue || matches!(was.place, Place::Slot(_)));
+        match (referral.stage, ending) {
+            (Stage::Offered, _) if let Some(offer) = held => {
+                self.hold_ended(id, &offer, was, ending);
+            }
+            (Stage::Arrived | Stage::Admitted, _) => self.discharged(id, commitment),
+            (Stage::Returned, _) if absent || ending == Ending::Unreported => {
+                self.close_referral(id, CloseReason::Unreturned);
+            }
+            (Stage::Returned, _) => self.owe_return(id),
+            // Whoever did not come is not sent for again: who needs a place still asks for one.
+            _ if absent => self.close_referral(id, CloseReason::NoShow),
+            (_, Ending::Unreported) => self.unreported(id, commitment),
+            _ => self.reopen(id, commitment, was, ending),
+        }
+    }
+
+    /// Where the facility was silent, it did not keep its word; where somebody else gave the hold
+    /// up, or the person's permission was what it waited for, it did nothing wrong.
+    fn hold_ended(&mut self, id: ReferralId, offer: &Offer, was: &Commitment, ending: Ending) {
+        match given_up(was, ending) {
+            OfferAnswer::Ended
+                if ending == Ending::Expired && offer.answer == OfferAnswer::Open =>
+            {
+                self.silent(id, offer, true);
+            }
+            answer => self.over(id, offer, answer, false),
+        }
+    }
+
+    /// A booking ended before its patient was there: back to searching. Where it was cancelled, or
+    /// its patient called absent while it waited for them, nobody is asked again in this search,
+    /// whoever did it; nor where they gave up what needed no right but their institution's answer,
+    /// for it would be found again at once. A facility that takes back room it had breaks its word.
+    fn reopen(
+        &mut self,
+        id: ReferralId,
+        commitment: CommitmentId,
+        was: &Commitment,
+        ending: Ending,
+    ) {
+        let (now, cancelled) = (self.moment, matches!(ending, Ending::Cancelled | Ending::NoShow));
+        let passed = cancelled || ending == Ending::Withdrawn && was.basis().is_none();
+        let (service, ..) = self.whereabouts(was.place);
+        self.state.change_referral(id, |referral| {
+            if let Some(offer) = referral.accepted_offer() {
+                offer.answer = given_up(was, ending);
+            }
+            if passed {
+                referral.pass(service);
+            }
+            referral.search_again(now);
+        });
+        let by_facility = self.author.is_some_and(|author| author.role == Role::Facility);
+        if cancelled && by_facility && !was.is_beyond_room() {
+            self.break_word(service);
+        }
+        self.referred(id, None, Referred::Reopened { commitment, ending });
+    }
+
+    /// The patient left: with an origin elsewhere, they are to be returned there.
+    fn discharged(&mut self, id: ReferralId, booking: CommitmentId) {
+        if self.came_from_elsewhere(id, booking) {
+            self.owe_return(id);
+        } else {
+            self.close_referral(id, CloseReason::Discharged);
+        }
+    }
+
+    /// Nobody said whether the patient of a visit came. Most did: so a return is owed, and it stays
+    /// on the worklist, where it has been since the visit. Nothing more is searched for.
+    fn unreported(&mut self, id: ReferralId, booking: CommitmentId) {
+        if self.came_from_elsewhere(id, booking) {
+            self.owe_return(id);
+            self.escalate(id);
+        } else {
+            self.close_referral(id, CloseReason::Expired);
+        }
+    }
+
+    /// Whether a booking is elsewhere than at the facility that referred its patient, if one did.
+    fn came_from_elsewhere(&self, id: ReferralId, booking: CommitmentId) -> bool {
+        let origin = self.state.referrals.records.get(id.0).and_then(|known| known.origin);
+        let now = |facility| self.state.survivor(facility);
+        origin.is_some() && origin.map(now) != self.facility_of(booking).map(now)
+    }
+
+    fn owe_return(&mut self, id: ReferralId) {
+        let now = self.moment;
+        let origin = self.state.change_referral(id, |referral| {
+            referral.stage = Stage::ReturnOwed;
+            (referral.since, referral.expected) = (now, Moment::ZERO);
+            (referral.escalated, referral.commitment) = (None, None);
+            referral.origin
+        });
+        let due = self.state.referrals.records.get(id.0).map_or(now, |known| known.deadline);
+        if let Some(origin) = origin {
+            self.referred(id, None, Referred::ReturnOwed { origin, due });
+        }
+    }
+
+    /// Closes a referral: its offers end, its hold is released, its booking cancelled, or a no-show
+    /// where time decided. Who has arrived stays where they are.
+    pub fn close_referral(&mut self, id: ReferralId, reason: CloseReason) {
+        let now = self.moment;
+        let commitment = self.state.change_referral(id, |referral| referral.commitment.take());
+        self.end_others(id, None, OfferAnswer::Ended);
+        self.state.change_referral(id, |referral| {
+            referral.stage = Stage::Closed(reason);
+            (referral.since, referral.escalated, referral.expected) = (now, None, Moment::ZERO);
+        });
+        self.referred(id, None, Referred::Closed { reason });
+        let Some(commitment) = commitment else { return };
+        // What has ended names it on, so that a mistaken end can be corrected.
+        let ended = self.state.known(commitment).is_ok_and(|known| !known.status.is_live());
+        if !ended || !self.state.level.supports(Feature::Corrections) {
+            self.attach(commitment, None);
+        }
+        let in_time = !matches!(reason, CloseReason::Expired | CloseReason::Unreturned);
+        match self.state.commitments.get(commitment.0).map(|known| known.status) {
+            Some(Status::Held) => self.end(commitment, Ending::Released),
+            Some(Status::Booked) if in_time => self.end(commitment, Ending::Cancelled),
+            Some(Status::Booked) => self.end(commitment, Ending::NoShow),
+            Some(Status::Arrived | Status::Ended(_)) | None => {}
+        }
+    }
+
+    /// The patient of a booking is there.
+    pub fn reached(&mut self, commitment: CommitmentId) {
+        let known = self.state.commitments.get(commitment.0);
+        let Some(id) = known.and_then(Commitment::referral) else { return };
+        let now = self.moment;
+        let referral = self.state.referrals.records.get(id.0);
+        if referral.is_some_and(|referral| referral.stage == Stage::Returned) {
+            // Whoever is back at the origin is followed no further, whatever is said of the visit.
+            return self.close_referral(id, CloseReason::Returned);
+        }
+        let arrived = self.state.change_referral(id, |referral| {
+            if !referral.stage.is_on_the_way() {
+                return None;
+            }
+            referral.stage = Stage::Arrived;
+            (referral.since, referral.escalated) = (now, None);
+            Some(referral.announced)
+        });
+        if let Some(announced) = arrived {
+            let (stage, at) = (Stage::Arrived, self.facility_of(commitment));
+            self.referred(id, at, Referred::Advanced { stage, commitment, announced });
+        }
+    }
+
+    /// A booking is moved: its referral lives from the new one, and the patient is on the way
+    /// again.
+    pub fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
+        self.keep_modality(from, to);
+        let known = self.state.commitments.get(from.0);
+        let Some(id) = known.and_then(Commitment::referral) else { return };
+        self.attach(from, None);
+        self.attach(to, Some(id));
+        let Some(booking) = self.state.commitments.get(to.0) else { return };
+        let (now, expected, place) = (self.moment, self.expected(booking), booking.place);
+        let basis = Added(booking.basis().copied());
+        let (service, ..) = self.whereabouts(place);
+        let stage = self.state.change_referral(id, |referral| {
+            if referral.stage != Stage::Returned {
+                referral.stage = Stage::Accepted;
+                // Whoever has the patient now is who accepted them, and will owe the return.
+                if let Some(offer) = referral.accepted_offer() {
+                    (offer.service, offer.place, offer.basis) = (service, place, basis);
+                    offer.kind = offer.kind.kept_by(to);
+                }
+            }
+            (referral.since, referral.escalated) = (now, None);
+            (referral.expected, referral.announced) = (expected, Moment::ZERO);
+            referral.commitment = Some(to);
+            referral.stage
+        });
+        let (at, announced) = (self.facility_of(to), Moment::ZERO);
+        self.referred(id, at, Referred::Advanced { stage, commitment: to, announced });
+    }
+}
+
+/// What becomes of an offer whose place was given up: whether it was for want of its person's word.
+fn given_up(was: &Commitment, ending: Ending) -> OfferAnswer {
+    match (ending, was.basis().map(|basis| basis.kind)) {
+        (Ending::Withdrawn, Some(BasisKind::Consent | BasisKind::ConsentRequest))
+        | (Ending::Expired, Some(BasisKind::ConsentRequest)) => OfferAnswer::Declined,
+        _ => OfferAnswer::Ended,
+    }
+}

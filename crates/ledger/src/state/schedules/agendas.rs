@@ -1,0 +1,106 @@
+//! An agenda's life: it is published, gains and loses rows, and is withdrawn or forgotten.
+
+use crate::collections::derived::Derived;
+use crate::events::Happening;
+use crate::model::{Added, Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId};
+use crate::state::{Due, State, Step};
+use alloc::collections::BTreeSet;
+use alloc::sync::Arc;
+
+impl State {
+    /// Takes an agenda away; nothing may be committed there.
+    pub fn withdraw(&mut self, id: AgendaId) {
+        let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
+        assert!(agenda.taken.live().is_empty(), "an agenda with live commitments was taken away");
+        self.deadlines.remove(&(agenda.next_forgotten().1, Due::Agenda(id)));
+        self.unindex_practitioners(id, &agenda);
+        self.services.derive(u64::from(agenda.service.0), |service| {
+            Arc::make_mut(&mut service.agendas).remove(&id);
+        });
+        self.note_vacancy(agenda.service);
+    }
+}
+
+impl Step<'_> {
+    /// Makes an agenda of a shape that was judged, and gives it its number.
+    pub fn publish(
+        &mut self,
+        (service, facility): (ServiceId, FacilityId),
+        shape: AgendaShape,
+        is_weekly: bool,
+    ) -> AgendaId {
+        let id = AgendaId(self.state.next_agenda);
+        self.state.next_agenda += 1;
+        let agenda = Agenda {
+            service,
+            facility,
+            shape,
+            blocked: BTreeSet::new(),
+            dropped: Added(None),
+            closed: Added(None),
+            sessions: Added(None),
+            served: Added(None),
+            weeks_over: Added(is_weekly.then_some(0)),
+            staffing: Added(None),
+            taken: Derived::default(),
+        };
+        self.state.deadlines.insert((agenda.next_forgotten().1, Due::Agenda(id)));
+        self.state.agendas.insert(u64::from(id.0), agenda);
+        self.state.services.derive(u64::from(service.0), |service| {
+            Arc::make_mut(&mut service.agendas).insert(id);
+        });
+        self.state.note_vacancy(service);
+        self.state.note_agenda(service, shape.start, self.moment);
+        let weekly = Added(is_weekly.then_some(true));
+        self.happened(
+            Some(facility),
+            Happening::AgendaPublished { service, agenda: id, shape, weekly },
+        );
+        id
+    }
+
+    /// Publishes a weekly agenda again, with more rows or fewer. Says whether it could: one row
+    /// must be left, and nobody may be booked in those that go.
+    pub fn set_rows(&mut self, id: AgendaId, rows: u16) -> bool {
+        let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
+            let (before, end) = (agenda.slots().end, rows.checked_mul(agenda.shape.columns)?);
+            if rows <= agenda.weeks_over.0? || !agenda.taken.counts_from(end).is_empty() {
+                return None;
+            }
+            agenda.shape.rows = rows;
+            agenda.trim();
+            Some((agenda.service, agenda.facility, agenda.shape, before))
+        });
+        let Some((service, facility, shape, before)) = changed.flatten() else { return false };
+        self.state.refresh_busy(id);
+        self.state.note_agenda(service, shape.slot_start(before), self.moment);
+        let weekly = Added(Some(true));
+        self.happened(
+            Some(facility),
+            Happening::AgendaPublished { service, agenda: id, shape, weekly },
+        );
+        true
+    }
+
+    /// Slots that are long over end one booking at a time that nobody reported on, and then go.
+    /// Their holds expired long before.
+    pub(crate) fn agenda_due(&mut self, id: AgendaId) {
+        let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
+            unreachable!("a deadline belongs to an agenda that is there")
+        };
+        let (over, due_at) = agenda.next_forgotten();
+        if let Some((live, _)) = agenda.taken.live().iter().rfind(|(_, slot)| over.contains(slot)) {
+            return self.end(*live, Ending::Unreported);
+        }
+        if over == agenda.slots() {
+            return self.state.withdraw(id);
+        }
+        self.state.deadlines.remove(&(due_at, Due::Agenda(id)));
+        let next = self.state.agendas.update(u64::from(id.0), |agenda| {
+            *agenda.weeks_over.0.get_or_insert(0) += 1;
+            agenda.trim();
+            (agenda.next_forgotten().1, Due::Agenda(id))
+        });
+        self.state.deadlines.extend(next);
+    }
+}

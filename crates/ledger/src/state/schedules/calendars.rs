@@ -1,0 +1,48 @@
+//! The calendars that have an address: one at most for each person and each service.
+
+use crate::digest::{Digest, stamp};
+use crate::model::{Calendar, CalendarOwner, ServiceId};
+use imbl::{OrdMap, OrdSet};
+
+/// Calendars by their owners.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Calendars {
+    shared: OrdMap<CalendarOwner, Calendar>,
+    /// The same by the hashes of their secrets. Derived.
+    hashes: OrdSet<([u8; 32], CalendarOwner)>,
+    /// The sum of the records' stamps. Derived.
+    digest: Digest,
+}
+
+impl Calendars {
+    pub fn find(&self, hash: [u8; 32]) -> Option<(CalendarOwner, Calendar)> {
+        let least = CalendarOwner::AtService { service: ServiceId(0) };
+        let (_, owner) = self.hashes.get_next(&(hash, least)).filter(|next| next.0 == hash)?;
+        Some((*owner, *self.shared.get(owner)?))
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (CalendarOwner, Calendar)> {
+        self.shared.iter().map(|(owner, calendar)| (*owner, *calendar))
+    }
+
+    /// Replaces an owner's calendar, or removes it.
+    pub fn put(&mut self, owner: CalendarOwner, calendar: Option<Calendar>) {
+        if let Some(former) = self.shared.remove(&owner) {
+            self.hashes.remove(&(former.hash, owner));
+            self.digest = self.digest.minus(stamp(1, &(owner, former)));
+        }
+        if let Some(calendar) = calendar {
+            self.shared.insert(owner, calendar);
+            self.hashes.insert((calendar.hash, owner));
+            self.digest = self.digest.plus(stamp(1, &(owner, calendar)));
+        }
+    }
+
+    pub const fn digest(&self) -> Digest {
+        self.digest
+    }
+
+    pub fn recomputed_digest(&self) -> Digest {
+        self.iter().fold(Digest::default(), |sum, one| sum.plus(stamp(1, &one)))
+    }
+}

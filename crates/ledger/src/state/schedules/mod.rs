@@ -1,0 +1,9 @@
+//! Stored state of schedules, agendas, quotas and waiting lists.
+
+pub(crate) mod agendas;
+pub(crate) mod calendars;
+pub(crate) mod practitioners;
+pub(crate) mod scheduling;
+pub(crate) mod sessions;
+pub(crate) mod waiting;
+pub(crate) mod waiting_bookings;

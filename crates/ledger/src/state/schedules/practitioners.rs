@@ -1,0 +1,146 @@
+//! A practitioner as a resource: a patient in one service makes the practitioner's overlapping
+//! slots in the facility's other services busy.
+//!
+//! Each agenda stores its busy slots as derived state, so a search reads a single agenda and agrees
+//! with the ledger. Agendas without practitioners never reach this code.
+
+use crate::model::{Agenda, AgendaId, Assignment, CommitmentId, Moment, Opening, SlotId, Staffing};
+use crate::state::State;
+use alloc::collections::BTreeSet;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+impl State {
+    /// The practitioner's agendas in the other services of this agenda's facility.
+    fn other_agendas<'a>(
+        &'a self,
+        own: &'a Agenda,
+        practitioner: u32,
+    ) -> impl Iterator<Item = (AgendaId, &'a Agenda)> {
+        let key = |id| (own.facility, practitioner, AgendaId(id));
+        let ids = self.staffed.range(key(0)..=key(u32::MAX)).map(|(.., id)| *id);
+        let agendas = ids.filter_map(|id| Some((id, self.agendas.get(u64::from(id.0))?)));
+        agendas.filter(|(_, other)| other.service != own.service)
+    }
+
+    /// Whether a practitioner has a patient in another service during a slot of this agenda. The
+    /// `ignored` commitments do not count.
+    pub fn has_patient_elsewhere(
+        &self,
+        (agenda, index): (&Agenda, u16),
+        practitioner: Option<u32>,
+        ignored: &[CommitmentId],
+    ) -> bool {
+        let Some(practitioner) = practitioner else { return false };
+        let time = agenda.shape.opening(index);
+        self.other_agendas(agenda, practitioner).any(|(_, other)| {
+            other.slots_of(practitioner, time).any(|slot| {
+                let is_ignored =
+                    |id: &&CommitmentId| other.taken.live().binary_search(&(**id, slot)).is_ok();
+                usize::from(other.taken.at(slot)) > ignored.iter().filter(is_ignored).count()
+            })
+        })
+    }
+
+    /// Whether a slot would still be busy without these commitments.
+    pub fn is_busy_without(&self, slot: SlotId, ignored: &[CommitmentId]) -> bool {
+        self.agenda_of(slot).is_ok_and(|agenda| {
+            let practitioner = agenda.practitioner(slot.index);
+            agenda.is_busy(slot.index)
+                && self.has_patient_elsewhere((agenda, slot.index), practitioner, ignored)
+        })
+    }
+
+    /// Computes the busy slots of an agenda from scratch.
+    pub fn busy_slots(&self, agenda: &Agenda) -> BTreeSet<u16> {
+        let mut busy = BTreeSet::new();
+        for practitioner in agenda.practitioners().collect::<BTreeSet<_>>() {
+            for (_, other) in self.other_agendas(agenda, practitioner) {
+                for &(slot, _) in other.taken.counts_from(0) {
+                    if other.practitioner(slot) == Some(practitioner) {
+                        busy.extend(agenda.slots_of(practitioner, other.shape.opening(slot)));
+                    }
+                }
+            }
+        }
+        busy
+    }
+
+    /// Recomputes the busy slots of an agenda whose slots or practitioners changed.
+    pub fn refresh_busy(&mut self, id: AgendaId) {
+        let staffed = self.agendas.get(u64::from(id.0)).filter(|one| one.staffing.0.is_some());
+        if let Some(busy) = staffed.map(|agenda| self.busy_slots(agenda)) {
+            self.change_busy(id, |known| *known = busy);
+        }
+    }
+
+    fn change_busy(&mut self, id: AgendaId, change: impl FnOnce(&mut BTreeSet<u16>)) {
+        self.agendas.derive(u64::from(id.0), |agenda| {
+            if let Some(staffing) = &mut agenda.staffing.0 {
+                change(&mut Arc::make_mut(staffing).busy);
+            }
+        });
+    }
+
+    /// Updates the practitioner's other services after a slot was taken or freed.
+    pub fn note_practitioner(&mut self, slot: SlotId, now: Moment) {
+        let Ok(agenda) = self.agenda_of(slot) else { return };
+        if let Some(practitioner) = agenda.practitioner(slot.index) {
+            self.refresh_others(slot.agenda, practitioner, agenda.shape.opening(slot.index), now);
+        }
+    }
+
+    /// Recomputes whether a practitioner is busy at this time, outside this agenda's service.
+    fn refresh_others(&mut self, id: AgendaId, practitioner: u32, time: Opening, now: Moment) {
+        let Some(own) = self.agendas.get(u64::from(id.0)) else { return };
+        let mut changed = Vec::new();
+        for (id, other) in self.other_agendas(own, practitioner) {
+            for index in other.slots_of(practitioner, time) {
+                let busy = self.has_patient_elsewhere((other, index), Some(practitioner), &[]);
+                if busy != other.is_busy(index) {
+                    changed.push((id, index, busy, other.service, other.shape.slot_start(index)));
+                }
+            }
+        }
+        for (id, index, busy, service, start) in changed {
+            self.change_busy(id, |known| {
+                if busy {
+                    known.insert(index);
+                } else {
+                    known.remove(&index);
+                }
+            });
+            self.note_slot(service, start, now);
+        }
+    }
+
+    /// Replaces the practitioners of an agenda's slots.
+    pub fn set_practitioners(&mut self, id: AgendaId, runs: &[Assignment], now: Moment) {
+        let Some(before) = self.agendas.get(u64::from(id.0)).cloned() else { return };
+        let staffing = || Arc::new(Staffing { runs: runs.to_vec(), ..Staffing::default() });
+        let after = self.agendas.update(u64::from(id.0), |agenda| {
+            agenda.staffing.0 = (!runs.is_empty()).then(staffing);
+            agenda.clone()
+        });
+        let Some(after) = after else { return };
+        self.unindex_practitioners(id, &before);
+        self.index_practitioners(id, &after);
+        self.refresh_busy(id);
+        for &(index, _) in after.taken.counts_from(0) {
+            let both = [&before, &after].map(|agenda| agenda.practitioner(index));
+            for practitioner in both.into_iter().flatten().filter(|_| both[0] != both[1]) {
+                self.refresh_others(id, practitioner, after.shape.opening(index), now);
+            }
+        }
+    }
+
+    pub(crate) fn index_practitioners(&mut self, id: AgendaId, agenda: &Agenda) {
+        self.staffed.extend(agenda.practitioners().map(|number| (agenda.facility, number, id)));
+    }
+
+    pub(crate) fn unindex_practitioners(&mut self, id: AgendaId, agenda: &Agenda) {
+        for number in agenda.practitioners() {
+            self.staffed.remove(&(agenda.facility, number, id));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! When beds were counted, and counts by people who know no numbers of cupo's.
+
+use crate::tests::check;
+
+#[test]
+fn a_count_is_as_old_as_whoever_counted_says() {
+    check(
+        "
+        1 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1 => UpgradeUnfinished
+        1 o1 level 3 => ok
+        # Counted again, and nothing has changed: that is news …
+        7000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=6900 => ok
+        14100 d1 hold OCIMB000011/icu => granted 0 at 0
+        # … and the same old count in a newer report is not.
+        14100 f1 report OCIMB000011/icu #3 total=4 free=2 counted=6900 => ok
+        14101 d1 hold OCIMB000011/icu => StaleFacility
+        # Other numbers are as old as they are said to be too.
+        14102 f1 report OCIMB000011/icu #4 total=4 free=3 counted=6901 => ok
+        14102 d1 hold OCIMB000011/icu => StaleFacility
+        # Who does not say it has news when the numbers change.
+        14103 f1 report OCIMB000011/icu #5 total=4 free=3 => ok
+        14103 d1 hold OCIMB000011/icu => StaleFacility
+        14103 f1 report OCIMB000011/icu #6 total=4 free=2 => ok
+        14103 d1 hold OCIMB000011/icu => granted 1 at 0
+        # What a heartbeat vouched for does not grow older with a repeated count.
+        30000 f1 heartbeat OCIMB000011 => ok
+        30001 f1 report OCIMB000011/icu #7 total=4 free=2 counted=14103 => ok
+        30001 d1 hold OCIMB000011/icu => granted 2 at 0
+        ",
+    );
+}
+
+#[test]
+fn nothing_was_counted_tomorrow_or_before_the_last_count() {
+    let script = check(
+        "
+        0 o1 level 3 => ok
+        1000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1301 => CountedOutside
+        # Clocks differ: such a count is as old as its report.
+        1000 f1 report OCIMB000011/icu #2 total=4 free=2 counted=1300 => ok
+        1001 f1 report OCIMB000011/icu #3 total=4 free=2 counted=699 => CountedOutside
+        1001 f1 count OCIMB000011/icu total=4 free=2 counted=699 => CountedOutside
+        1001 f1 report OCIMB000011/icu #3 total=4 free=1 counted=700 => ok
+        ",
+    );
+    let (_, service) = script.ledger.service_of(script.place("OCIMB000011/icu")).expect("is there");
+    let heard =
+        service.ward.as_ref().map(|ward| ward.heard.seconds() - crate::tests::script::BEGINNING);
+    assert_eq!(heard, Some(700));
+}
+
+#[test]
+fn who_counts_beds_counts_those_who_have_come() {
+    check(
+        "
+        0 o1 level 3 => ok
+        1 d1 book OCIMB000011/icu => granted 0 at 0
+        1 d1 book OCIMB000011/icu => granted 1 at 0
+        9 f1 arrive 1 => ok
+        # Three beds are empty, one of them for the patient who is still to come.
+        10 f1 count OCIMB000011/icu total=4 free=3 => ok
+        10 d1 hold OCIMB000011/icu + OCIMB000011/icu => granted 2 at 0,0
+        10 d1 hold OCIMB000011/icu => Taken
+        11 d1 release 2 => ok
+        # At second 8 neither had come: of three empty beds one is free.
+        11 f1 count OCIMB000011/icu total=4 free=3 counted=8 => ok
+        11 d1 hold OCIMB000011/icu => granted 4 at 0
+        11 d1 hold OCIMB000011/icu => Taken
+        12 f1 count OCIMB000011/icu total=4 free=3 available=4 => Inconsistent Available
+        12 f1 count OCIMB000011/icu total=5 free=4 => claim over 4
+        12 f1 count OCIMB000011/icu total=4 free=0 => overcommitted 2
+        12 f3 count OCIMB000023/card total=4 free=4 => WrongKind
+        # The ward's own system goes on with its numbers, wherever it was.
+        13 f1 report OCIMB000011/icu #1 total=4 free=4 => stale 1
+        13 f1 report OCIMB000011/icu #2 total=4 free=4 => ok
+        ",
+    );
+}
+
+#[test]
+fn all_as_before_keeps_what_was_given_back_since() {
+    check(
+        "
+        0 o1 level 3 => ok
+        1 f1 as-before OCIMB000011/ward => NeverReported
+        1 d1 book OCIMB000011/icu => granted 0 at 0
+        2 f1 arrive 0 => ok
+        3 f1 count OCIMB000011/icu total=4 free=0 => ok
+        4 f1 discharge 0 => ok
+        5 f1 ack OCIMB000011/icu 1 => ok
+        7300 f1 as-before OCIMB000011/icu => ok
+        7300 d1 hold OCIMB000011/icu => granted 1 at 0
+        7300 d1 hold OCIMB000011/icu => Taken
+        # Only this ward was looked at.
+        7300 d1 hold OCIMS000015/icu => StaleFacility
+        ",
+    );
+}

@@ -1,0 +1,5 @@
+//! Tests of bed counts and ward reports.
+
+pub(crate) mod counts;
+pub(crate) mod ward;
+pub(crate) mod ward_property;

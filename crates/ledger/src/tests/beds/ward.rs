@@ -1,0 +1,269 @@
+//! The reconciling report, case by case. The property over whole stories is in `ward_property`.
+
+use crate::tests::check;
+use crate::tests::script::Script;
+
+#[track_caller]
+fn beds(script: &Script, place: &str, available: u32, overcommitted: u32) {
+    let (_, service) = script.ledger.service_of(script.place(place)).expect("it is registered");
+    let ward = service.ward.as_ref().expect("it has beds");
+    assert_eq!((ward.available(), ward.overcommitted()), (available, overcommitted));
+}
+
+#[test]
+fn a_bed_the_ward_has_not_seen_taken_is_not_given_twice() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        # The ward counted before it heard of the hold.
+        2 f1 report OCIMB000011/icu #2 total=4 free=2 through=0 => ok
+        2 d2 hold OCIMB000011/icu => granted 1 at 0
+        2 d2 hold OCIMB000011/icu => Taken
+        # Now it knows of both, and says that nothing is left.
+        3 f1 report OCIMB000011/icu #3 total=4 free=0 through=2 => ok
+        3 d2 hold OCIMB000011/icu => Taken
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn a_bed_the_ward_counts_as_taken_is_not_subtracted_again() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        2 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 => ok
+        2 d2 hold OCIMB000011/icu => granted 1 at 0
+        2 d2 hold OCIMB000011/icu => Taken
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn a_ward_may_have_counted_an_arrival_and_not_yet_an_earlier_hold() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        1 d2 book OCIMB000011/icu => granted 1 at 0
+        1 f1 arrive 1 => ok
+        2 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 2, 0);
+}
+
+#[test]
+fn a_report_is_held_against_what_was_said_of_arrivals() {
+    let contradicted = |table: &str| {
+        let script = check(table);
+        let (_, service) =
+            script.ledger.service_of(script.place("OCIMB000011/icu")).expect("it is registered");
+        service.ward.as_ref().and_then(|ward| ward.contradicted.0)
+    };
+    let told = "
+        1 d1 book OCIMB000011/icu arrival=100 => granted 0 at 0
+        1 d1 book OCIMB000011/icu arrival=100 => granted 1 at 0
+        2 f1 arrive 0 => ok
+    ";
+    let said = |report: &str| contradicted(&alloc::format!("{told}\n{report}"));
+    // One is there and one is on the way.
+    assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), None);
+    // Who is there is not counted; or is, and no bed is taken.
+    assert_eq!(
+        said("3 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok"),
+        Some(1)
+    );
+    assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=4 through=2 => ok"), Some(1));
+    // The other was taken in and nobody said so, or a bed is called taken that is empty.
+    assert_eq!(said("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), Some(1));
+    // A bed is set aside for them, and the others are taken by whoever walked in.
+    let aside = "101 f1 report OCIMB000011/icu #2 total=4 free=1 available=0 through=2 => ok";
+    assert_eq!(said(aside), None);
+    // The next report speaks for itself.
+    let both = "101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok
+        102 f1 arrive 1 => ok
+        103 f1 report OCIMB000011/icu #3 total=4 free=1 through=2 => ok";
+    assert_eq!(said(both), None);
+}
+
+#[test]
+fn the_end_of_a_commitment_never_adds_to_a_reported_number() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        1 d1 hold OCIMB000011/icu => granted 1 at 0
+        2 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 => ok
+        # The second was never counted, and simply stops being subtracted.
+        3 d1 release 1 => ok
+        3 d2 hold OCIMB000011/icu => granted 2 at 0
+        # The first was counted, and comes back only with the ward's word.
+        4 d1 release 0 => ok
+        4 d3 hold OCIMB000011/icu => Taken
+        5 f1 ack OCIMB000011/icu 3 => NothingToReturn
+        5 f1 ack OCIMB000011/icu 1 incarnation=8 => OtherIncarnation
+        5 f1 ack OCIMB000011/icu 1 => ok
+        5 f1 ack OCIMB000011/icu 1 => NothingToReturn
+        5 d3 hold OCIMB000011/icu => granted 3 at 0
+        5 d3 hold OCIMB000011/icu => Taken
+        5 f3 ack OCIMB000023/card 1 => WrongKind
+        5 f3 ack OCIMB000023/none 1 => UnknownService
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn an_acknowledgement_adds_nothing_once_a_newer_report_is_in() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        2 f1 report OCIMB000011/icu #2 total=4 free=1 through=1 => ok
+        3 d1 release 0 => ok
+        # The ward has set it free and counts it so; its acknowledgement comes after.
+        4 f1 report OCIMB000011/icu #3 total=4 free=2 through=1 => ok
+        5 f1 ack OCIMB000011/icu 1 => NothingToReturn
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 2, 0);
+}
+
+#[test]
+fn a_report_below_the_commitments_is_the_truth() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        1 d1 hold OCIMB000011/icu => granted 1 at 0
+        # Somebody nobody told cupo about lies in one of the two.
+        2 f1 report OCIMB000011/icu #2 total=4 free=1 through=0 => overcommitted 1
+        2 d2 hold OCIMB000011/icu => Taken
+        3 d1 release 1 => ok
+        3 d2 hold OCIMB000011/icu => Taken
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn reports_that_are_late_contradictory_or_of_elsewhere_change_nothing() {
+    let script = check(
+        "
+        1 d1 hold OCIMB000011/icu => granted 0 at 0
+        2 f1 report OCIMB000011/icu #5 total=4 free=1 through=1 => ok
+        2 f1 report OCIMB000011/icu #5 total=4 free=4 through=1 => stale 5
+        2 f1 report OCIMB000011/icu #4 total=4 free=4 through=1 => stale 5
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=0 => WatermarkWentBack
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=2 => WatermarkAhead
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 incarnation=8 => OtherIncarnation
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 open=3 => Inconsistent BedTotals
+        2 f1 report OCIMB000011/icu #6 total=4 free=2 available=3 through=1 => Inconsistent Available
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 open=1 blocked=3 through=1 => Inconsistent Available
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 except=2 => Inconsistent Exceptions
+        2 f1 report OCIMB000011/icu #6 total=4 free=4 through=1 except=0 => Inconsistent Exceptions
+        2 f1 report OCIMB000011/icu #6 total=10001 free=0 through=1 => Inconsistent Beds
+        # The greatest number there is would be the last one for ever.
+        2 f1 report OCIMB000011/icu #18446744073709551615 total=4 free=4 through=1 => OutOfBounds ReportSequence
+        2 f1 report OCIMB000011/icu #4611686018427387904 total=4 free=4 through=1 => OutOfBounds ReportSequence
+        2 f1 report OCIMB000023/card #6 total=4 free=0 through=0 => WrongKind
+        2 f1 report OCIMB000023/none #6 total=4 free=0 through=0 => UnknownService
+        # Fourteen beds, one of which may be used.
+        3 f1 report OCIMB000011/icu #6 total=4 free=4 open=1 blocked=3 available=1 through=1 => ok
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 1, 0);
+}
+
+#[test]
+fn capacity_is_believed_once_an_operator_confirms_it() {
+    let script = check(
+        "
+        1 f1 report OCIMB000011/er #1 total=6 free=3 through=0 => proposed 6
+        1 d1 hold OCIMB000011/er => CapacityUnconfirmed
+        2 o1 capacity OCIMB000011/er 0 => OutOfBounds Beds
+        2 o1 capacity OCIMB000011/er 10001 => OutOfBounds Beds
+        2 o1 capacity OCIMB000023/card 5 => WrongKind
+        2 o1 capacity OCIMB000023/none 5 => UnknownService
+        2 o1 capacity OCIMB000011/er 6 => ok
+        2 d1 hold OCIMB000011/er => granted 0 at 0
+        # A jump is shown to an operator, and nothing is granted on it …
+        3 f1 report OCIMB000011/er #2 total=60 free=40 through=1 => claim over 6
+        3 d1 hold OCIMB000011/er => Taken
+        # … until it is confirmed.
+        4 o1 capacity OCIMB000011/er 60 => ok
+        4 d1 hold OCIMB000011/er => granted 1 at 0
+        # Of beds that there are not, all may be among those the ward offers.
+        5 o1 capacity OCIMB000011/er 22 => ok
+        5 d1 hold OCIMB000011/er => granted 2 at 0
+        5 d1 hold OCIMB000011/er => Taken
+        # An import proposed nine beds; nobody has confirmed them, and the ward never spoke.
+        6 o1 capacity OCIMB000011/ward 9 => ok
+        6 d1 hold OCIMB000011/ward => NeverReported
+        ",
+    );
+    beds(&script, "OCIMB000011/er", 0, 0);
+}
+
+#[test]
+fn a_ward_that_opens_beds_of_its_own_is_held_to_what_it_says_now() {
+    let script = check(
+        "
+        1 d1 book OCIMB000011/icu => granted 0 at 0
+        # It is full, and opens one bed, and then another that is free.
+        2 f1 report OCIMB000011/icu #2 total=5 free=0 through=1 => claim over 4
+        2 d1 hold OCIMB000011/icu => Taken
+        3 f1 report OCIMB000011/icu #3 total=6 free=1 through=1 => claim over 4
+        3 f1 report OCIMB000011/icu #2 total=4 free=4 through=1 => stale 3
+        3 f1 heartbeat OCIMB000011 => ok
+        3 d1 hold OCIMB000011/icu => Taken
+        4 d1 cancel 0 => ok
+        4 f1 ack OCIMB000011/icu 1 => ok
+        4 d1 hold OCIMB000011/icu => Taken
+        # Three are free, and two of all there are have nobody who vouches for them.
+        5 f1 report OCIMB000011/icu #4 total=6 free=3 through=1 => claim over 4
+        5 d1 hold OCIMB000011/icu => granted 1 at 0
+        5 d1 hold OCIMB000011/icu => Taken
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn fewer_beds_offer_fewer_places_and_no_older_word_comes_back() {
+    let script = check(
+        "
+        1 d1 book OCIMB000011/icu => granted 0 at 0
+        1 f1 report OCIMB000011/icu #5 total=4 free=3 through=1 => ok
+        2 o1 capacity OCIMB000011/icu 3 => ok
+        # What was on its way when fewer were confirmed is older than what the ward said last.
+        2 f1 report OCIMB000011/icu #4 total=3 free=3 through=0 => stale 5
+        2 f1 report OCIMB000011/icu #5 total=3 free=3 through=1 => stale 5
+        2 f1 report OCIMB000011/icu #6 total=3 free=3 through=0 => WatermarkWentBack
+        2 d1 hold OCIMB000011/icu + OCIMB000011/icu => granted 1 at 0,0
+        2 d1 hold OCIMB000011/icu => Taken
+        # Whoever corrects a slip takes the ward at its word again.
+        4 o1 capacity OCIMB000011/icu 4 => ok
+        4 d1 hold OCIMB000011/icu => granted 3 at 0
+        4 d1 hold OCIMB000011/icu => Taken
+        ",
+    );
+    beds(&script, "OCIMB000011/icu", 0, 0);
+}
+
+#[test]
+fn a_silent_ward_drops_out_and_a_heartbeat_is_news() {
+    check(
+        "
+        7200 d1 hold OCIMB000011/icu => granted 0 at 0
+        7201 d1 hold OCIMB000011/icu => StaleFacility
+        # A repeated number is not news …
+        7202 f1 report OCIMB000011/icu #2 total=4 free=2 through=0 => ok
+        7202 d1 hold OCIMB000011/icu => StaleFacility
+        # … a heartbeat is.
+        7203 f1 heartbeat OCIMB000011 incarnation=8 => OtherIncarnation
+        7203 f1 heartbeat OCIMB000099 => UnknownFacility
+        7203 f3 heartbeat OCIMB000023 => NeverReported
+        7203 f1 heartbeat OCIMB000011 => ok
+        7203 d1 hold OCIMB000011/icu => granted 1 at 0
+        ",
+    );
+}

@@ -1,0 +1,159 @@
+//! What was entered of a booking by mistake is taken back, and so is what followed.
+
+use crate::Happening;
+use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
+use crate::tests::check;
+
+#[test]
+fn a_slot_is_theirs_again_until_it_is_given_away() {
+    let script = check(
+        "
+        0 d1 book 0-0 => granted 0 at 0
+        0 d2 book 0-1 => granted 1 at 0
+        1 f3 correct 0 arrival => UpgradeUnfinished
+        1 o1 level 3 => ok
+        1 f3 correct 0 arrival => ok
+        1 f3 correct 0 end => NotArrived
+        2 f3 arrive 0 => ok
+        2 f3 fulfil 0 => ok
+        3 f3 correct 0 noshow => AlreadyEnded
+        3 f3 correct 0 arrival => AlreadyEnded
+        3 c1 correct 0 end => RoleMissing
+        3 d2 correct 0 end => NotYours
+        3 f3 correct 0 end => ok
+        3 f3 correct 0 end => ok
+        4 f3 correct 0 noshow => AlreadyArrived
+        4 f3 correct 0 arrival => ok
+        # It is taken, by them and nobody else.
+        5 d3 book 0-0 => Taken
+        6 f3 arrive 1 => ok
+        6 f3 fulfil 1 => ok
+        7 d3 book 0-1 => granted 2 at 0
+        8 f3 correct 1 end => GivenAway
+        9 d3 cancel 2 => ok
+        9 f3 correct 1 end => ok
+        9 f3 correct 2 noshow => AlreadyCancelled
+        3600 f3 noshow 0 => ok
+        3700 f3 correct 0 noshow => ok
+        3700 f3 correct 7 arrival => UnknownCommitment
+        3701 f3 noshow 0 => ok
+        10900 f3 correct 0 noshow => ok
+        10900 f3 noshow 0 => ok
+        18100 f3 correct 0 noshow => Forgotten
+        ",
+    );
+    let told = script.events.iter().filter_map(|event| match &event.happening {
+        Happening::Corrected { commitment, reason, .. } => {
+            Some((commitment.0, event.author?.principal, &**reason))
+        }
+        _ => None,
+    });
+    let told: alloc::vec::Vec<_> = told.collect();
+    assert_eq!(told.first(), Some(&(0, 3, "otro paciente")));
+    assert_eq!(told.len(), 5);
+}
+
+#[test]
+fn a_bed_is_theirs_again_as_its_ward_counts() {
+    let script = check(
+        "
+        0 o1 level 3 => ok
+        0 d1 book OCIMS000015/icu => granted 0 at 0
+        1 f2 arrive 0 => ok
+        # The ward has not counted it, so its end gives the bed to whoever comes.
+        2 f2 discharge 0 => ok
+        3 d2 book OCIMS000015/icu => granted 1 at 0
+        3 f2 correct 0 end => GivenAway
+        4 d2 cancel 1 => ok
+        4 f2 correct 0 end => ok
+        4 d2 book OCIMS000015/icu => Taken
+        # It has: nobody else can have it.
+        5 f2 report OCIMS000015/icu #2 total=2 free=0 through=2 => ok
+        6 f2 discharge 0 => ok
+        7 f2 correct 0 end => ok
+        # Counted again meanwhile, its patient is among those in its beds.
+        8 f2 discharge 0 => ok
+        9 f2 report OCIMS000015/icu #3 total=2 free=0 through=2 => ok
+        10 f2 correct 0 end => ok
+        # For who is yet to come a free one is taken, under a number that the ward will count.
+        11 f2 correct 0 arrival => ok
+        12 f2 noshow 0 => ok
+        13 f2 report OCIMS000015/icu #4 total=2 free=0 through=2 => ok
+        14 f2 correct 0 noshow => GivenAway
+        15 f2 report OCIMS000015/icu #5 total=2 free=1 through=2 => ok
+        16 f2 correct 0 noshow => ok
+        16 d2 book OCIMS000015/icu => Taken
+        ",
+    );
+    let booking = script.ledger.commitment(CommitmentId(0)).expect("it stands");
+    assert_eq!((booking.status, booking.number), (Status::Booked, 3));
+    assert!(booking.deadline < Moment::MAX, "its bed waits no longer than another");
+}
+
+/// Somebody who is followed from elsewhere, and is sought for twice.
+const FOLLOWED: &str = "
+    0 o1 level 3 => ok
+    0 - register 1 registered => person 1
+    1 d1 refer icu from=OCIMB000011 triage=yellow person=1 => referral 0 Searching round 0
+    1 d2 refer icu triage=green person=1 => referral 1 Searching round 0
+    2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+    3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+";
+
+#[track_caller]
+fn follow(table: &str, stages: [Stage; 2]) {
+    let script = check(&alloc::format!("{FOLLOWED}\n{table}"));
+    let found = script.ledger.referrals_from(ReferralId(0)).map(|(_, known)| known.stage);
+    assert_eq!(found.collect::<alloc::vec::Vec<_>>(), stages);
+}
+
+#[test]
+fn what_followed_is_undone() {
+    use Stage::{Accepted, Arrived, Searching};
+    let elsewhere = Stage::Closed(crate::model::CloseReason::TakenElsewhere);
+    follow("4 f2 arrive 0 => ok", [Arrived, elsewhere]);
+    follow("4 f2 arrive 0 => ok\n 5 f2 correct 0 arrival => ok", [Accepted, Searching]);
+    let gone = "4 f2 arrive 0 => ok\n 5 f2 discharge 0 => ok";
+    follow(gone, [Stage::ReturnOwed, elsewhere]);
+    follow(&alloc::format!("{gone}\n 6 f2 correct 0 end => ok"), [Arrived, elsewhere]);
+    follow("4 f2 noshow 0 => ok\n 5 f2 correct 0 noshow => ok", [Accepted, Searching]);
+}
+
+#[test]
+fn who_has_another_place_keeps_that() {
+    follow(
+        "
+        4 f2 noshow 0 => ok
+        5 - offer 0 OCIMB000011/icu round=3 => referral 0 Offered round 4 by 1
+        6 f1 accept 0 2 => referral 0 Accepted round 5 by 1
+        7 f2 correct 0 noshow => WrongStage
+        ",
+        [Stage::Accepted, Stage::Searching],
+    );
+    // An offer that nobody has accepted is given up for it.
+    follow(
+        "
+        4 f2 noshow 0 => ok
+        5 - offer 0 OCIMB000011/icu round=3 => referral 0 Offered round 4 by 1
+        7 f2 correct 0 noshow => ok
+        8 f1 accept 0 2 => OfferOver
+        ",
+        [Stage::Accepted, Stage::Searching],
+    );
+}
+
+#[test]
+fn what_never_happened_is_not_corrected() {
+    check(
+        "
+        0 o1 level 4 => ok
+        0 d1 book 0-0 => granted 0 at 0
+        1 f3 correct 0 arrival => NotRecorded
+        1 f3 correct 0 noshow => NotRecorded
+        2 f3 arrive 0 => ok
+        3 f3 correct 0 end => NotRecorded
+        3 f3 correct 0 arrival => ok
+        3 f3 correct 0 arrival => NotRecorded
+        ",
+    );
+}

@@ -1,0 +1,63 @@
+//! Nobody has two places of one kind, and nobody in danger is kept from one by another.
+
+use crate::model::{CloseReason, CommitmentId, Ending, ReferralId, Stage, Status};
+use crate::tests::check;
+use crate::tests::referrals::lifecycle::steps;
+use alloc::format;
+
+/// A person with a place that can wait, and a referral in an emergency.
+const WAITS: &str = "
+    0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
+    0 - register 1 registered => person 1
+    1 d1 refer icu triage=green person=1 => referral 0 Searching round 0
+    1 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 0
+";
+
+#[test]
+fn an_emergency_ends_what_is_kept_for_less() {
+    let script = check(&format!(
+        "{WAITS}
+        2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
+        2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
+        # The other one goes on searching, and waits for this one.
+        2 - offer 0 OCIMB000011/icu round=2 => AlreadyHeld
+        3 f1 arrive 1 => ok
+        4 - offer 0 OCIMB000011/icu round=2 => referral 0 Offered round 3 by 2
+        "
+    ));
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered OfferEnded Decided Offered");
+    let hold = script.ledger.commitment(CommitmentId(0)).map(|hold| hold.status);
+    assert_eq!(hold, Some(Status::Ended(Ending::Released)));
+}
+
+#[test]
+fn an_emergency_ends_what_is_booked_for_less() {
+    let script = check(&format!(
+        "{WAITS}
+        2 f1 accept 0 1 => referral 0 Accepted round 2 by 0
+        2 d1 refer icu triage=red person=1 => referral 1 Searching round 0
+        2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
+        "
+    ));
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Reopened");
+    assert_eq!(script.ledger.held_elsewhere(ReferralId(0)), Some(ReferralId(1)));
+    let booking = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.status);
+    assert_eq!(booking, Some(Status::Ended(Ending::Transferred)));
+}
+
+#[test]
+fn an_emergency_whose_patient_never_came_keeps_nobody_from_the_next() {
+    let script = check(
+        "
+        0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
+        0 - register 1 registered => person 1
+        1 d1 refer icu triage=red person=1 => referral 0 Searching round 0
+        1 - notify 0 OCIMB000011/icu arrival=100 => referral 0 Accepted round 2 by 0
+        100 d1 refer icu triage=red person=1 => referral 1 Searching round 0
+        100 - notify 1 OCIMB000011/icu => AlreadyHeld
+        101 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 1
+        ",
+    );
+    let stage = script.ledger.referral(ReferralId(0)).map(|referral| referral.stage);
+    assert_eq!(stage, Some(Stage::Closed(CloseReason::Expired)));
+}

@@ -1,0 +1,148 @@
+//! One hold of a kind for a person at a time.
+
+use crate::model::CommitmentId;
+use crate::tests::check;
+use crate::tests::recovery::restoring::check_restored;
+use crate::{Act, Command, Outcome, Refusal};
+use alloc::vec::Vec;
+
+#[test]
+fn nobody_keeps_two_places_of_a_kind_from_others() {
+    let script = check(
+        "
+        0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
+        # Not elsewhere, not by another desk, and not where it is the last one.
+        1 d1 hold OCIMS000015/icu person=1 => HoldsAnother
+        1 d2 hold OCIMS000015/icu | OCIMB000011/icu person=1 => HoldsAnother
+        # Another kind is another matter, and so is another person, or nobody in particular.
+        1 d1 hold OCIMS000015/icu | 0-0 person=1 => granted 1 at 1
+        1 d1 hold 0-1 person=1 => HoldsAnother
+        1 d1 hold OCIMB000011/icu person=2 => granted 2 at 0
+        1 d1 hold 0-1 => granted 3 at 0
+        # Whoever needs a place now books it.
+        2 d1 book OCIMS000015/icu person=1 => granted 4 at 0
+        # A hold that was confirmed, given back or has run out keeps nothing.
+        3 d1 confirm 0 => ok
+        3 d1 release 1 => ok
+        3 d1 hold 0-0 person=1 for=10 => granted 5 at 0
+        12 d1 hold 0-2 person=1 => HoldsAnother
+        13 d1 hold 0-2 person=1 => granted 6 at 0
+        ",
+    );
+    check_restored(&script.ledger);
+}
+
+#[test]
+fn the_refusal_names_the_oldest_hold() {
+    let mut script = check(
+        "
+        0 o1 policy consent:all:all unaffiliated=IMB => policy 1
+        0 - register 1 registered => person 1
+        0 - register 2 unidentified => person 2
+        0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
+        0 d1 hold OCIMB000011/icu person=2 => granted 1 at 0
+        # Who are one have two holds between them, and neither is taken from them.
+        1 - same 2 1 => person 1
+        2 d1 release 0 => ok
+        2 d1 hold OCIMB000011/icu person=1 => HoldsAnother
+        2 d1 hold OCIMB000011/icu person=2 => HoldsAnother
+        ",
+    );
+    let place = script.place("OCIMB000011/icu");
+    let hold = crate::operations::Hold {
+        legs: [crate::operations::Leg { candidates: [place].into() }].into(),
+        terms: crate::operations::Terms::Hold { seconds: 60 },
+        arrival_seconds: 0,
+        person: script.ledger.commitment(CommitmentId(0)).and_then(|hold| hold.person),
+        triage: None,
+        asks: false,
+        another: crate::model::Added(None),
+        overcapacity: None,
+    };
+    let now = script.ledger.moment();
+    let applied = script.ledger.apply(now, &[Command::natural(Act::Hold(hold))], &mut Vec::new());
+    let refusal = Refusal::HoldsAnother { hold: Some(CommitmentId(1)) };
+    assert_eq!(applied[0].outcome, Outcome::Refused(refusal));
+    check_restored(&script.ledger);
+}
+
+#[test]
+fn one_command_keeps_one_bed_of_a_kind_and_as_many_slots_as_belong_together() {
+    check(
+        "
+        0 d1 hold OCIMB000011/icu + OCIMS000015/icu person=1 => HoldsAnother
+        0 d1 hold OCIMB000011/icu + OCIMS000015/icu | 0-0 person=1 => granted 0 at 0,1
+        1 d1 release 0 => ok
+        1 d1 hold 0-0 + 0-1 + OCIMB000011/icu person=1 => granted 2 at 0,0,0
+        1 d1 hold 0-2 person=1 => HoldsAnother
+        # They are confirmed together, and then keep nothing any more.
+        2 d1 confirm 3 => ok
+        2 d1 hold 0-2 person=1 => granted 5 at 0
+        2 d1 book OCIMB000011/icu + OCIMS000015/icu person=1 => granted 6 at 0,0
+        ",
+    );
+}
+
+#[test]
+fn what_a_referral_keeps_and_what_a_desk_holds_stand_beside_each_other() {
+    check(
+        "
+        0 o1 policy consent:all:all unaffiliated=IMB => policy 1
+        0 - register 1 registered => person 1
+        0 d1 hold OCIMB000011/icu person=1 => granted 0 at 0
+        0 d1 refer icu triage=green person=1 => referral 0 Searching round 0
+        1 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
+        2 d1 release 0 => ok
+        2 d1 hold OCIMB000011/icu person=1 => granted 2 at 0
+        ",
+    );
+}
+
+#[test]
+fn nobody_is_booked_by_accident_where_they_cannot_be() {
+    let script = check(
+        "
+        0 o1 level 4 => ok
+        0 f3 publish OCIMB000023/tele start=5400 step=3600 cols=3 cap=4 => agenda 1
+        0 d1 book OCIMB000011/icu person=1 => granted 0 at 0
+        1 d2 book OCIMS000015/icu person=1 => HasAnother
+        1 d2 hold OCIMS000015/icu person=1 => HasAnother
+        1 d2 book OCIMB000011/icu + OCIMS000015/icu person=2 => HasAnother
+        # Somebody else can, whoever is not named, and who says that both are wanted.
+        1 d2 book OCIMB000011/icu person=2 => granted 1 at 0
+        1 f1 report OCIMB000011/icu #2 total=4 free=2 through=2 => ok
+        1 d2 book OCIMB000011/icu => granted 2 at 0
+        2 d2 book OCIMS000015/icu person=1 another=1 => granted 3 at 0
+        # Visits: those at the same hour, however they overlap; a teleconsultation's two units.
+        3 d1 book 0-0 person=1 => granted 4 at 0
+        3 d1 book 1-0 person=1 => HasAnother
+        3 d1 book 1-1 person=1 => granted 5 at 0
+        3 d1 book 0-2 | 0-1 person=1 => HasAnother
+        3 d1 book 0-1 + 1-0 person=3 => granted 6 at 0,0
+        3 d1 book 1-0 person=1 another=1 => granted 8 at 0
+        # A cancelled one is in nobody's way, and moving one is meant.
+        4 d1 cancel 4 => ok
+        4 d1 cancel 8 => ok
+        4 d1 book 1-0 person=1 => granted 9 at 0
+        4 d1 transfer 9 0-2 => granted 10 at 0
+        ",
+    );
+    let in_the_way = |id| script.ledger.in_the_way(CommitmentId(id));
+    assert_eq!(in_the_way(3), [CommitmentId(0)]);
+    assert_eq!(in_the_way(10), [CommitmentId(5)], "they overlap by half an hour");
+    assert_eq!(in_the_way(6), [], "both were wanted together");
+    assert_eq!(in_the_way(2), []);
+    check_restored(&script.ledger);
+}
+
+#[test]
+fn the_levels_before_book_what_is_asked() {
+    check(
+        "
+        0 o1 level 3 => ok
+        0 d1 book OCIMB000011/icu person=1 => granted 0 at 0
+        1 d2 book OCIMS000015/icu person=1 => granted 1 at 0
+        1 d2 book OCIMB000011/icu person=1 another=1 => UpgradeUnfinished
+        ",
+    );
+}

@@ -1,0 +1,132 @@
+//! A teleconsultation is stranded and moves with all its sides, and a freed slot goes to who waits.
+
+use crate::model::{AgendaId, CommitmentId, Modality, Place, SlotId};
+use crate::tests::schedules::publishing;
+use crate::tests::script::Script;
+use alloc::format;
+
+/// Runs a table in which agenda 0 is a room and agenda 1 a specialist, at the same three hours.
+#[track_caller]
+fn check(level: u16, table: &str) -> Script {
+    let specialist = "0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 => agenda 1";
+    publishing::check(&format!("0 o1 level {level} => ok\n{specialist}\n{table}"))
+}
+
+fn place(script: &Script, id: u64) -> (u32, u16) {
+    match script.ledger.commitment(CommitmentId(id)).unwrap().place {
+        Place::Slot(SlotId { agenda: AgendaId(agenda), index }) => (agenda, index),
+        Place::Bed(_) => panic!("it is a bed"),
+    }
+}
+
+#[test]
+fn all_sides_move_or_none() {
+    let script = check(
+        7,
+        "
+        1 d1 book 1-0 + 0-0 person=1 => granted 0 at 0,0
+        1 d1 modality 0 Telephone => ok
+        1 d2 book 0-1 => granted 2 at 0
+        2 d1 transfer 0 1-1 => SideCannotFollow
+        2 d1 transfer 0 0-2 => WrongKind
+        2 d1 transfer 1 OCIMB000011/icu => WrongKind
+        2 d1 transfer 0 1-1|1-2 => granted 3 at 1,1
+        3 d2 book 1-0 + 0-0 => granted 5 at 0,0
+        ",
+    );
+    assert_eq!([3, 4].map(|id| place(&script, id)), [(1, 2), (0, 2)]);
+    let specialist = script.ledger.commitment(CommitmentId(3)).unwrap();
+    assert_eq!((specialist.joint.count, specialist.modality()), (2, Some(Modality::Telephone)));
+}
+
+#[test]
+fn a_room_of_whole_hours_follows_a_half_hour_from_level_eight_on() {
+    let table = |level, then| {
+        format!(
+            "
+            0 o1 level {level} => ok
+            0 f3 publish OCIMB000023/tele start=3600 step=1800 cols=6 => agenda 1
+            1 d1 book 1-1 + 0-0 person=1 => granted 0 at 0,0
+            2 d1 transfer 0 1-4 => {then}
+            "
+        )
+    };
+    crate::tests::check(&table(7, "SideCannotFollow"));
+    let script = crate::tests::check(&table(8, "granted 2 at 0,0"));
+    assert_eq!([2, 3].map(|id| place(&script, id)), [(1, 4), (0, 2)]);
+}
+
+#[test]
+fn another_room_at_the_same_time_leaves_the_specialist_where_they_are() {
+    let script = crate::tests::check(
+        "
+        0 o1 level 7 => ok
+        0 f3 publish OCIMB000023/tele start=3600 step=3600 cols=3 => agenda 1
+        0 o1 facility OCIMB000035 room:slots => facility 3
+        0 f3 publish OCIMB000035/room start=3600 step=3600 => agenda 2
+        1 d1 book 1-0 + 0-0 person=1 => granted 0 at 0,0
+        2 d1 transfer 1 2-0 => granted 2 at 0,0
+        3 d2 book 1-0 => Taken
+        ",
+    );
+    assert_eq!([2, 3].map(|id| place(&script, id)), [(1, 0), (2, 0)]);
+}
+
+#[test]
+fn visits_at_other_times_do_not_move_and_nothing_does_at_the_level_before() {
+    check(7, "1 d1 book 1-0 + 0-1 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
+    check(6, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 d1 transfer 0 1-1 => GrantedTogether");
+}
+
+#[test]
+fn a_closed_room_strands_a_video_call_and_not_one_by_telephone() {
+    let stranded = |script: &Script| [0, 1].map(|id| script.ledger.is_stranded(CommitmentId(id)));
+    let mut script = check(7, "1 d1 book 1-0 + 0-0 => granted 0 at 0,0\n2 f3 block 0 0 1 => ok");
+    assert_eq!(stranded(&script), [true; 2]);
+    script.line("3 d1 modality 0 Telephone");
+    assert_eq!(stranded(&script), [false; 2]);
+    script.line("4 f3 block 1 0 1");
+    assert_eq!(stranded(&script), [true; 2]);
+}
+
+#[test]
+fn a_slot_that_is_given_up_goes_down_the_list_before_anybody_can_book_it() {
+    let table = |cancelled: &str| {
+        format!(
+            "
+            1 d1 book 0-2 person=9 => granted 0 at 0
+            1 c1 join-list CARD person=1 until=3 => ok
+            1 c2 join-list CARD person=2 => ok
+            1 c3 join-list CARD person=3 => ok
+            2 d1 cancel 0 named=9 => ok
+            {cancelled}
+            "
+        )
+    };
+    check(6, &table("2 d2 book 0-2 => granted 1 at 0"));
+    // It is too late in the day for the first.
+    let passed_on = "
+        2 d2 book 0-2 => Taken
+        3 c2 release 1 => ok
+        3 d2 book 0-2 => Taken
+        4 c3 confirm 2 => ok
+        5 c3 transfer 2 0-1 => granted 3 at 0
+        5 d2 book 0-2 => granted 4 at 0
+    ";
+    check(7, &table(passed_on));
+}
+
+#[test]
+fn a_death_frees_the_places_ahead_from_level_seven_on() {
+    for (level, then) in [(6, "Taken"), (7, "granted 1 at 0")] {
+        let table = format!(
+            "
+            0 - register 1 registered => person 1
+            1 d1 book 0-1 person=1 => granted 0 at 0
+            2 d1 died 1 => person 1
+            3 d2 book 0-1 => {then}
+            "
+        );
+        check(level, &table);
+    }
+}

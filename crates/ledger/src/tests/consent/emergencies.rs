@@ -1,0 +1,173 @@
+//! Care that cannot wait: one rule turns it on, somebody answers for it.
+
+use crate::model::{CommitmentId, JustificationId, PersonId};
+use crate::tests::check;
+use alloc::vec::Vec;
+use core::num::NonZeroU128;
+
+const LAW: &str = "
+    0 o1 policy emergency:hold+book+receive:booking => policy 1
+    0 - register 1 registered => person 1
+    0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
+";
+
+/// What is longer away than a day can wait for an answer, be it called as urgent as it may.
+#[test]
+fn an_emergency_is_no_appointment_for_another_day() {
+    let table = "
+        0 f3 publish OCIMB000023/card start=86400 step=3600 cols=2 cap=1 => agenda 1
+        0 d1 book 1-1 person=1 triage=red => NeedsPermission
+        0 d1 hold 1-1 person=1 triage=red => NeedsPermission
+        0 d1 book 1-0 person=1 triage=red => granted 0 at 0
+        0 d1 transfer 0 1-1 => NeedsPermission
+        3600 d1 transfer 0 1-1 => granted 1 at 0
+    ";
+    check(&[LAW, table].concat());
+}
+
+#[test]
+fn an_emergency_is_somebodys_word_and_is_justified_afterwards() {
+    let script = check(
+        &[
+            LAW,
+            "
+        0 d1 hold OCIMB000011/icu person=1 triage=yellow => NeedsPermission
+        0 d1 hold OCIMB000011/icu person=1 => NeedsPermission
+        0 - hold OCIMB000011/icu person=1 triage=red => NeedsPermission
+        0 d1 hold OCIMB000011/icu person=1 triage=orange => granted 0 at 0
+        0 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
+        # At one's own institution nothing is owed.
+        0 d1 book OCIMS000015/icu person=1 triage=red => granted 2 at 0
+        1 d1 confirm 0 => ok
+        # An emergency goes on to another place, and never to a record.
+        1 d1 attach 0 => NeedsPermission
+        1 d1 transfer 0 0-0 => granted 3 at 0
+        1 f1 arrive 1 => ok
+        1 - justify 0 => RoleMissing
+        1 d1 justify 9 => UnknownJustification
+        1 d1 justify 0 => ok
+        1 d1 justify 0 => UnknownJustification
+        599 d1 tick => ok
+    ",
+        ]
+        .concat(),
+    );
+    let owed = |script: &crate::tests::script::Script| {
+        let owed = script.ledger.justifications_from(JustificationId(0));
+        owed.map(|(id, owed)| (id.0, owed.overdue)).collect::<Vec<_>>()
+    };
+    assert_eq!(owed(&script), [(1, false)]);
+    let mut script = script;
+    assert_eq!(script.line("600 d1 tick"), "ok");
+    assert_eq!(owed(&script), [(1, true)]);
+    // Late is better than never.
+    assert_eq!(script.line("900 d1 justify 1"), "ok");
+    assert_eq!(owed(&script), []);
+}
+
+/// Where there was no emergency, what rests on it has lost its right, as when a permission is
+/// withdrawn.
+#[test]
+fn an_emergency_that_was_none_carries_nothing() {
+    let mistaken = "
+        0 o1 policy emergency:hold+book+receive:booking consent:all:all replaces=1 => policy 2
+        0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
+    ";
+    let cases = [
+        // Its person is asked, and what they say counts.
+        "1 d1 justify 0 error => kept 0 released 0 undecided 1
+         1 d1 justify 0 => UnknownJustification
+         2 f1 arrive 0 => NeedsPermission
+         2 d1 transfer 0 0-0 => NeedsPermission
+         3 c1 decide 0 keep => kept 1 released 0 undecided 0
+         4 f1 arrive 0 => ok",
+        // They say nothing, and policy decides.
+        "1 d1 justify 0 error => kept 0 released 0 undecided 1
+         601 f1 arrive 0 => AlreadyEnded",
+        // Another right carries it, be it there already or given in time.
+        "1 c1 grant 1 => consent 0
+         2 d1 justify 0 error => kept 1 released 0 undecided 0
+         3 f1 arrive 0 => ok",
+        "1 d1 justify 0 error => kept 0 released 0 undecided 1
+         2 c1 grant 1 => consent 0
+         601 f1 arrive 0 => ok",
+        // It follows its patient to another place.
+        "1 d1 transfer 0 0-0 => granted 1 at 0
+         2 d1 justify 0 error => kept 0 released 0 undecided 1
+         3 f3 arrive 1 => NeedsPermission",
+        // A hold is given up at once, and who has arrived stays.
+        "1 d1 hold 0-0 + 0-1 person=1 triage=red for=600 => granted 1 at 0,0
+         2 d1 justify 1 error => kept 0 released 2 undecided 0
+         2 d1 confirm 1 => AlreadyEnded
+         3 f1 arrive 0 => ok
+         4 d1 justify 0 error => kept 1 released 0 undecided 0
+         5 f1 discharge 0 => ok",
+        // Who has arrived is not moved on to a third institution by what was no emergency.
+        "1 f1 arrive 0 => ok
+         1 - institution SSA => ok
+         1 o1 facility OCSSA000018 icu:beds=4! => facility 3
+         1 f4 report OCSSA000018/icu #1 total=4 free=2 through=0 => ok
+         2 d1 justify 0 error => kept 1 released 0 undecided 0
+         3 f1 transfer 0 OCSSA000018/icu => NeedsPermission
+         3 c1 grant 1 => consent 0
+         4 f1 transfer 0 OCSSA000018/icu => granted 1 at 0",
+    ];
+    for case in cases {
+        check(&[LAW, mistaken, case].concat());
+    }
+}
+
+/// The booking is on its person's list, under whatever number it was made.
+#[test]
+fn who_is_asked_finds_what_they_are_asked_about() {
+    let table = "
+        0 - register 2 registered => person 2
+        0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
+        1 d1 justify 0 error => kept 0 released 0 undecided 1
+        2 - same 1 2 => person 2
+    ";
+    let mut script = check(&[LAW, table].concat());
+    let person = PersonId(NonZeroU128::new(2).expect("it is not zero"));
+    assert_eq!(script.ledger.undecided_of(person).collect::<Vec<_>>(), [CommitmentId(0)]);
+    assert_eq!(script.line("3 c1 decide 0 release"), "kept 0 released 1 undecided 0");
+    assert_eq!(script.ledger.undecided_of(person).count(), 0);
+}
+
+#[test]
+fn one_line_of_policy_turns_emergencies_off() {
+    check(
+        &[
+            LAW,
+            "
+        0 d1 hold OCIMB000011/icu person=1 triage=red for=600 => granted 0 at 0
+        0 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
+        1 o1 policy replaces=1 => policy 2
+        1 d1 hold 0-0 person=1 triage=red => NeedsPermission
+        1 d1 confirm 0 => NeedsPermission
+        1 f1 arrive 1 => NeedsPermission
+        2 o1 policy emergency:all:all emergency=red replaces=2 => policy 3
+        2 d1 hold 0-0 person=1 triage=orange => NeedsPermission
+        2 d1 hold 0-0 person=1 triage=red => granted 2 at 0
+        2 f1 arrive 1 => ok
+        # Even where a rule says so: a record is not shown by an emergency.
+        2 d1 attach 1 => NeedsPermission
+    ",
+        ]
+        .concat(),
+    );
+}
+
+#[test]
+fn who_is_discharged_goes_back_by_another_right() {
+    let table = "
+        1 d1 refer icu person=1 triage=red from=OCIMB000023 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 arrive 0 => ok
+        4 f2 discharge 0 => ok
+        5 f2 return 0 0-0 => NeedsPermission
+        5 o1 policy consent:book:booking replaces=1 => policy 2
+        5 c1 grant 1 => consent 0
+        6 f2 return 0 0-0 => referral 0 Returned round 2 by 1
+    ";
+    check(&[LAW, table].concat());
+}

@@ -1,0 +1,94 @@
+//! Credentials: cohorts, generations, and the list of those that are void.
+
+use crate::tests::check;
+use crate::{Event, Happening};
+use alloc::vec::Vec;
+
+const LAW: &str = "
+    0 o1 policy born:1900:1941:10 born:1942:1950:100 days=2 => policy 1
+    0 - register 1 registered => person 1
+    0 - register 2 newborn => person 2
+";
+
+#[test]
+fn a_credential_goes_from_one_state_to_the_next() {
+    check(
+        &[
+            LAW,
+            "
+        9 o1 credential 9 issue born=1940 => UnknownPerson
+        9 o1 credential 2 issue born=1940 => PersonTemporary
+        9 o1 credential 1 issue born=1940 => CohortClosed
+        10 o1 credential 1 issue born=1950 => CohortClosed
+        10 o1 credential 1 issue born=1899 => CohortClosed
+        10 o1 credential 1 renew => CredentialIs
+        10 o1 credential 1 revoke => CredentialIs
+        10 o1 credential 1 issue born=1941 => ok
+        10 o1 credential 1 issue born=1941 => CredentialIs
+        10 o1 credential 1 reinstate => CredentialIs
+        10 o1 credential 1 suspend => ok
+        10 o1 credential 1 suspend => CredentialIs
+        10 o1 credential 1 renew => CredentialIs
+        10 o1 credential 1 reinstate => ok
+        10 o1 credential 1 renew => ok
+        10 o1 credential 1 replace => ok
+        10 o1 credential 1 revoke => ok
+        10 o1 credential 1 revoke => CredentialIs
+        10 o1 credential 1 issue born=1940 => ok
+        10 - erase 1 => ok
+        10 o1 credential 1 renew => PersonErased
+        ",
+        ]
+        .concat(),
+    );
+}
+
+/// A newborn gets a national identifier: whether it is linked first or merged later, they end up
+/// registered.
+#[test]
+fn whoever_gets_a_national_identifier_is_registered_by_it() {
+    let script = check(
+        &[
+            LAW,
+            "
+        10 - link 2 7 => person 2
+        10 o1 credential 2 issue born=1941 => PersonTemporary
+        10 - register 9 unidentified link=7 => person 2
+        10 o1 credential 2 issue born=1941 => PersonTemporary
+        10 - register 9 registered link=7 => person 2
+        10 - register 9 registered link=7 => person 2
+        10 o1 credential 2 issue born=1941 => ok
+        ",
+        ]
+        .concat(),
+    );
+    let registered = |event: &&Event| matches!(event.happening, Happening::PersonRegistered { person, .. } if person.key() == 2);
+    assert_eq!(script.events.iter().filter(registered).count(), 2);
+}
+
+/// The generations that are listed as void after a table.
+#[track_caller]
+fn voided(table: &str, expected: &[u16]) {
+    let script = check(&[LAW, table].concat());
+    let listed: Vec<u16> = script.ledger.voided_credentials().map(|(.., g)| g).collect();
+    assert_eq!(listed, expected);
+}
+
+#[test]
+fn the_list_names_what_is_void_before_its_time() {
+    voided("10 o1 credential 1 issue born=1940 => ok", &[]);
+    let issued = "10 o1 credential 1 issue born=1940 => ok\n";
+    let cases: [(&str, &[u16]); 7] = [
+        ("11 o1 credential 1 suspend => ok", &[1]),
+        ("11 o1 credential 1 suspend => ok\n12 o1 credential 1 reinstate => ok", &[]),
+        ("11 o1 credential 1 replace => ok\n12 o1 credential 1 revoke => ok", &[1, 2]),
+        ("11 - erase 1 => ok", &[1]),
+        ("11 - register 3 registered => person 3\n11 - same 1 3 => person 3", &[1]),
+        // What has run out by itself need not be listed: from the third day on it is gone.
+        ("11 o1 credential 1 replace => ok\n108000 o1 credential 1 renew => ok", &[]),
+        ("108000 - erase 1 => ok", &[]),
+    ];
+    for (table, listed) in cases {
+        voided(&[issued, table].concat(), listed);
+    }
+}

@@ -1,0 +1,196 @@
+//! What identifies a patient follows the booking, sealed.
+
+use crate::model::{CommitmentId, FacilityId};
+use crate::tests::check;
+use crate::{Event, Happening};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Cancellation does not wait for a booking to end: what says who it is for is gone at once, of
+/// everybody they were merged from too, and of nobody else; and nothing more can be attached.
+#[test]
+fn who_is_erased_leaves_no_envelope() {
+    let script = check(
+        "
+        0 o1 policy consent:all:all => policy 1
+        0 - register 1 registered => person 1
+        0 - register 2 unidentified => person 2
+        0 - register 3 registered => person 3
+        0 - feed IMB 1 1:active:0:never 2:active:0:never 3:active:0:never => fed 3 unknown 0
+        0 d1 book 0-0 person=1 => granted 0 at 0
+        0 d1 book 0-1 person=2 => granted 1 at 0
+        0 d1 book 0-2 person=3 => granted 2 at 0
+        0 d1 attach 0 sealed=one => ok
+        0 d1 attach 1 sealed=two => ok
+        0 d1 attach 2 sealed=three => ok
+        1 - same 2 1 => person 1
+        1 f3 open 1 => ok
+        2 c1 erase 1 => ok
+        2 f3 open 0 => NoEnvelope
+        2 f3 open 1 => NoEnvelope
+        2 f3 open 2 => ok
+        2 d1 shred 0 => NoEnvelope
+        2 d1 attach 0 => PersonErased
+        # The care stands, and the facility counts on it.
+        3 f3 arrive 0 => ok
+        ",
+    );
+    let kept: Vec<u64> =
+        script.ledger.envelopes_from(CommitmentId(0)).map(|(id, _)| id.0).collect();
+    assert_eq!(kept, [2]);
+}
+
+/// A visit is cancelled and its agenda withdrawn before the envelope has gone: nobody can say any
+/// more where it was for, and it goes all the same.
+#[test]
+fn an_envelope_goes_even_when_its_agenda_has() {
+    let script = check(
+        "
+        0 - register 1 registered => person 1
+        0 - feed IMB 1 1:active:0:never => fed 1 unknown 0
+        0 d1 book 0-0 person=1 => granted 0 at 0
+        0 d1 attach 0 => ok
+        0 d1 cancel 0 => ok
+        0 o1 withdraw 0 => ok
+        600 - tick => ok
+        ",
+    );
+    assert!(script.ledger.envelope(CommitmentId(0)).is_none());
+}
+
+/// Until there is a policy nothing suffices for showing who somebody is to another institution, and
+/// who is in no register belongs to none.
+#[test]
+fn without_a_policy_an_envelope_goes_to_its_persons_institution_alone() {
+    check(
+        "
+        0 - register 1 registered => person 1
+        0 - register 2 registered => person 2
+        0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
+        0 - feed IMB 1 2:active:0:never => fed 1 unknown 0
+        0 d1 book 0-0 person=1 => granted 0 at 0
+        0 d1 book 0-1 person=2 => granted 1 at 0
+        0 d1 book 0-2 person=9 => granted 2 at 0
+        0 d1 attach 0 => NeedsPermission
+        0 d1 attach 1 => ok
+        0 d1 attach 2 => UnknownPerson
+        1 f3 open 1 => ok
+        2 - feed IMB 2 2:suspended:0:never => fed 1 unknown 0
+        2 f3 open 1 => NeedsPermission
+        ",
+    );
+}
+
+#[test]
+fn an_envelope_follows_a_booking_and_a_permission() {
+    let script = check(
+        "
+        0 d1 hold 0-0 => granted 0 at 0
+        0 o1 policy consent:all:all => policy 1
+        0 - register 1 registered => person 1
+        0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
+        0 c1 grant 1 for=booking => consent 0
+        0 d1 confirm 0 => ok
+        0 d1 hold 0-1 person=1 for=600 => granted 1 at 0
+        0 d1 attach 9 => UnknownCommitment
+        0 d1 attach 0 => PersonMissing
+        0 d1 attach 1 => NotBooked
+        0 d1 confirm 1 => ok
+        0 d2 attach 1 => NotYours
+        0 d1 attach 1 => NeedsPermission
+        0 c1 grant 1 for=documents until=100 => consent 1
+        0 d1 open 1 => RoleMissing
+        0 f3 open 0 => PersonMissing
+        0 f3 open 1 => NoEnvelope
+        0 d1 shred 1 => NoEnvelope
+        0 d1 attach 1 sealed=one => ok
+        0 d1 attach 1 sealed=two => ok
+        99 f3 open 1 => ok
+        # What is shown is shown now: the permission need not last until the visit, but until now.
+        100 f3 open 1 => NeedsPermission
+        100 d2 shred 1 => NotYours
+        100 d1 shred 1 => ok
+        100 d1 shred 1 => NoEnvelope
+        101 c1 grant 1 for=documents => consent 2
+        101 d1 attach 1 sealed=three => ok
+        102 c1 revoke 2 => kept 0 released 0 undecided 0
+        102 f3 open 1 => NeedsPermission
+        103 d1 cancel 1 => ok
+        104 f3 open 1 => AlreadyCancelled
+        702 - tick => ok
+        ",
+    );
+    let kept =
+        |script: &crate::tests::script::Script| script.ledger.envelope(CommitmentId(1)).is_some();
+    assert!(kept(&script));
+    // It goes with the booking's last trace.
+    let mut script = script;
+    assert_eq!(script.line("703 - tick"), "ok");
+    assert!(!kept(&script));
+}
+
+/// An agenda goes once nobody is committed to it, while what ended there is remembered a little
+/// longer: its envelope is destroyed then all the same.
+#[test]
+fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
+    let booked = "
+        0 o1 policy consent:all:all => policy 1
+        0 - register 1 registered => person 1
+        0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
+        0 c1 grant 1 until=never => consent 0
+        0 d1 book 0-0 person=1 => granted 0 at 0
+        0 d1 attach 0 => ok
+    ";
+    let cases = [
+        "1 d1 cancel 0 => ok
+         1 f3 withdraw 0 => ok
+         601 - tick => ok",
+        // Nobody says what became of it: it ends with its agenda, three days later.
+        "273600 - tick => ok
+         274300 - tick => ok",
+    ];
+    for case in cases {
+        let script = check(&[booked, case].concat());
+        assert!(script.ledger.envelope(CommitmentId(0)).is_none(), "{case}");
+        let shredded =
+            |event: &Event| matches!(event.happening, Happening::EnvelopeShredded { .. });
+        assert!(script.events.iter().any(shredded), "{case}");
+    }
+}
+
+/// An envelope that its facility could not open is refused. A new key is for what is new; what was
+/// sealed to those before still opens, until there are too many of them.
+#[test]
+fn an_envelope_is_sealed_to_a_key_that_its_facility_published() {
+    let keys = |numbers: core::ops::RangeInclusive<u8>| {
+        numbers.map(|key| format!("{key} f3 key 2 {key} => ok\n")).collect::<String>()
+    };
+    let script = check(&format!(
+        "
+        0 - register 1 registered => person 1
+        0 - feed IMB 1 1:active:0:never => fed 1 unknown 0
+        0 d1 book 0-0 person=1 => granted 0 at 0
+        0 d1 attach 0 to=1 => WrongEnvelopeKey
+        0 d1 key 2 1 => RoleMissing
+        0 f3 key 9 1 => UnknownFacility
+        0 f1 key 0 1 => ok
+        0 d1 attach 0 to=1 => WrongEnvelopeKey
+        {}
+        8 f3 key 2 8 => ok
+        8 d1 attach 0 to=1 => ok
+        8 d1 attach 0 to=8 => ok
+        9 f3 key 2 9 => ok
+        9 d1 attach 0 to=1 => WrongEnvelopeKey
+        # What is published again is the newest again.
+        10 f3 key 2 2 => ok
+        ",
+        keys(1..=8)
+    ));
+    let facility = script.ledger.facility(FacilityId(2)).expect("it was registered");
+    let kept: Vec<u8> = facility.envelope_keys().iter().map(|key| key.fingerprint.0[0]).collect();
+    assert_eq!(kept, [3, 4, 5, 6, 7, 8, 9, 2]);
+    let published =
+        |event: &&Event| matches!(event.happening, Happening::EnvelopeKeyPublished { .. });
+    assert_eq!(script.events.iter().filter(published).count(), 11, "one of them said nothing new");
+}

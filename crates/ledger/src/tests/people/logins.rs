@@ -1,0 +1,67 @@
+//! Tokens that were ended: by whom, until when it is remembered, and what it leaves.
+
+use crate::limits::LOGIN_SECONDS;
+use crate::model::{Author, Moment, Role};
+use crate::tests::check;
+use crate::tests::recovery::restoring::check_restored;
+use crate::tests::script::BEGINNING;
+use crate::{Happening, Ledger};
+use alloc::format;
+
+fn ended(ledger: &Ledger, role: Role, principal: u64) -> Option<u64> {
+    let at = ledger.logins_ended(Author { principal, role })?;
+    Some(at.seconds() - BEGINNING)
+}
+
+#[test]
+fn everybody_ends_their_own_tokens_and_an_operator_anybodys() {
+    let script = check(
+        "
+        0 d1 end-logins d1 => UpgradeUnfinished
+        0 o1 level 4 => ok
+        1 - end-logins d1 => RoleMissing
+        1 d1 end-logins d2 => RoleMissing
+        1 a1 end-logins d2 => RoleMissing
+        2 d1 end-logins d1 => ok
+        3 o1 end-logins c7 => ok
+        4 o1 end-logins o1 => ok
+        5 o1 end-logins d1 => ok
+        ",
+    );
+    let ledger = &script.ledger;
+    assert_eq!(ended(ledger, Role::Desk, 1), Some(5));
+    assert_eq!(ended(ledger, Role::Citizen, 7), Some(3));
+    // The same number in another role is somebody else.
+    assert_eq!(ended(ledger, Role::Facility, 1), None);
+    let told = |event: &&crate::Event| matches!(event.happening, Happening::LoginsEnded { .. });
+    assert_eq!(script.events.iter().filter(told).count(), 4);
+    check_restored(ledger);
+}
+
+#[test]
+fn it_is_forgotten_when_no_such_token_can_be_about() {
+    let later = LOGIN_SECONDS + 10;
+    let script = check(&format!(
+        "
+        0 o1 level 4 => ok
+        1 d1 end-logins d1 => ok
+        2 d2 end-logins d2 => ok
+        3 d3 end-logins d3 => ok
+        20 d4 end-logins d4 => ok
+        {later} d5 end-logins d5 => ok
+        {later} d4 end-logins d4 => ok
+        "
+    ));
+    let known = [1, 2, 3, 4, 5].map(|desk| ended(&script.ledger, Role::Desk, desk));
+    assert_eq!(known, [None, None, None, Some(later), Some(later)]);
+    check_restored(&script.ledger);
+}
+
+#[test]
+fn a_ledger_without_ended_tokens_has_the_digest_that_it_had() {
+    let (mut one, mut other) = (Ledger::new(7), Ledger::new(7));
+    one.state_mut().logins.insert(Author { principal: 1, role: Role::Desk }, Moment::ZERO);
+    assert_ne!(one.digest(), other.digest());
+    other.state_mut().logins = Default::default();
+    assert_eq!(other.digest(), Ledger::new(7).digest());
+}

@@ -1,0 +1,8 @@
+//! Tests of people, their credentials and their envelopes.
+
+pub(crate) mod affiliations;
+pub(crate) mod credentials;
+pub(crate) mod envelopes;
+pub(crate) mod logins;
+pub(crate) mod registry;
+pub(crate) mod representations;

@@ -1,0 +1,86 @@
+//! A restored ledger: nothing of the lost part is mistaken for what happens from then on.
+
+use crate::model::{CommitmentId, Feature, Moment, ReferralId, Revision};
+use crate::tests::check;
+use crate::tests::script::{BEGINNING, INCARNATION, Script};
+
+/// The first number of the new incarnation.
+const FIRST: u64 = 5_000_000;
+
+/// Two bookings, then a copy; what came after it is lost, and the cluster is founded again at 100.
+fn restored() -> Script {
+    let mut script = check(
+        "
+        1 d1 book OCIMB000011/icu id=1.1 => granted 0 at 0
+        2 d1 book 0-0 id=2.1 => granted 1 at 0
+        3 d1 book 0-1 stream=1/1 => granted 2 at 0
+        ",
+    );
+    let now = Moment::from_seconds(BEGINNING + 100);
+    script.ledger.begin_incarnation(INCARNATION + 1, FIRST, now);
+    assert_eq!(script.ledger.violation(), None);
+    assert_eq!(script.ledger.level(), Feature::Restore.level());
+    assert_eq!(script.ledger.digest(), script.ledger.recomputed_digest());
+    script
+}
+
+#[track_caller]
+fn says(script: &mut Script, rows: &[(&str, &str)]) {
+    for (line, expected) in rows {
+        assert_eq!(script.line(line), *expected, "in line: {line}");
+    }
+}
+
+#[test]
+fn numbers_go_on_behind_a_gap() {
+    let mut script = restored();
+    let last = script.ledger.restorations()[0].last;
+    says(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
+    let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("it was booked");
+    assert!(booked.fencing >= Revision(FIRST), "a fencing number is a revision");
+    // What may have been given in the lost part is no one's; what never was is neither.
+    for number in [3, FIRST - 1, FIRST + 1] {
+        let line = alloc::format!("102 d1 cancel {number}");
+        assert_eq!(script.line(&line), "UnknownCommitment");
+    }
+    assert!(script.ledger.lost_in(last).is_none());
+    assert!(script.ledger.lost_in(last.next()).is_some());
+    assert!(script.ledger.lost_in(Revision(FIRST - 1)).is_some());
+    assert!(script.ledger.lost_in(Revision(FIRST)).is_none());
+    assert!(script.ledger.referral(ReferralId(0)).is_none());
+}
+
+#[test]
+fn requests_of_the_former_incarnation_are_answered_or_refused() {
+    let mut script = restored();
+    says(
+        &mut script,
+        &[
+            // A retry of what came over has its answer.
+            ("101 d1 book OCIMB000011/icu id=1.1", "granted 0 at 0"),
+            ("101 d1 book 0-1 stream=1/1", "granted 2 at 0"),
+            // Whether these were carried out, nobody here knows.
+            ("101 d1 book 0-2 id=50.1", "RequestTooOld"),
+            ("101 d1 book 0-2 stream=1/2", "RequestTooOld"),
+            ("101 d1 book 0-2 stream=2/1", "RequestTooOld"),
+            ("102 d1 book 0-2 id=102.1", "granted 5000000 at 0"),
+        ],
+    );
+}
+
+#[test]
+fn a_ward_counts_anew_before_its_beds_are_given() {
+    let mut script = restored();
+    says(
+        &mut script,
+        &[
+            ("101 d1 hold OCIMB000011/icu", "NeverReported"),
+            ("101 f1 heartbeat OCIMB000011 incarnation=8", "NeverReported"),
+            ("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=1", "OtherIncarnation"),
+            // It counted somebody who was sent there in the lost part: its number 2 is nobody's now.
+            ("102 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 incarnation=8", "ok"),
+            ("103 d1 hold OCIMB000011/icu", "granted 5000000 at 0"),
+            ("103 d1 hold OCIMB000011/icu", "Taken"),
+        ],
+    );
+}

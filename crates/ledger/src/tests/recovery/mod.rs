@@ -1,0 +1,5 @@
+//! Tests of restoring and journal replay.
+
+pub(crate) mod incarnation;
+pub(crate) mod replay;
+pub(crate) mod restoring;

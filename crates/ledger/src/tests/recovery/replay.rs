@@ -1,0 +1,61 @@
+//! What a journal tells is done again on an older copy: after every table, and in one of its own.
+
+use crate::model::{AgendaId, CommitmentId, Place, Status};
+use crate::tests::check;
+use crate::{Event, Happening, Ledger};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+
+/// From a copy and from what happened since, everything that was taken comes back once, in a sound
+/// ledger that goes on; but for what stands at a place that the journal does not describe.
+pub fn check_redone(copy: &Ledger, events: &[Event], truth: &Ledger) {
+    let mut redone = copy.clone();
+    let left = redone.redo(events, truth.revision());
+    assert_eq!(redone.violation(), None);
+    assert_eq!(redone.digest(), redone.recomputed_digest());
+    assert_eq!(redone.revision(), truth.revision());
+    let lost = left.iter().filter(|event| matches!(event.happening, Happening::Granted { .. }));
+    let lost: BTreeSet<_> = lost.filter_map(|event| event.happening.commitment()).collect();
+    let live = |ledger: &Ledger| -> Vec<_> {
+        let all = ledger.commitments_from(CommitmentId(0));
+        let live = all.filter(|(id, one)| one.status.is_live() && !lost.contains(id));
+        let same = live.map(|(id, one)| {
+            (id, one.place, one.number, one.status, one.fencing, one.person, one.author)
+        });
+        same.collect()
+    };
+    assert_eq!(live(&redone), live(truth));
+    for _ in 0..3 {
+        let Some(due) = redone.next_due() else { break };
+        let tick = [crate::Command::natural(crate::Act::Tick)];
+        redone.apply(due.max(redone.moment()), &tick, &mut Vec::new());
+        assert_eq!(redone.violation(), None);
+    }
+}
+
+#[test]
+fn what_a_journal_does_not_describe_is_named() {
+    let script = check(
+        "
+        1 o1 facility OCIMS000099 icu:beds=2! => facility 3
+        2 f4 report OCIMS000099/icu #1 total=2 free=2 through=0 => ok
+        3 d1 book OCIMS000099/icu => granted 0 at 0
+        4 d1 book OCIMS000015/icu => granted 1 at 0
+        5 f3 publish OCIMB000023/card start=90000 step=3600 cols=3 cap=1 => agenda 1
+        6 d1 hold 1-0 => granted 2 at 0
+        7 d1 confirm 2 => ok
+        8 d1 book 0-1 => granted 3 at 0
+        9 d1 cancel 3 => ok
+        ",
+    );
+    let mut copy = check("").ledger;
+    let known = check("").events.len();
+    let left = copy.redo(&script.events[known..], script.ledger.revision());
+    let told = left.iter().filter_map(|event| event.happening.commitment());
+    assert_eq!(told.collect::<Vec<_>>(), [CommitmentId(0)]);
+    assert!(copy.commitment(CommitmentId(0)).is_none(), "its hospital is not here");
+    let booked = copy.commitment(CommitmentId(2)).expect("its agenda was published again");
+    assert_eq!(booked.status, Status::Booked);
+    assert!(matches!(booked.place, Place::Slot(slot) if slot.agenda == AgendaId(1)));
+    assert!(copy.commitment(CommitmentId(1)).is_some());
+}

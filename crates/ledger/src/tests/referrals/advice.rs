@@ -1,0 +1,58 @@
+//! What was found beforehand, as a referral is asked for.
+
+use super::lifecycle::steps;
+use crate::tests::check;
+use crate::{Event, Happening, Referred};
+use alloc::vec::Vec;
+
+#[test]
+fn who_asks_is_answered_with_a_place() {
+    let script = check(
+        "
+        2 d1 refer icu OCIMS000015/icu triage=green advice=offer \
+            => referral 0 Offered round 1 by 0
+        2 d1 refer icu OCIMB000011/icu triage=yellow advice=invite => referral 1 Offered round 1
+        2 d1 refer icu OCIMB000011/icu triage=red advice=notify \
+            => referral 2 Accepted round 2 by 1
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        ",
+    );
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted");
+    // Nobody in particular searched, as when the cluster's worker does.
+    let found: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
+    assert!(found.len() == 3 && found.iter().all(|event| event.author.is_none()), "{found:?}");
+}
+
+#[test]
+fn what_cannot_be_had_any_more_is_searched_for_anew() {
+    check(
+        "
+        2 d1 hold OCIMS000015/icu => granted 0 at 0
+        2 d1 refer icu OCIMS000015/icu triage=green advice=offer => referral 0 Searching round 0
+        2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
+        # Told, not asked: only where it is an emergency.
+        2 d1 refer icu OCIMB000011/icu triage=green advice=notify => referral 1 Searching round 0
+        2 d1 refer card 9-0 triage=green advice=offer => referral 2 Searching round 0
+        # What is not triaged is not searched for.
+        2 d1 refer tele OCIMB000011/icu advice=offer => referral 3 Requested round 0
+        ",
+    );
+}
+
+#[test]
+fn a_retry_may_have_found_something_else() {
+    check(
+        "
+        2 d1 refer icu OCIMS000015/icu triage=green advice=offer id=2.1 \
+            => referral 0 Offered round 1 by 0
+        3 d1 refer icu OCIMB000011/icu triage=green advice=offer id=2.1 \
+            => referral 0 Offered round 1 by 0
+        3 d1 refer icu triage=green id=2.1 => referral 0 Offered round 1 by 0
+        3 d1 refer icu triage=blue id=2.1 => RequestReused
+        ",
+    );
+}
+
+fn is_decided(event: &Event) -> bool {
+    matches!(event.happening, Happening::Referral { step: Referred::Decided { .. }, .. })
+}

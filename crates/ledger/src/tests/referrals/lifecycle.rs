@@ -1,0 +1,719 @@
+//! Referrals: from the request to the return, and every way out.
+
+use crate::limits::REFERRALS_MAX;
+use crate::model::{
+    Added, Author, CloseReason, CommitmentId, Ending, Level, Moment, Need, NeedKind, OfferKind,
+    Position, ReferralId, Role, ServiceId, Sex, Specialty, Stage, Status, Triage,
+};
+use crate::operations::{Advice, RequestReferral};
+use crate::tests::check;
+use crate::tests::script::Script;
+use crate::{Act, Command, Done, Happening, Ledger, Outcome, Referred, Refusal};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Two triaged referrals of a desk that look for an intensive-care bed.
+const TWO: &str = "
+    1 d1 refer icu from=OCIMB000023 triage=yellow => referral 0 Searching round 0
+    1 d1 refer icu triage=green => referral 1 Searching round 0
+";
+
+#[track_caller]
+pub fn told(table: &str) -> Script {
+    check(&format!("{TWO}{table}"))
+}
+
+/// The steps of a referral, by name.
+pub fn steps(script: &Script, id: u64) -> String {
+    let steps = script.events.iter().filter_map(|event| match &event.happening {
+        Happening::Referral { referral, step, .. } if referral.0 == id => Some(step),
+        _ => None,
+    });
+    let name = |step: &Referred| {
+        let debug = format!("{step:?}");
+        String::from(debug.split([' ', '{']).next().unwrap_or_default())
+    };
+    steps.map(name).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn somebody_is_followed_until_they_are_back() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu | OCIMB000011/icu rows=2 => referral 0 Offered round 1 by 0
+        # The place is kept, and only its referral moves it.
+        2 d1 hold OCIMS000015/icu => Taken
+        2 d1 confirm 0 => OfReferral
+        2 d1 release 0 => OfReferral
+        2 d1 extend 0 => OfReferral
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 d1 advance 0 arranged expected=500 => referral 0 TransportArranged round 2 by 0
+        5 d1 advance 0 departed expected=5000 => referral 0 Departed round 2 by 0
+        6799 f2 arrive 0 => ok
+        6800 f2 advance 0 admitted => referral 0 Admitted round 2 by 0
+        6900 f2 discharge 0 => ok
+        6901 f2 return 0 0-2 => referral 0 Returned round 2 by 1
+        10800 f3 arrive 1 => ok
+        10801 f3 fulfil 1 => ok
+        10802 d1 exit 0 withdrawn => ReferralClosed
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Accepted Advanced Advanced Advanced Advanced \
+        ReturnOwed Returned Closed";
+    assert_eq!(steps(&script, 0), expected);
+}
+
+#[test]
+fn who_may_ask_and_for_what() {
+    check(
+        "
+        1 - refer icu => RoleMissing
+        1 a1 refer icu => RoleMissing
+        # How urgent it is, and who refers, is no citizen's word.
+        1 c1 refer icu triage=red => RoleMissing
+        1 c1 refer icu from=OCIMB000023 => RoleMissing
+        1 d1 refer icu nowhere=1 from=OCIMB000099 => OutOfBounds Need
+        1 d1 refer card after=50 before=50 => OutOfBounds Need
+        1 d1 refer icu from=OCIMB000099 person=7 => UnknownFacility
+        1 o1 facility OCIMB000099 er:beds => facility 3
+        1 o1 close-facility OCIMB000099 => ok
+        1 d1 refer icu from=OCIMB000099 => FacilityClosed
+        # Without a policy nobody asks for whom.
+        1 d1 refer icu => referral 0 Requested round 0
+        1 d1 refer icu person=7 => referral 1 Requested round 0
+        1 o1 policy required=5 => policy 1
+        1 d1 refer icu => referral 2 Requested round 0
+        5 d1 refer icu => PersonMissing
+        5 d1 refer icu person=1 => UnknownPerson
+        5 - register 1 registered => person 1
+        5 - register 2 newborn => person 2
+        5 - erase 2 => ok
+        5 d1 refer icu person=2 => PersonErased
+        5 c1 refer icu person=1 => referral 3 Requested round 0
+        5 d1 refer icu person=1 triage=red => referral 4 Searching round 0
+        5 d1 refer icu person=1 => referral 5 Requested round 0
+        5 d1 refer icu person=1 => referral 6 Requested round 0
+        5 d1 refer icu person=1 => referral 7 Requested round 0
+        5 d1 refer icu person=1 => referral 8 Requested round 0
+        5 d1 refer icu person=1 => referral 9 Requested round 0
+        5 d1 refer icu person=1 => referral 10 Requested round 0
+        5 d1 refer icu person=1 => OutOfBounds Referrals
+        5 d1 refer icu person=1 triage=yellow => OutOfBounds Referrals
+        # Nobody in danger is turned away for what nobody closed.
+        5 d1 refer icu person=1 triage=yellow suggested=red => referral 11 Searching round 0
+        6 c1 exit 3 withdrawn => referral 3 Closed(Withdrawn) round 0
+        6 d1 refer icu person=1 => OutOfBounds Referrals
+        6 c1 exit 5 withdrawn => referral 5 Closed(Withdrawn) round 0
+        6 d1 refer icu person=1 => referral 12 Requested round 0
+        ",
+    );
+}
+
+#[test]
+fn there_is_a_most_of_referrals() {
+    #[track_caller]
+    fn check(count: u64, expected: &Outcome) {
+        let mut ledger = Ledger::new(0);
+        ledger.pretend_referrals(count);
+        let kind = NeedKind::Slot {
+            specialty: Specialty(1),
+            remote: false,
+            earliest: Moment::ZERO,
+            latest: Moment::MAX,
+        };
+        let near = Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 });
+        let need = Need { kind, near, level: Level::NotApplicable, sex: Sex::Any };
+        let act = RequestReferral {
+            origin: None,
+            person: None,
+            need,
+            triage: None,
+            suggested: None,
+            known_at: Added(None),
+            advice: Advice::default(),
+        };
+        let author = Some(Author { principal: 1, role: Role::Desk });
+        let command = Command { author, ..Command::natural(Act::RequestReferral(act)) };
+        let applied = ledger.apply(Moment::from_seconds(1), &[command], &mut Vec::new());
+        assert_eq!(&applied[0].outcome, expected, "beside {count}");
+    }
+    let (referral, stage) = (ReferralId(0), Stage::Requested);
+    let entered = Done::Referral { referral, stage, round: 0, commitment: None };
+    check(REFERRALS_MAX - 1, &Outcome::Done(entered));
+    check(REFERRALS_MAX, &Outcome::Refused(Refusal::TooManyReferrals));
+}
+
+#[test]
+fn where_somebody_is_known_is_kept_and_is_the_origin_unless_it_is_said() {
+    let script = check(
+        "
+        1 d1 refer icu from=OCIMB000023 triage=green => referral 0 Searching round 0
+        1 d1 refer icu from=OCIMB000023 known=OCIMS000015 => referral 1 Requested round 0
+        1 d1 refer icu triage=green => referral 2 Searching round 0
+        ",
+    );
+    let known = |id| script.ledger.referral(ReferralId(id)).unwrap().known_at();
+    let (origin, other) = (script.facility("OCIMB000023"), script.facility("OCIMS000015"));
+    assert_eq!([0, 1, 2].map(known), [Some(origin), Some(other), None]);
+}
+
+#[test]
+fn a_level_is_a_humans_and_a_rule_set_may_raise_it() {
+    let script = check(
+        "
+        1 c1 refer icu suggested=orange => referral 0 Requested round 0
+        2 c1 triage 0 triage=red => RoleMissing
+        2 - triage 0 triage=red => RoleMissing
+        2 d1 triage 9 triage=red => UnknownReferral
+        # A rule set alone triages nobody.
+        2 d1 triage 0 suggested=red => referral 0 Requested round 0
+        2 d1 triage 0 suggested=orange => referral 0 Requested round 0
+        3 d1 triage 0 triage=green => referral 0 Searching round 1
+        3 d1 refer icu triage=yellow suggested=blue => referral 1 Searching round 0
+        # What does not change the level in force leaves what was proposed for it.
+        4 d1 triage 0 triage=yellow => referral 0 Searching round 1
+        4 d1 triage 1 triage=green => referral 1 Searching round 1
+        5 c1 exit 0 withdrawn => referral 0 Closed(Withdrawn) round 1
+        5 d1 triage 0 triage=red => ReferralClosed
+        86405 d1 triage 0 triage=red => Forgotten
+        ",
+    );
+    let urgency = script.ledger.referral(ReferralId(1)).and_then(|referral| referral.urgency());
+    assert_eq!(urgency, Some(Triage::Green));
+}
+
+#[test]
+fn the_next_shift_at_the_same_desk_takes_over() {
+    let mut script = told(
+        "
+        2 o1 level 4 => ok
+        2 d9 exit 0 withdrawn office=OCIMB000023 => NotYours
+        2 o1 level 5 => ok
+        2 d9 exit 0 withdrawn office=OCIMS000015 => NotYours
+        2 c9 exit 0 withdrawn office=OCIMB000023 => NotYours
+        2 d9 exit 1 withdrawn => NotYours
+    ",
+    );
+    assert!(script.line("2 d9 exit 0 withdrawn office=OCIMB000023").contains("Closed"));
+}
+
+#[test]
+fn who_may_end_it_and_what_is_given_back() {
+    let script = told(
+        "
+        2 c9 exit 0 withdrawn => NotYours
+        2 d9 exit 0 withdrawn => NotYours
+        2 a1 exit 0 withdrawn => RoleMissing
+        2 - exit 0 withdrawn => RoleMissing
+        2 c9 exit 9 died => RoleMissing
+        2 d1 exit 9 died => UnknownReferral
+        2 - offer 0 OCIMS000015/icu round=0 => referral 0 Offered round 1 by 0
+        3 d1 exit 0 died => referral 0 Closed(Died) round 2
+        3 d1 exit 0 died => ReferralClosed
+        4 d2 hold OCIMS000015/icu => granted 1 at 0
+        5 d2 release 1 => ok
+        6 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 2
+        7 f2 accept 1 1 => referral 1 Accepted round 2 by 2
+        8 o1 exit 1 elsewhere => referral 1 Closed(TakenElsewhere) round 2
+        ",
+    );
+    let status = |id| script.ledger.commitment(CommitmentId(id)).map(|known| known.status);
+    assert_eq!(status(0), Some(Status::Ended(Ending::Released)));
+    assert_eq!(status(2), Some(Status::Ended(Ending::Cancelled)));
+}
+
+#[test]
+fn whoever_has_arrived_stays_where_they_are() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 f2 arrive 0 => ok
+        5 d1 triage 0 triage=red => WrongStage
+        # Nobody is spared the return of who is there.
+        5 d1 exit 0 withdrawn => WrongStage
+        5 f2 exit 0 improved => WrongStage
+        5 f2 exit 0 died => referral 0 Closed(Died) round 2
+        6 f2 discharge 0 => ok
+        ",
+    );
+    let known = script.ledger.commitment(CommitmentId(0)).expect("it is remembered");
+    assert_eq!((known.status, known.referral()), (Status::Ended(Ending::Fulfilled), None));
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Advanced Closed");
+}
+
+#[test]
+fn a_way_is_gone_step_by_step() {
+    let script = told(
+        "
+        2 d1 advance 0 arranged expected=50 => WrongStage
+        2 - offer 0 OCIMS000015/icu arrival=100 => referral 0 Offered round 1 by 0
+        3 d1 advance 0 departed expected=50 => WrongStage
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 a1 advance 0 arranged expected=50 => RoleMissing
+        4 d1 advance 0 admitted => RoleMissing
+        4 d2 advance 0 arranged expected=50 => NotYours
+        4 d1 advance 9 arranged expected=50 => UnknownReferral
+        4 f2 advance 0 admitted => WrongStage
+        4 d1 advance 0 arranged expected=3 => OutOfBounds ArrivalSeconds
+        4 d1 advance 0 arranged expected=604805 => OutOfBounds ArrivalSeconds
+        4 d1 advance 0 arranged expected=90 => referral 0 TransportArranged round 2 by 0
+        5 d1 advance 0 arranged expected=95 => referral 0 TransportArranged round 2 by 0
+        # It is overdue, and on the worklist, until it is on its way.
+        103 d1 advance 0 departed expected=3000 => referral 0 Departed round 2 by 0
+        104 d1 advance 0 arranged expected=9000 => WrongStage
+        # It is late, and says so; but no bed waits for ever.
+        4000 d1 advance 0 departed expected=9000 => referral 0 Departed round 2 by 0
+        9000 d1 advance 0 departed expected=604904 => OutOfBounds ArrivalSeconds
+        10799 f2 arrive 0 => ok
+        10799 d1 advance 0 admitted => RoleMissing
+        10800 f2 advance 0 admitted => referral 0 Admitted round 2 by 0
+        10801 f2 advance 0 admitted => WrongStage
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Accepted Advanced Advanced Escalated \
+        Advanced Advanced Advanced Advanced";
+    assert_eq!(steps(&script, 0), expected);
+    let overdue = |event: &&crate::Event| matches!(event.happening, Happening::Overdue { .. });
+    assert_eq!(script.events.iter().filter(overdue).count(), 1);
+}
+
+#[test]
+fn whoever_is_on_the_way_never_loses_time_by_saying_so() {
+    let script = check(
+        "
+        0 o1 policy overdue=60 => policy 1
+        1 d1 refer icu triage=green => referral 0 Searching round 0
+        1 d1 refer icu triage=green => referral 1 Searching round 0
+        2 - offer 0 OCIMB000011/icu arrival=9000 => referral 0 Offered round 1 by 0
+        2 - offer 1 OCIMB000011/icu arrival=100 => referral 1 Offered round 1 by 1
+        3 f1 accept 0 1 => referral 0 Accepted round 2 by 0
+        3 f1 accept 1 1 => referral 1 Accepted round 2 by 1
+        4 d1 advance 0 departed expected=100 => referral 0 Departed round 2 by 0
+        # The bed waits until they are expected, and half an hour longer.
+        4 d1 advance 1 departed expected=100 => referral 1 Departed round 2 by 1
+        1900 - tick => ok
+        ",
+    );
+    let overdue = |id| script.ledger.commitment(CommitmentId(id)).map(|booking| booking.overdue);
+    assert_eq!([0, 1].map(overdue), [Some(false), Some(true)]);
+    let mut script = script;
+    assert_eq!(script.line("9002 f1 arrive 0"), "ok");
+    assert_eq!(script.line("9002 f1 arrive 1"), "AlreadyEnded");
+}
+
+#[test]
+fn a_place_that_is_lost_is_searched_for_again() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 d1 cancel 0 => ok
+        # Nobody is sent back to where the desk did not want them, but for want of others.
+        4 - offer 0 OCIMS000015/icu round=3 => PassedOver
+        4 - offer 0 OCIMS000015/icu round=3 widened=1 => referral 0 Offered round 4 by 1
+        5 f2 accept 0 2 => referral 0 Accepted round 5 by 1
+        6 f2 dispute 1 no-oxygen => ok
+        7 f2 cancel 1 => ok
+        7 - offer 0 OCIMS000015/icu round=6 => PassedOver
+        8 - offer 0 OCIMS000015/icu round=6 widened=1 => referral 0 Offered round 7 by 2
+        9 f2 accept 0 3 => referral 0 Accepted round 8 by 2
+        ",
+    );
+    // The desk may cancel; the facility had said that there was room.
+    let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
+    assert_eq!(trust.map(|trust| trust.broken), Some(1));
+    let expected = "Requested Triaged Decided Offered Accepted Reopened Decided Offered Accepted \
+        Reopened Decided Offered Accepted";
+    assert_eq!(steps(&script, 0), expected);
+}
+
+#[test]
+fn whoever_did_not_come_is_not_sent_for_again() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu arrival=60 => referral 0 Offered round 1 by 0
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        63 f2 noshow 0 => ok
+        64 - offer 0 OCIMB000011/icu round=2 => ReferralClosed
+        ",
+    );
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Escalated Closed");
+    let closed = script.ledger.referral(ReferralId(0)).map(|referral| referral.stage);
+    assert_eq!(closed, Some(Stage::Closed(CloseReason::NoShow)));
+}
+
+/// A facility that says so a moment after it was told has taken its bed back, and nothing else.
+#[test]
+fn nobody_is_absent_while_their_bed_waits_for_them() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMB000011 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 noshow 0 => ok
+        4 - notify 0 OCIMS000015/icu round=3 => PassedOver
+        4 - notify 0 OCIMS000015/icu round=3 widened=1 => referral 0 Accepted round 5 by 1
+        5 f2 arrive 1 => ok
+        6 f2 discharge 1 => ok
+        # The same of a bed at the origin: the return is owed again.
+        7 f2 return 0 OCIMB000011/icu => referral 0 Returned round 5 by 2
+        8 f1 noshow 2 => ok
+        9 f2 return 0 OCIMB000011/icu => referral 0 Returned round 5 by 3
+        ",
+    );
+    let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
+    assert_eq!(trust.map(|trust| trust.broken), Some(1));
+    let expected = "Requested Triaged Decided Offered Accepted Reopened Decided Offered Accepted \
+        Advanced ReturnOwed Returned ReturnOwed Returned";
+    assert_eq!(steps(&script, 0), expected);
+}
+
+#[test]
+fn a_visit_that_nobody_reported_on_is_not_searched_for_again() {
+    let script = check(
+        "
+        1 d1 refer card triage=green from=OCIMS000015 => referral 0 Searching round 0
+        1 d1 refer card triage=green => referral 1 Searching round 0
+        2 - offer 0 0-0 => referral 0 Offered round 1 by 0
+        2 - offer 1 0-1 => referral 1 Offered round 1 by 1
+        3 f3 accept 0 1 => referral 0 Accepted round 2 by 0
+        3 f3 accept 1 1 => referral 1 Accepted round 2 by 1
+        # What is moved goes on.
+        4 f3 transfer 0 0-2 => granted 2 at 0
+        # Three days after its agenda an appointment that nobody spoke of is over.
+        273600 - tick => ok
+        # Whoever had the visit says what became of it.
+        273601 f3 return 0 because=healed => referral 0 Closed(Returned) round 2
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Accepted Advanced Escalated ReturnOwed \
+        Escalated Returned Closed";
+    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Accepted Escalated Closed");
+}
+
+#[test]
+fn whose_visit_is_over_is_returned_or_it_is_said_why_not() {
+    let script = told(
+        "
+        2 d1 return 0 0-0 => WrongStage
+        2 - notify 0 OCIMS000015/icu => NotAnEmergency
+        2 d1 triage 0 triage=red => referral 0 Searching round 1
+        2 - notify 0 OCIMS000015/icu round=1 => referral 0 Accepted round 3 by 0
+        2 d1 triage 1 triage=orange => referral 1 Searching round 1
+        2 - notify 1 OCIMB000011/icu round=1 => referral 1 Accepted round 3 by 1
+        3 f2 arrive 0 => ok
+        3 f1 arrive 1 => ok
+        4 f2 discharge 0 => ok
+        # Without an origin there is nothing to return to.
+        4 f1 discharge 1 => ok
+        5 d1 return 1 because=healed => ReferralClosed
+        5 c1 return 0 0-0 => RoleMissing
+        5 a1 return 0 0-0 => RoleMissing
+        5 f2 return 0 => OutOfBounds Candidates
+        5 f2 return 9 0-0 => UnknownReferral
+        5 f2 return 0 OCIMB000011/icu => NotTheOrigin
+        5 f2 return 0 0-9 => UnknownSlot
+        5 d9 book 0-0 => granted 2 at 0
+        5 f2 return 0 0-0 => Taken
+        5 f2 return 0 0-0 | 0-1 => referral 0 Returned round 3 by 3
+        5 f2 return 0 0-0 | 0-1 => WrongStage
+        # A return that is cancelled is owed again.
+        6 d1 cancel 3 => ok
+        6 d1 exit 0 elsewhere => WrongStage
+        7 f2 return 0 because=healed => referral 0 Closed(Returned) round 3
+        ",
+    );
+    let expected = "Requested Triaged Triaged Decided Offered Accepted Advanced ReturnOwed \
+        Returned ReturnOwed Returned Closed";
+    assert_eq!(steps(&script, 0), expected);
+    assert_eq!(
+        steps(&script, 1),
+        "Requested Triaged Triaged Decided Offered Accepted Advanced Closed"
+    );
+}
+
+#[test]
+fn whoever_is_moved_is_the_new_facilitys() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 arrive 0 => ok
+        4 f2 transfer 0 OCIMB000011/icu => granted 1 at 0
+        # Who had the patient before may be asked again, and the new one may not.
+        5 f1 cancel 1 => ok
+        6 - notify 0 OCIMB000011/icu round=3 => PassedOver
+        6 - notify 0 OCIMS000015/icu round=3 => referral 0 Accepted round 5 by 2
+        7 f2 transfer 2 OCIMB000011/icu => granted 3 at 0
+        ",
+    );
+    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
+    let offer = referral.offers.last().expect("it was accepted");
+    assert_eq!(offer.service, script.service("OCIMB000011/icu"));
+    assert_eq!(offer.kind, OfferKind::Notified(CommitmentId(3)));
+}
+
+#[test]
+fn whoever_misses_their_visit_at_the_origin_is_not_returned() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 arrive 0 => ok
+        4 f2 discharge 0 => ok
+        5 f2 return 0 0-0 => referral 0 Returned round 2 by 1
+        3600 f3 noshow 1 => ok
+        ",
+    );
+    let closed = script.ledger.referral(ReferralId(0)).map(|referral| referral.stage);
+    assert_eq!(closed, Some(Stage::Closed(CloseReason::Unreturned)));
+}
+
+/// Nobody says what became of the visit, and no clock makes it one that never was.
+#[test]
+fn whoever_came_to_their_visit_at_the_origin_is_returned() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 arrive 0 => ok
+        4 f2 discharge 0 => ok
+        5 f2 return 0 0-0 => referral 0 Returned round 2 by 1
+        3600 f3 arrive 1 => ok
+        3601 f2 return 0 0-1 => ReferralClosed
+        273600 - tick => ok
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Accepted Advanced ReturnOwed Returned Closed";
+    assert_eq!(steps(&script, 0), expected);
+    let returned = script.events.iter().any(|event| match event.happening {
+        Happening::Referral { step: Referred::Closed { reason }, .. } => {
+            reason == CloseReason::Returned
+        }
+        _ => false,
+    });
+    assert!(returned, "a visit that took place did not count");
+}
+
+#[test]
+fn every_clock_runs_out() {
+    let script = check(
+        "
+        0 o1 policy within=0/10/20/30/40 triages=60 returns=100 expires=1000 => policy 1
+        # Requested: escalated after the time to triage, given up in the end.
+        1 c1 refer icu => referral 0 Requested round 0
+        # A level that is suggested makes it sooner.
+        1 c1 refer icu suggested=orange => referral 1 Requested round 0
+        11 - tick => ok
+        61 - tick => ok
+        900 d1 triage 1 triage=yellow => referral 1 Searching round 1
+        901 d1 triage 1 triage=red => referral 1 Searching round 2
+        1060 d1 triage 0 suggested=blue => referral 0 Requested round 0
+        1061 d1 triage 0 suggested=blue => ReferralClosed
+        # Accepted: the arrival's deadline, then given up as a no-show.
+        1100 d1 refer icu triage=yellow from=OCIMB000023 => referral 2 Searching round 0
+        1100 - offer 2 OCIMS000015/icu arrival=50 => referral 2 Offered round 1 by 0
+        1101 f2 accept 2 1 => referral 2 Accepted round 2 by 0
+        1151 - tick => ok
+        # Whoever got worse had a clock of their own.
+        2059 d1 triage 1 triage=red => referral 1 Searching round 2
+        2060 d1 triage 1 triage=red => ReferralClosed
+        2150 d1 hold OCIMS000015/icu => Taken
+        2151 d1 hold OCIMS000015/icu => granted 1 at 0
+        2151 d1 release 1 => ok
+        # Arrived: twelve hours, and again and again.
+        2152 d1 refer icu triage=yellow from=OCIMB000023 => referral 3 Searching round 0
+        2152 - offer 3 OCIMS000015/icu => referral 3 Offered round 1 by 2
+        2153 f2 accept 3 1 => referral 3 Accepted round 2 by 2
+        2154 f2 arrive 2 => ok
+        45354 - tick => ok
+        46354 - tick => ok
+        47354 f2 advance 3 admitted => referral 3 Admitted round 2 by 2
+        48354 - tick => ok
+        49354 - tick => ok
+        # Return owed: escalated, and closed as unreturned in the end.
+        50000 f2 discharge 2 => ok
+        50100 - tick => ok
+        51100 - tick => ok
+        51100 f2 return 3 because=late => ReferralClosed
+        # Searching for a slot: nothing is found any more that should have begun.
+        60000 d1 refer tele triage=blue before=60030 => referral 4 Searching round 0
+        60030 - tick => ok
+        60040 - tick => ok
+        60041 d1 triage 4 triage=red => ReferralClosed
+        ",
+    );
+    assert_eq!(steps(&script, 0), "Requested Escalated Triaged Closed");
+    let worse = "Requested Triaged Escalated Triaged Escalated Triaged Escalated Triaged Closed";
+    assert_eq!(steps(&script, 1), worse);
+    let lost = "Requested Triaged Decided Offered Accepted Escalated Closed";
+    assert_eq!(steps(&script, 2), lost);
+    let there = "Requested Triaged Decided Offered Accepted Advanced Escalated Escalated Escalated \
+        Advanced Escalated Escalated ReturnOwed Escalated Closed";
+    assert_eq!(steps(&script, 3), there);
+    assert_eq!(steps(&script, 4), "Requested Triaged Escalated Closed");
+    let no_show = script.events.iter().any(|event| match event.happening {
+        Happening::Ended { commitment, ending, .. } => {
+            (commitment, ending) == (CommitmentId(0), Ending::NoShow)
+        }
+        _ => false,
+    });
+    assert!(no_show, "a booking whose patient never came was not given back");
+}
+
+#[test]
+fn nobody_is_returned_to_where_they_are() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMS000015 => referral 0 Searching round 0
+        2 - notify 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        3 f2 arrive 0 => ok
+        4 f2 discharge 0 => ok
+        5 d1 return 0 because=healed => ReferralClosed
+        ",
+    );
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Advanced Closed");
+}
+
+#[test]
+fn open_loops_are_listed_by_age() {
+    let script = check(
+        "
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 0 Searching round 0
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 1 Searching round 0
+        1 d1 refer icu triage=red => referral 2 Searching round 0
+        2 - notify 1 OCIMB000011/icu => referral 1 Accepted round 2 by 0
+        2 - notify 0 OCIMB000011/icu => referral 0 Accepted round 2 by 1
+        3 f1 arrive 0 => ok
+        3 f1 arrive 1 => ok
+        4 f1 discharge 0 => ok
+        5 f1 discharge 1 => ok
+        ",
+    );
+    let at = |stage| script.ledger.referrals_at(stage).map(|(id, _)| id.0).collect::<Vec<_>>();
+    assert_eq!(at(Stage::ReturnOwed), [1, 0]);
+    assert_eq!(at(Stage::Searching), [2]);
+    assert!(at(Stage::Accepted).is_empty());
+}
+
+#[test]
+fn the_origins_institution_has_its_own_times() {
+    let script = check(
+        "
+        0 o1 policy within=0/10/20/30/40 at=IMS own=0/1/2/3/24 => policy 1
+        1 d1 refer icu triage=blue from=OCIMS000015 => referral 0 Searching round 0
+        1 d1 refer icu triage=blue from=OCIMB000023 => referral 1 Searching round 0
+        1 d1 refer icu triage=red from=OCIMB000023 => referral 2 Searching round 0
+        11 - tick => ok
+        25 - tick => ok
+        ",
+    );
+    let late: Vec<_> = script.ledger.escalated().map(|(id, _)| id.0).collect();
+    assert_eq!(late, [2, 0]);
+}
+
+#[test]
+fn a_merge_and_an_erasure_take_referrals_along() {
+    let script = check(
+        "
+        0 - register 1 registered => person 1
+        0 - register 2 unidentified => person 2
+        1 d1 refer icu person=2 triage=yellow => referral 0 Searching round 0
+        1 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+        2 - same 2 1 => person 1
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 - erase 1 => ok
+        5 d1 hold OCIMS000015/icu => granted 1 at 0
+        5 d1 exit 0 withdrawn => ReferralClosed
+        ",
+    );
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted Closed");
+    let closed = script.ledger.referral(ReferralId(0)).expect("it is remembered");
+    assert_eq!(closed.person.map(|person| person.key()), Some(1));
+}
+
+#[test]
+fn a_service_says_whom_it_takes_in() {
+    let script = check(
+        "
+        1 d1 intake OCIMB000011/icu reserved=1 => RoleMissing
+        1 - intake OCIMB000011/icu reserved=1 => RoleMissing
+        1 f1 intake OCIMB000011/none reserved=1 => UnknownService
+        1 f3 intake OCIMB000023/card reserved=1 => WrongKind
+        1 f1 intake OCIMB000011/icu reserved=10001 => OutOfBounds Beds
+        1 f3 intake OCIMB000023/card automatic => ok
+        1 f1 intake OCIMB000011/icu reserved=2 female=1 => ok
+        1 f1 intake OCIMB000011/icu reserved=2 female=1 => ok
+        1 o1 close-service OCIMB000011/ward => ok
+        1 f1 intake OCIMB000011/ward => ServiceClosed
+        ",
+    );
+    let set = |event: &&crate::Event| matches!(event.happening, Happening::IntakeSet { .. });
+    assert_eq!(script.events.iter().filter(set).count(), 2);
+}
+
+#[test]
+fn the_last_places_are_the_institutions_own() {
+    check(
+        "
+        0 o1 policy consent:all:all order:all:all emergency:all:all unaffiliated=IMS => policy 1
+        0 - register 1 registered => person 1
+        0 - register 2 registered => person 2
+        0 c1 grant 1 => consent 0
+        0 f1 intake OCIMB000011/icu reserved=1 => ok
+        # Two are free and one is kept: somebody of another institution gets one.
+        1 d1 book OCIMB000011/icu person=1 => granted 0 at 0
+        1 d1 book OCIMB000011/icu person=1 => Reserved
+        1 d1 book OCIMB000011/icu + OCIMB000011/icu person=1 => Reserved
+        1 d1 hold OCIMB000011/icu person=2 => NeedsPermission
+        1 d1 refer icu person=1 triage=yellow => referral 0 Searching round 0
+        1 - offer 0 OCIMB000011/icu => Reserved
+        # Nothing is kept from those in danger.
+        2 d1 book OCIMB000011/icu person=1 triage=red => granted 1 at 0
+        ",
+    );
+}
+
+#[test]
+fn a_broken_word_is_remembered() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
+        3 f2 refuse 0 1 bed => referral 0 Searching round 2
+        3 - offer 0 OCIMB000011/icu round=2 => referral 0 Offered round 3 by 1
+        # Who needs other care was never promised it.
+        4 f1 refuse 0 2 level => referral 0 Searching round 4
+        5 - offer 1 OCIMS000015/icu | OCIMB000011/icu for=60 => referral 1 Offered round 1 by 2
+        65 - tick => ok
+        65 f2 accept 1 1 => OfferOver
+        # An invitation keeps nothing: what the ward says when it is silent counts.
+        66 d9 book OCIMS000015/icu => granted 3 at 0
+        66 - invite 1 OCIMS000015/icu|OCIMB000011/icu round=2 widened=1 for=60 => \
+            referral 1 Offered round 3
+        126 - tick => ok
+        ",
+    );
+    let broken = |id| script.ledger.service(ServiceId(id)).map(|service| service.trust.broken);
+    let service = |name| script.service(name).0;
+    assert_eq!(broken(service("OCIMS000015/icu")), Some(2));
+    assert_eq!(broken(service("OCIMB000011/icu")), Some(1));
+    let since = Moment::from_seconds(crate::tests::script::BEGINNING + 126);
+    let trust = script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.trust);
+    assert_eq!(trust.map(|trust| trust.since), Some(since));
+}
+
+#[test]
+fn a_way_to_an_appointment_is_arranged_for_its_day() {
+    check(
+        "
+        0 f3 publish OCIMB000023/card start=1728000 step=3600 cols=2 cap=1 => agenda 1
+        1 d1 refer card triage=green => referral 0 Searching round 0
+        2 - offer 0 1-1 => referral 0 Offered round 1 by 0
+        3 f3 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 d1 advance 0 arranged expected=1731600 => referral 0 TransportArranged round 2 by 0
+        4 d1 advance 0 arranged expected=2336401 => OutOfBounds ArrivalSeconds
+        ",
+    );
+}

@@ -1,0 +1,8 @@
+//! Tests of referrals and their offers.
+
+pub(crate) mod advice;
+pub(crate) mod lifecycle;
+pub(crate) mod offers;
+pub(crate) mod queue;
+pub(crate) mod referral_property;
+pub(crate) mod urgency;

@@ -1,0 +1,473 @@
+//! Offers: one at a time, several at once, and without asking.
+
+use super::lifecycle::{steps, told};
+use crate::limits::OFFERS_MAX;
+use crate::model::{
+    Basis, BasisKind, CommitmentId, Deed, InstitutionCode, OfferAnswer, ReferralId, Status,
+};
+use crate::tests::check;
+use crate::tests::script::Script;
+use crate::{Happening, Referred};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// What became of a referral's offers.
+fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
+    let referral = script.ledger.referral(ReferralId(id)).expect("it is remembered");
+    referral.offers.iter().map(|offer| offer.answer).collect()
+}
+
+#[test]
+fn a_proposal_is_judged_before_anything_is_taken() {
+    told(
+        "
+        2 c1 offer 9 0-9 for=4 => RoleMissing
+        2 f1 offer 9 0-9 for=4 => RoleMissing
+        2 a1 offer 9 0-9 for=4 => RoleMissing
+        2 d7 offer 9 0-0|0-0|0-0|0-0|0-0|0-0|0-0|0-0|0-0 for=4 => OutOfBounds Candidates
+        2 o1 invite 9 0-0|0-1|0-2|0-0 for=4 => OutOfBounds Invitations
+        2 - offer 9 0-9 for=4 arrival=604801 => OutOfBounds HoldSeconds
+        2 - offer 9 0-9 for=7201 arrival=604801 => OutOfBounds HoldSeconds
+        2 - offer 9 0-9 arrival=604801 rows=9 => OutOfBounds ArrivalSeconds
+        2 - offer 9 0-9 rows=9 => OutOfBounds Decision
+        2 - offer 9 0-9 => UnknownReferral
+        2 d1 exit 1 withdrawn => referral 1 Closed(Withdrawn) round 0
+        2 - offer 1 0-9 round=9 => ReferralClosed
+        2 - offer 0 0-9 round=9 => ReferralMoved
+        2 c1 refer icu => referral 2 Requested round 0
+        2 - offer 2 0-9 => WrongStage
+        2 - notify 0 0-9 => NotAnEmergency
+        2 - offer 0 0-9 => UnknownSlot
+        2 - offer 0 9-9 => UnknownAgenda
+        2 - offer 0 OCIMB000099/icu => UnknownService
+        2 - offer 0 OCIMB000011/ward => CapacityUnconfirmed
+        2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+        2 - offer 0 OCIMS000015/icu => ReferralMoved
+        2 - offer 0 OCIMS000015/icu round=1 => WrongStage
+        ",
+    );
+}
+
+#[test]
+fn a_facility_may_take_somebody_beyond_its_beds_and_says_why() {
+    let script = told(
+        "
+        2 - invite 0 OCIMS000015/icu => referral 0 Offered round 1
+        3 d9 book OCIMS000015/icu => granted 0 at 0
+        4 f2 accept 0 1 => Taken
+        5 d1 accept 0 1 over=sismo => RoleMissing
+        5 f2 accept 0 1 over= => ReasonMissing
+        5 f2 accept 0 1 over=sismo => referral 0 Accepted round 2 by 1
+        ",
+    );
+    let booking = script.ledger.commitment(CommitmentId(1)).expect("it is booked");
+    let why = booking.rare.as_ref().and_then(|rare| rare.overcapacity.as_deref());
+    assert_eq!((booking.status, why), (Status::Booked, Some("sismo")));
+}
+
+/// While a ward thinks an invitation over, its last bed is not given to who comes after.
+#[test]
+fn nobody_overtakes_who_was_invited() {
+    check(
+        "
+        0 o1 level 2 => ok
+        1 d1 refer icu triage=yellow => referral 0 Searching round 0
+        1 d1 refer icu triage=green => referral 1 Searching round 0
+        1 d1 refer icu triage=red => referral 2 Searching round 0
+        1 d1 refer icu triage=yellow => referral 3 Searching round 0
+        2 - invite 0 OCIMS000015/icu for=60 => referral 0 Offered round 1
+        3 - offer 1 OCIMS000015/icu => Taken
+        3 d2 book OCIMS000015/icu => Taken
+        # Another one has room beside it, and a facility knows whom it was asked for.
+        3 - offer 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1 by 0
+        4 f2 accept 0 1 => referral 0 Accepted round 2 by 1
+        5 d1 cancel 1 => ok
+        6 - invite 3 OCIMS000015/icu for=60 => referral 3 Offered round 1
+        7 - notify 2 OCIMS000015/icu => referral 2 Accepted round 2 by 2
+        8 d1 exit 2 died => referral 2 Closed(Died) round 2
+        9 f2 book OCIMS000015/icu => granted 3 at 0
+        10 f2 cancel 3 => ok
+        # An invitation ends.
+        66 d2 book OCIMS000015/icu => granted 4 at 0
+        ",
+    );
+}
+
+#[test]
+fn the_last_place_of_a_slot_is_thought_over_too() {
+    check(
+        "
+        0 o1 level 2 => ok
+        0 - register 1 registered => person 1
+        1 d1 refer card triage=yellow person=1 => referral 0 Searching round 0
+        2 - invite 0 0-0 for=60 => referral 0 Offered round 1
+        3 c2 book 0-0 | 0-1 => granted 0 at 1
+        3 c2 book 0-0 => Taken
+        # Who was invited overtakes nobody.
+        4 c1 book 0-0 person=1 => granted 1 at 0
+        ",
+    );
+}
+
+/// A ward that says yes and is told that somebody else has the bed was not silent.
+#[test]
+fn a_yes_that_comes_to_nothing_costs_no_trust() {
+    for (level, answer, broken) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)] {
+        let script = check(&format!(
+            "
+            0 o1 level {level} => ok
+            1 d1 refer icu triage=yellow => referral 0 Searching round 0
+            2 - invite 0 OCIMS000015/icu for=60 => referral 0 Offered round 1
+            3 f2 book OCIMS000015/icu => granted 0 at 0
+            4 f2 accept 0 1 over= => ReasonMissing
+            4 f2 accept 0 1 => Taken
+            5 f2 cancel 0 => ok
+            62 - tick => ok
+            "
+        ));
+        assert_eq!(answers(&script, 0), [answer]);
+        let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
+        assert_eq!(trust.map(|trust| trust.broken), Some(broken));
+    }
+}
+
+#[test]
+fn one_is_asked_at_a_time_and_the_place_is_kept() {
+    let script = told(
+        "
+        2 d9 book OCIMS000015/icu => granted 0 at 0
+        # The first that has room.
+        2 - offer 0 OCIMS000015/icu | OCIMB000011/icu for=60 => referral 0 Offered round 1 by 1
+        2 d1 accept 0 1 => RoleMissing
+        2 - accept 0 1 => RoleMissing
+        2 f1 accept 9 1 => UnknownReferral
+        2 f1 accept 0 9 => UnknownOffer
+        3 f1 refuse 0 1 staff => referral 0 Searching round 2
+        3 f1 accept 0 1 => OfferOver
+        3 - offer 0 OCIMB000011/icu round=2 => PassedOver
+        # The search found nobody: it waits in the queue, and its record says why.
+        4 - offer 0 rows=3 round=2 => referral 0 Searching round 3
+        5 - offer 0 OCIMB000011/icu round=3 for=60 widened=1 => referral 0 Offered round 4 by 2
+        64 - tick => ok
+        65 f1 accept 0 2 => OfferOver
+        66 - offer 0 0-0 round=5 => referral 0 Offered round 6 by 3
+        67 f3 accept 0 3 => referral 0 Accepted round 7 by 3
+        68 f3 accept 0 3 => OfferOver
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Refused Decided Decided Offered OfferEnded \
+        Decided Offered Accepted";
+    assert_eq!(steps(&script, 0), expected);
+    let rows = script.events.iter().filter_map(|event| match &event.happening {
+        Happening::Referral { step: Referred::Decided { decision, offers, .. }, .. } => {
+            Some((decision.rows.len(), *offers))
+        }
+        _ => None,
+    });
+    assert_eq!(rows.collect::<Vec<_>>(), [(0, 1), (3, 0), (0, 1), (0, 1)]);
+    assert_eq!(script.ledger.live_count(), 2);
+}
+
+#[test]
+fn the_first_to_accept_gives_its_place_and_the_others_are_told() {
+    let script = told(
+        "
+        2 - invite 0 OCIMS000015/icu | OCIMB000011/icu | 0-0 arrival=9 => referral 0 Offered round 1
+        2 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 1
+        # Nothing is kept: somebody else takes the bed meanwhile.
+        3 d9 book OCIMS000015/icu => granted 0 at 0
+        4 f2 accept 0 1 => Taken
+        5 f3 refuse 0 3 level => referral 0 Offered round 2
+        6 f1 accept 0 2 => referral 0 Accepted round 4 by 1
+        6 f2 accept 0 1 => OfferOver
+        6 f3 accept 0 3 => OfferOver
+        7 f1 accept 1 2 => referral 1 Accepted round 3 by 2
+        ",
+    );
+    let (lost, accepted) = (OfferAnswer::Lost, OfferAnswer::Accepted);
+    let refused = OfferAnswer::Refused(crate::model::RefusalReason::NeedsHigherLevel);
+    assert_eq!(answers(&script, 0), [lost, accepted, refused]);
+    assert_eq!(answers(&script, 1), [lost, accepted]);
+    let waits = script.ledger.commitment(CommitmentId(1)).map(|booking| booking.arrival_seconds);
+    assert_eq!(waits, Some(9));
+    let asked = |name| script.ledger.offered_to(script.service(name)).count();
+    assert_eq!(asked("OCIMS000015/icu"), 0);
+}
+
+#[test]
+fn who_is_in_danger_is_taken_in_and_the_facility_is_told() {
+    let script = check(
+        "
+        0 o1 policy consent:all:all emergency:all:all unaffiliated=IMS => policy 1
+        0 - register 1 registered => person 1
+        1 d1 refer icu triage=orange person=1 => referral 0 Searching round 0
+        1 d1 refer icu triage=red person=1 => referral 1 Searching round 0
+        1 d1 refer ward triage=red person=1 => referral 2 Searching round 0
+        2 - notify 0 OCIMB000011/icu arrival=600 => referral 0 Accepted round 2 by 0
+        # Nobody has two places of one kind.
+        2 - notify 1 OCIMB000011/icu => AlreadyHeld
+        2 - offer 1 OCIMB000011/icu => AlreadyHeld
+        2 - invite 1 OCIMB000011/icu => referral 1 Offered round 1
+        2 f1 accept 1 1 => AlreadyHeld
+        2 d9 book OCIMS000015/icu person=1 => granted 1 at 0
+        2 - notify 2 OCIMS000015/icu => Taken
+        2 - notify 2 OCIMS000015/icu over= => ReasonMissing
+        2 - notify 2 OCIMB000011/ward | OCIMS000015/icu over=red => referral 2 Accepted round 2 by 2
+        3 f1 refuse 0 1 bed => OfferOver
+        ",
+    );
+    let expected = "Requested Triaged Decided Offered Accepted";
+    assert_eq!(steps(&script, 0), expected);
+    let over = script.ledger.commitment(CommitmentId(2)).and_then(|booking| booking.rare.clone());
+    assert!(over.is_some_and(|rare| rare.overcapacity.is_some()));
+    // Why the emergency left no time is owed by who declared it.
+    let owed: Vec<_> =
+        script.ledger.justifications_from(crate::model::JustificationId(0)).collect();
+    assert_eq!(owed.iter().map(|(_, owed)| owed.author.principal).collect::<Vec<_>>(), [1]);
+}
+
+#[test]
+fn a_service_that_takes_whatever_fits_accepts_at_once() {
+    let script = told(
+        "
+        1 f2 intake OCIMS000015/icu automatic => ok
+        2 - offer 0 OCIMS000015/icu => referral 0 Accepted round 2 by 0
+        # Full now: it was not asked in vain, and the others go on.
+        3 - invite 1 OCIMS000015/icu | OCIMB000011/icu => referral 1 Offered round 2
+        4 d1 cancel 0 => ok
+        5 d1 exit 1 withdrawn => referral 1 Closed(Withdrawn) round 3
+        6 - invite 0 OCIMB000011/icu | OCIMS000015/icu round=3 widened=1 => \
+            referral 0 Accepted round 6 by 1
+        ",
+    );
+    use OfferAnswer::{Accepted, Ended, Lost};
+    assert_eq!(answers(&script, 0), [Ended, Lost, Accepted]);
+    assert_eq!(answers(&script, 1), [Ended, Ended]);
+}
+
+/// The world's policy where a person's permission is asked for.
+const ASKING: &str = "
+    0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
+    0 - register 1 registered => person 1
+    1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
+";
+
+#[test]
+fn a_facility_accepts_and_its_person_is_asked() {
+    let script = check(&format!(
+        "{ASKING}
+        2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
+        3 f1 accept 0 1 => referral 0 Offered round 2 by 0
+        3 f1 accept 0 1 => AwaitingAnswer
+        4 c1 answer 0 yes until=100000 => consent 0
+        "
+    ));
+    let booked = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.status);
+    assert_eq!(
+        (booked, answers(&script, 0)),
+        (Some(Status::Booked), [OfferAnswer::Accepted].into())
+    );
+    assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Agreed Accepted");
+}
+
+#[test]
+fn what_a_facility_agreed_to_it_may_book_or_take_back() {
+    let script = check(&format!(
+        "{ASKING}
+        2 - offer 0 OCIMB000011/icu for=3000 => referral 0 Offered round 1 by 0
+        3 f1 accept 0 1 => referral 0 Offered round 2 by 0
+        3 f1 refuse 0 1 bed => referral 0 Searching round 3
+        4 - offer 0 OCIMB000011/icu round=3 widened=1 => referral 0 Offered round 4 by 1
+        5 f1 accept 0 2 => referral 0 Offered round 5 by 1
+        # A permission that was given otherwise does as well.
+        6 c1 grant 1 => consent 0
+        6 f1 accept 0 2 => referral 0 Accepted round 6 by 1
+        "
+    ));
+    let expected = "Requested Triaged Decided Offered Agreed Refused Decided Offered Agreed \
+        Accepted";
+    assert_eq!(steps(&script, 0), expected);
+}
+
+#[test]
+fn a_person_who_says_no_or_nothing_breaks_nobodys_word() {
+    for (answer, ended) in [("4 c1 answer 0 no => kept 0 released 1 undecided 0", 4), ("", 102)] {
+        let script = check(&format!(
+            "{ASKING}
+            2 - invite 0 OCIMB000011/icu | 0-0 for=3000 => referral 0 Offered round 1
+            # The first acceptance ends the others, though it waits for the person.
+            3 f1 accept 0 1 => referral 0 Offered round 3 by 0
+            3 f3 accept 0 2 => OfferOver
+            {answer}
+            103 - tick => ok
+            104 - offer 0 OCIMB000011/icu round=4 => referral 0 Offered round 5 by 1
+            "
+        ));
+        let found = script.events.iter().find_map(|event| match &event.happening {
+            Happening::Ended { .. } => {
+                Some(event.moment.seconds() - crate::tests::script::BEGINNING)
+            }
+            _ => None,
+        });
+        assert_eq!(found.map(|found| found.min(102)), Some(ended), "{answer}");
+        assert_eq!(answers(&script, 0)[0], OfferAnswer::Declined);
+        let trust = script.ledger.service(script.service("OCIMB000011/icu")).map(|s| s.trust);
+        assert_eq!(trust.map(|trust| trust.broken), Some(0));
+    }
+}
+
+/// A visit in an hour, and a permission that ends before.
+const SHORT: &str = "
+    0 - register 1 registered => person 1
+    0 c1 grant 1 until=3000 => consent 0
+    1 d1 refer card triage=yellow person=1 => referral 0 Searching round 0
+";
+
+#[test]
+fn who_may_still_permit_it_is_asked_whatever_ends_too_early() {
+    for (offered, by) in [("offer 0 0-0 for=3000", " by 0"), ("invite 0 0-0", "")] {
+        check(&format!(
+            "
+            0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
+            {SHORT}
+            2 - {offered} => referral 0 Offered round 1{by}
+            3 f3 accept 0 1 => referral 0 Offered round 2 by 0
+            4 c1 answer 0 yes until=100000 => consent 1
+            5 f3 accept 0 1 => OfferOver
+            "
+        ));
+    }
+}
+
+#[test]
+fn a_service_that_would_take_anybody_and_cannot_is_not_asked_again_at_once() {
+    check(
+        "
+        0 o1 policy consent:all:all unaffiliated=IMS => policy 1
+        0 - register 1 registered => person 1
+        0 c1 grant 1 => consent 0
+        1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
+        # Its last two beds are its own people's.
+        1 f1 intake OCIMB000011/icu automatic reserved=2 => ok
+        2 - invite 0 OCIMB000011/icu => referral 0 Searching round 2
+        2 - invite 0 OCIMB000011/icu round=2 => PassedOver
+        ",
+    );
+}
+
+/// Whoever is invited is told by what right they may accept. Who may not is left out, and that it
+/// was tried is remembered.
+#[test]
+fn every_invitation_names_its_right() {
+    let script = check(
+        "
+        0 o1 policy consent:all:all asking:hold:all:0:50 => policy 1
+        0 - register 1 registered => person 1
+        0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
+        1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
+        1 d1 refer icu triage=yellow person=1 => referral 1 Searching round 0
+        1 d1 refer icu triage=yellow person=1 => referral 2 Searching round 0
+        2 - invite 0 OCIMS000015/icu | OCIMB000011/icu => referral 0 Offered round 1
+        # Nobody is asked for a permission any more.
+        50 - invite 1 OCIMB000011/icu | OCIMS000015/icu => referral 1 Offered round 1
+        51 c1 grant 1 => consent 0
+        52 - invite 2 OCIMB000011/icu => referral 2 Offered round 1
+        ",
+    );
+    let by = |kind| Some((kind, 0));
+    let cases = [
+        (0, &[None, by(BasisKind::ConsentRequest)][..]),
+        (1, &[None]),
+        (2, &[by(BasisKind::Consent)]),
+    ];
+    for (id, expected) in cases {
+        let kept = script.ledger.referral(ReferralId(id)).expect("it is open").offers.iter();
+        let told = script.events.iter().filter_map(|event| match &event.happening {
+            Happening::Referral { referral, step: Referred::Offered { basis, .. }, .. } => {
+                (referral.0 == id).then_some(*basis)
+            }
+            _ => None,
+        });
+        let short = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
+        assert_eq!(kept.map(|offer| short(offer.basis.0)).collect::<Vec<_>>(), expected);
+        assert_eq!(told.map(short).collect::<Vec<_>>(), expected);
+    }
+    let tried = script.events.iter().filter_map(|event| match event.happening {
+        Happening::Denied { deed, institution, .. } => Some((deed, institution)),
+        _ => None,
+    });
+    let there = InstitutionCode::parse("IMB");
+    assert_eq!(tried.collect::<Vec<_>>(), [(Deed::Hold, there)]);
+}
+
+#[test]
+fn where_nothing_permits_it_somebody_tried() {
+    check(
+        "
+        0 o1 policy consent:all:all unaffiliated=IMS => policy 1
+        0 - register 1 registered => person 1
+        1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
+        2 - offer 0 OCIMB000011/icu => NeedsPermission
+        2 - invite 0 OCIMB000011/icu => NeedsPermission
+        3 c1 grant 1 => consent 0
+        3 - invite 0 OCIMB000011/icu => referral 0 Offered round 1
+        4 c1 revoke 0 => kept 0 released 0 undecided 0
+        5 f1 accept 0 1 => NeedsPermission
+        6 c1 grant 1 => consent 1
+        6 f1 accept 0 1 => referral 0 Accepted round 2 by 0
+        7 c1 revoke 1 bookings=release => kept 0 released 1 undecided 0
+        8 - invite 0 OCIMB000011/icu round=3 => NeedsPermission
+        ",
+    );
+}
+
+#[test]
+fn offers_that_are_over_make_room() {
+    let mut lines = String::new();
+    for round in 0..40_u32 {
+        let (asked, refused) = (2 * round, 2 * round + 1);
+        let offered = "referral 0 Offered round";
+        lines += &format!(
+            "2 - offer 0 OCIMS000015/icu round={asked} widened=1 => {offered} {refused} by {round}
+            2 f2 refuse 0 {} level => referral 0 Searching round {}
+            ",
+            round + 1,
+            refused + 1
+        );
+    }
+    let script = told(&format!("{lines}2 f2 accept 0 1 => UnknownOffer"));
+    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
+    assert_eq!((referral.offers.len(), referral.offers[0].number), (OFFERS_MAX, 9));
+}
+
+#[test]
+fn a_ward_is_sent_only_so_many_beyond_its_beds() {
+    check(
+        "
+        0 o1 policy beyond=full beds=1 => policy 1
+        1 d1 hold OCIMS000015/icu => granted 0 at 0
+        1 d1 book OCIMB000011/icu + OCIMB000011/icu => granted 1 at 0,0
+        1 d1 refer icu triage=red => referral 0 Searching round 0
+        1 d1 refer icu triage=red => referral 1 Searching round 0
+        1 d1 refer icu triage=red => referral 2 Searching round 0
+        2 - notify 0 OCIMS000015/icu over=full => referral 0 Accepted round 2 by 3
+        2 - notify 1 OCIMS000015/icu over=full => Taken
+        2 - notify 1 OCIMS000015/icu | OCIMB000011/icu over=full => referral 1 Accepted round 2 by 4
+        2 - notify 2 OCIMS000015/icu | OCIMB000011/icu over=full => Taken
+        # Whoever has left makes room for the next.
+        3 f2 arrive 3 => ok
+        4 f2 discharge 3 => ok
+        4 - notify 2 OCIMS000015/icu | OCIMB000011/icu over=full => referral 2 Accepted round 2 by 5
+        # So does a ward that had room to spare since: whoever was sent beyond its beds has one now.
+        5 d1 refer icu triage=red => referral 3 Searching round 0
+        5 f2 report OCIMS000015/icu #2 total=2 free=0 through=3 => ok
+        5 - notify 3 OCIMS000015/icu over=full => Taken
+        6 f2 report OCIMS000015/icu #3 total=2 free=1 through=3 => ok
+        6 d1 book OCIMS000015/icu => granted 6 at 0
+        6 - notify 3 OCIMS000015/icu over=full => referral 3 Accepted round 2 by 7
+        7 d1 refer icu triage=red => referral 4 Searching round 0
+        7 - notify 4 OCIMS000015/icu over=full => Taken
+        ",
+    );
+}

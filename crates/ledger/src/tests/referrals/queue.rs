@@ -1,0 +1,100 @@
+//! Queues: whose turn it is, and that nobody waits for ever.
+
+use super::lifecycle::told;
+use crate::model::referrals::times::QUEUE_HEAD_START;
+use crate::model::{Referral, ReferralId, Stage, Triage};
+use crate::tests::script::Script;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use proptest::prelude::*;
+
+fn queue(script: &Script, service: &str) -> Vec<u64> {
+    script.ledger.queue_for(script.service(service), usize::MAX).map(|(id, _)| id.0).collect()
+}
+
+#[test]
+fn who_is_next_is_known_and_by_how_many_one_is_preceded() {
+    let script = told(
+        "
+        2 d1 refer icu triage=red => referral 2 Searching round 0
+        3 d1 refer ward triage=red => referral 3 Searching round 0
+        3 d1 refer icu triage=yellow female=1 => referral 4 Searching round 0
+        3 d1 refer tele triage=yellow => referral 5 Searching round 0
+        3 c1 refer icu => referral 6 Requested round 0
+        4 - offer 4 OCIMS000015/icu => referral 4 Offered round 1 by 0
+        5 f2 refuse 4 1 bed => referral 4 Searching round 2
+        ",
+    );
+    assert_eq!(queue(&script, "OCIMB000011/icu"), [2, 0, 4, 1]);
+    // Who was passed over is not asked again.
+    assert_eq!(queue(&script, "OCIMS000015/icu"), [2, 0, 1]);
+    assert_eq!(queue(&script, "OCIMB000011/ward"), [3]);
+    assert_eq!(queue(&script, "OCIMB000023/tele"), [5]);
+    assert_eq!(queue(&script, "OCIMB000023/card"), [0_u64; 0]);
+    let position = |id| script.ledger.queue_position(ReferralId(id));
+    let positions: Vec<_> = (0..8).map(position).collect();
+    assert_eq!(positions, [Some(1), Some(3), Some(0), Some(0), Some(2), Some(0), None, None]);
+    let women = told("2 f1 intake OCIMB000011/icu female=1 => ok");
+    assert_eq!(queue(&women, "OCIMB000011/icu"), [0_u64; 0]);
+}
+
+#[test]
+fn who_can_wait_is_overtaken_for_two_weeks_and_never_goes_before_somebody_in_danger() {
+    let script = told(
+        "
+        1 d1 refer tele triage=blue => referral 2 Searching round 0
+        1123200 d1 refer tele triage=yellow => referral 3 Searching round 0
+        1123202 d1 refer tele triage=yellow => referral 4 Searching round 0
+        1123203 d1 refer tele triage=orange => referral 5 Searching round 0
+        1209602 d1 refer tele triage=red => referral 6 Searching round 0
+        ",
+    );
+    assert_eq!(queue(&script, "OCIMB000023/tele"), [6, 5, 3, 2, 4]);
+}
+
+/// The levels of triage by the words of tables.
+const LEVELS: [(&str, Triage); 5] = [
+    ("red", Triage::Red),
+    ("orange", Triage::Orange),
+    ("yellow", Triage::Yellow),
+    ("green", Triage::Green),
+    ("blue", Triage::Blue),
+];
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    /// Within a level it is first come, first served; the more urgent go before those who came with
+    /// them, and those in danger before everybody; and nobody who can wait is overtaken by another
+    /// who can and asked two weeks later.
+    #[test]
+    fn nobody_starves(arrivals in proptest::collection::vec((0_u64..200_000, 0_usize..5), 2..12)) {
+        let (mut now, mut lines) = (0, String::new());
+        for (at, (wait, level)) in arrivals.iter().enumerate() {
+            now += wait;
+            let level = LEVELS[*level].0;
+            let id = at + 2;
+            lines += &format!(
+                "{} d1 refer icu triage={level} => referral {id} Searching round 0\n", now + 2
+            );
+        }
+        let script = told(&lines);
+        let queue = queue(&script, "OCIMB000011/icu");
+        let bound = QUEUE_HEAD_START.of(Triage::Blue);
+        for (at, id) in queue.iter().enumerate() {
+            let one = script.ledger.referral(ReferralId(*id)).expect("it searches");
+            prop_assert_eq!(one.stage, Stage::Searching);
+            for before in &queue[..at] {
+                let other = script.ledger.referral(ReferralId(*before)).expect("it searches");
+                let later = other.requested.seconds_since(one.requested);
+                let danger = |referral: &Referral| referral.urgency() <= Some(Triage::Orange);
+                prop_assert!(danger(other) || !danger(one), "danger waits for {other:?}");
+                prop_assert!(danger(other) || later <= bound, "overtaken {later} s later");
+                prop_assert!(one.urgency() != other.urgency() || later == 0);
+                prop_assert!(other.urgency() <= one.urgency() || other.requested <= one.requested);
+            }
+        }
+        prop_assert_eq!(queue.len(), arrivals.len() + 2);
+    }
+}

@@ -1,0 +1,216 @@
+//! Somebody who waits for an answer, or for their place, gets worse.
+
+use super::lifecycle::{steps, told};
+use crate::model::{
+    BasisKind, CommitmentId, Ending, JustificationId, Moment, OfferAnswer, OfferKind, ReferralId,
+    Stage, Status,
+};
+use crate::tests::check;
+use crate::tests::script::{BEGINNING, Script};
+use crate::{Happening, Referred};
+use alloc::format;
+use alloc::vec::Vec;
+
+fn status(script: &Script, id: u64) -> Option<Status> {
+    script.ledger.commitment(CommitmentId(id)).map(|known| known.status)
+}
+
+#[test]
+fn whoever_can_wait_a_little_less_is_answered_as_soon_as_others_like_them() {
+    let script = told(
+        "
+        2 - offer 1 OCIMS000015/icu for=3600 => referral 1 Offered round 1 by 0
+        3 d1 triage 1 triage=yellow => referral 1 Offered round 2 by 0
+        # Ten minutes are what an urgent question may take, and its place is kept no longer.
+        602 - tick => ok
+        603 f2 accept 1 1 => OfferOver
+        ",
+    );
+    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Expired)));
+    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered OfferEnded");
+}
+
+#[test]
+fn nobody_in_danger_loses_the_place_that_is_kept_for_them() {
+    let script = told(
+        "
+        2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
+        2 - invite 0 OCIMB000011/icu => referral 0 Offered round 1
+        3 d1 triage 1 triage=red => referral 1 Accepted round 3 by 0
+        3 f2 refuse 1 1 bed => OfferOver
+        # What was not kept is looked for anew, and its facility is not asked any more.
+        4 d1 triage 0 suggested=orange => referral 0 Searching round 3
+        4 f1 accept 0 1 => OfferOver
+        5 - notify 0 OCIMB000011/icu round=3 => referral 0 Accepted round 5 by 1
+        # Whoever has a booked place keeps it.
+        6 d1 triage 0 triage=red => referral 0 Accepted round 6 by 1
+        ",
+    );
+    let offer = script.ledger.referral(ReferralId(1)).expect("it is open").offers[0];
+    assert_eq!(offer.kind, OfferKind::Notified(CommitmentId(0)), "its facility is told");
+    assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered Accepted");
+    // Whoever expects a patient hears how they are.
+    let heard = script.events.iter().rev().find_map(|event| match &event.happening {
+        Happening::Referral { step: Referred::Triaged { .. }, .. } => event.facility,
+        _ => None,
+    });
+    assert_eq!(heard, Some(script.facility("OCIMB000011")));
+}
+
+#[test]
+fn a_nearer_place_replaces_the_one_that_was_kept_in_one_commit() {
+    let script = told(
+        "
+        2 - offer 1 OCIMS000015/icu => referral 1 Offered round 1 by 0
+        2 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 1
+        3 d1 triage 1 OCIMB000011/icu advice=notify triage=red => referral 1 Accepted round 5 by 2
+        # What was found is taken by now: they have what was kept.
+        4 d9 book OCIMS000015/icu => granted 3 at 0
+        5 d1 triage 0 OCIMS000015/icu advice=notify triage=red => referral 0 Accepted round 3 by 1
+        ",
+    );
+    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Released)));
+    let answers = script.ledger.referral(ReferralId(1)).expect("it is open").offers.iter();
+    let answers: Vec<_> = answers.map(|offer| offer.answer).collect();
+    assert_eq!(answers, [OfferAnswer::Lost, OfferAnswer::Accepted]);
+}
+
+/// A policy by which an emergency permits a bed, and a person who is asked for their permission.
+const ASKED: &str = "
+    0 o1 policy emergency:all:all asking:hold:all unaffiliated=IMS answer=600 => policy 1
+    0 - register 1 registered => person 1
+    1 c7 refer icu person=1 => referral 0 Requested round 0
+    1 d3 triage 0 triage=yellow => referral 0 Searching round 1
+";
+
+#[test]
+fn an_emergency_is_the_word_of_who_says_that_it_is_one() {
+    for (offered, declared) in [
+        // A permission was waited for, which an emergency does without.
+        (
+            "2 - offer 0 OCIMB000011/icu round=1 => referral 0 Offered round 2 by 0",
+            "Accepted round 4",
+        ),
+        ("", "Searching round 2"),
+    ] {
+        let by = if offered.is_empty() { "" } else { " by 0" };
+        let notify = if offered.is_empty() {
+            "4 - notify 0 OCIMB000011/icu round=2 => referral 0 Accepted round 4 by 0"
+        } else {
+            ""
+        };
+        let script = check(&format!(
+            "{ASKED}
+            {offered}
+            3 d4 triage 0 triage=red => referral 0 {declared}{by}
+            {notify}
+            "
+        ));
+        let owed: Vec<_> = script.ledger.justifications_from(JustificationId(0)).collect();
+        assert_eq!(owed.iter().map(|(_, owed)| owed.author.principal).collect::<Vec<_>>(), [4]);
+        let basis =
+            script.ledger.commitment(CommitmentId(0)).and_then(|known| known.basis().copied());
+        assert_eq!(basis.map(|basis| basis.kind), Some(BasisKind::Emergency));
+        let author = script.ledger.commitment(CommitmentId(0)).and_then(|known| known.author);
+        assert_eq!(author.map(|author| author.principal), Some(7), "the place is who asked's");
+    }
+}
+
+#[test]
+fn a_desk_sees_to_whom_no_facility_refers() {
+    let script = check(&format!(
+        "{ASKED}
+        2 d3 triage 0 triage=red => referral 0 Searching round 2
+        2 - notify 0 OCIMB000011/icu round=2 => referral 0 Accepted round 4 by 0
+        3 a1 advance 0 departed expected=100 => RoleMissing
+        3 c8 advance 0 departed expected=100 => NotYours
+        3 d5 advance 0 departed expected=100 => referral 0 Departed round 4 by 0
+        4 c8 cancel 0 => NotYours
+        4 d5 cancel 0 => ok
+        5 d5 exit 0 withdrawn => referral 0 Closed(Withdrawn) round 5
+        # What a citizen booked without being referred is theirs alone.
+        6 c7 book OCIMS000015/icu person=1 => granted 1 at 0
+        6 d5 cancel 1 => NotYours
+        "
+    ));
+    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
+}
+
+#[test]
+fn who_did_not_answer_may_be_the_nearest_in_an_emergency() {
+    told(
+        "
+        2 - offer 0 OCIMS000015/icu for=60 => referral 0 Offered round 1 by 0
+        3 f2 refuse 0 1 bed => referral 0 Searching round 2
+        3 - offer 0 OCIMB000011/icu for=60 round=2 => referral 0 Offered round 3 by 1
+        63 - tick => ok
+        64 - offer 0 OCIMB000011/icu round=4 => PassedOver
+        65 d1 triage 0 triage=red => referral 0 Searching round 5
+        # Who said no cannot.
+        66 - notify 0 OCIMS000015/icu round=5 => PassedOver
+        66 - notify 0 OCIMB000011/icu round=5 => referral 0 Accepted round 7 by 2
+        ",
+    );
+}
+
+#[test]
+fn who_gets_worse_on_the_way_is_referred_once_more_and_goes_to_the_nearest() {
+    let script = check(
+        "
+        0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
+        0 - register 1 registered => person 1
+        1 d1 refer icu triage=yellow person=1 => referral 0 Searching round 0
+        1 - offer 0 OCIMS000015/icu => NeedsPermission
+        1 - offer 0 OCIMB000011/icu => referral 0 Offered round 1 by 0
+        2 f1 accept 0 1 => referral 0 Accepted round 2 by 0
+        3 d1 triage 0 triage=red => referral 0 Accepted round 3 by 0
+        4 d2 refer icu triage=red person=1 => referral 1 Searching round 0
+        4 - notify 1 OCIMS000015/icu => referral 1 Accepted round 2 by 1
+        # It was the same danger.
+        5 - notify 0 OCIMB000011/icu round=4 => ReferralClosed
+        # That was taken in an emergency, and is not given up for another.
+        6 d2 refer icu triage=red person=1 => referral 2 Searching round 0
+        6 - notify 2 OCIMB000011/icu => AlreadyHeld
+        ",
+    );
+    assert_eq!(status(&script, 0), Some(Status::Ended(Ending::Cancelled)));
+}
+
+#[test]
+fn whose_time_is_over_is_listed_by_how_much_they_press() {
+    let script = told(
+        "
+        1 d1 refer icu => referral 2 Requested round 0
+        301 - tick => ok
+        1802 - tick => ok
+        7300 - tick => ok
+        7301 d1 triage 1 triage=red => referral 1 Searching round 1
+        7400 - tick => ok
+        ",
+    );
+    let late: Vec<_> =
+        script.ledger.escalated().map(|(id, known)| (id.0, known.escalated)).collect();
+    assert_eq!(late.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 0]);
+    // Getting worse has a clock of its own, and who must act is told again.
+    assert!(late[0].1 > late[2].1);
+    assert_eq!(steps(&script, 1), "Requested Triaged Escalated Triaged Escalated");
+}
+
+#[test]
+fn who_was_mistaken_about_an_arrival_says_it_again() {
+    let script = told(
+        "
+        2 - offer 0 OCIMS000015/icu => referral 0 Offered round 1 by 0
+        3 f2 accept 0 1 => referral 0 Accepted round 2 by 0
+        4 d1 advance 0 departed expected=604800 => referral 0 Departed round 2 by 0
+        5 d1 advance 0 departed expected=3600 => referral 0 Departed round 2 by 0
+        ",
+    );
+    let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
+    // The bed waits for as long as it would have without either word.
+    let usual = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
+    let expected = Moment::from_seconds(BEGINNING + 2 + usual);
+    assert_eq!((referral.stage, referral.expected), (Stage::Departed, expected));
+    let deadline = script.ledger.commitment(CommitmentId(0)).map(|booking| booking.deadline);
+    assert_eq!(deadline, Some(expected));
+}

@@ -1,0 +1,9 @@
+//! Tests of schedules, agendas, quotas and waiting lists.
+
+pub(crate) mod appointments;
+pub(crate) mod practitioners;
+pub(crate) mod publishing;
+pub(crate) mod quotas;
+pub(crate) mod slots;
+pub(crate) mod waiting_lists;
+pub(crate) mod weeks;

@@ -1,0 +1,121 @@
+//! Hours, and what becomes of slots and bookings when they change.
+
+use crate::model::{AgendaId, Moment};
+use crate::tests::recovery::restoring::check_restored;
+use crate::tests::script::{BEGINNING, Script};
+use crate::{Act, Command};
+use alloc::format;
+use alloc::vec::Vec;
+
+/// Runs a table at the level of hours, where `CARD` is the clinic. A checkpoint and the journal
+/// each give its service and its agendas back.
+#[track_caller]
+pub fn check(table: &str) -> Script {
+    let script = crate::tests::check(&format!(
+        "0 o1 level 5 => ok\n{}",
+        table.replace("CARD", "OCIMB000023/card")
+    ));
+    check_restored(&script.ledger);
+    let Script { ledger: mut copy, events } = crate::tests::check("");
+    copy.redo(&script.events[events.len()..], script.ledger.revision());
+    // What is only forgotten leaves no event: it goes with the next entry.
+    copy.apply(script.ledger.moment(), &[Command::natural(Act::Tick)], &mut Vec::new());
+    let clinic = script.service("OCIMB000023/card");
+    assert_eq!(copy.service(clinic), script.ledger.service(clinic));
+    assert!(copy.agendas_from(AgendaId(0)).eq(script.ledger.agendas_from(AgendaId(0))));
+    script
+}
+
+/// The hours at which there is room, and how much.
+pub fn free(script: &Script) -> Vec<(u64, u8)> {
+    let agendas = script.ledger.agendas_from(AgendaId(0));
+    let open = agendas.flat_map(|(_, agenda)| agenda.open(Moment::ZERO, Moment::MAX));
+    let mut free: Vec<_> =
+        open.map(|(_, at, room)| ((at.seconds() - BEGINNING) / 3_600, room)).collect();
+    free.sort_unstable();
+    free
+}
+
+#[test]
+fn hours_have_a_level_a_version_and_bounds() {
+    crate::tests::check("1 f3 hours OCIMB000023/card 1 => UpgradeUnfinished");
+    check(
+        "
+        1 f1 hours OCIMB000011/icu 1 => WrongKind
+        1 f3 hours CARD 1 24 => OutOfBounds Schedule
+        1 f3 hours CARD 2 1 => OutOfBounds Schedule
+        1 f3 hours CARD 1 cap=201 => OutOfBounds SlotCapacity
+        1 f3 hours CARD 1 => ok
+        1 f3 hours CARD 2 version=0 => ScheduleMoved
+        2 o1 close-service CARD => ok
+        2 o1 reopen-service CARD => ok
+        3600 - roll CARD 2 => NoSchedule
+        ",
+    );
+}
+
+#[test]
+fn nobody_loses_a_slot_unless_the_clinic_says_so_and_only_hours_give_it_back() {
+    let script = check(
+        "
+        1 d1 book 0-1 => granted 0 at 0
+        2 f3 hours CARD 2 3 4 => ok
+        2 d1 book 0-0 => Blocked
+        3 f3 hours CARD 3 => WouldStrand
+        3 f3 hours CARD 3 strand=1 => ok
+        3 d1 book 1-0 => UnknownAgenda
+        4 f3 unblock 0 0 3 => ok
+        4 d1 book 0-1 => Blocked
+        5 f3 hours CARD 1 2 3 => ok
+        5 d1 book 0-1 => Taken
+        ",
+    );
+    assert_eq!(free(&script), [(1, 1), (3, 1)]);
+}
+
+#[test]
+fn more_room_counts_who_is_booked_and_what_was_closed_stays_closed() {
+    let script = check(
+        "
+        1 d1 book 0-0 => granted 0 at 0
+        1 f3 block 0 2 1 => ok
+        2 f3 hours CARD 1 2 3 cap=3 => ok
+        3 f3 hours CARD 1 2 3 cap=3 => ok
+        ",
+    );
+    assert_eq!((free(&script), script.ledger.agenda_count()), ([(1, 2), (2, 3)].into(), 3));
+}
+
+#[test]
+fn the_horizon_never_goes_back_from_level_eight_on() {
+    for (level, then) in [(7, "ok"), (8, "OutOfBounds Schedule")] {
+        for back in ["1 f3 hours CARD 2 until=3", "3600 - roll CARD 2 until=3"] {
+            check(&format!("0 o1 level {level} => ok\n1 f3 hours CARD 2 => ok\n{back} => {then}"));
+        }
+    }
+}
+
+#[test]
+fn the_horizon_moves_once_at_its_time_and_around_what_is_there() {
+    let script = check(
+        "
+        1 f3 hours CARD 2 until=3 => ok
+        3599 - roll CARD 3 4 cap=2 next=2 => ScheduleMoved
+        3600 - roll CARD 3 4 cap=2 next=2 => ok
+        3600 - roll CARD 3 4 cap=2 next=2 => ScheduleMoved
+        ",
+    );
+    assert_eq!(free(&script), [(2, 1), (3, 1), (4, 2)]);
+}
+
+#[test]
+fn the_hour_of_somebody_who_has_arrived_is_not_cut_anew() {
+    let script = check(
+        "
+        1 d1 book 0-0 => granted 0 at 0
+        1 f3 arrive 0 => ok
+        2 f3 hours CARD 1 2 cap=3 => ok
+        ",
+    );
+    assert_eq!(free(&script), [(2, 3)]);
+}

@@ -1,0 +1,127 @@
+//! How a patient's bookings and waiting-list entries affect each other.
+
+use super::practitioners::check;
+use crate::model::{CommitmentId, Ending, Status};
+
+#[test]
+fn direct_booking_narrows_the_entry_until_it_is_cancelled() {
+    check(
+        "
+        1 f3 hours CARD 10 11 12 => ok
+        1 c1 join-list CARD person=1 => ok
+        2 d1 book 1-1 person=1 => granted 0 at 0
+        3 - offer-place 1-2 person=1 => NotWaiting
+        4 d1 transfer 0 1-0 => granted 1 at 0
+        4 - offer-place 1-1 person=1 => NotWaiting
+        5 f3 block 1 0 1 => ok
+        5 - offer-place 1-2 person=1 => granted 2 at 0
+        6 c1 release 2 => ok
+        6 d1 cancel 1 => ok
+        7 - offer-place 1-1 person=1 => granted 3 at 0
+        ",
+    );
+}
+
+#[test]
+fn direct_booking_passes_a_later_offer_to_the_next_patient() {
+    check(
+        "
+        1 f3 hours CARD 10 11 => ok
+        1 c1 join-list CARD person=1 => ok
+        1 c2 join-list CARD person=2 => ok
+        2 - offer-place 1-1 person=1 => granted 0 at 0
+        3 d1 book 1-0 person=1 => granted 1 at 0
+        4 c1 confirm 0 => AlreadyReleased
+        4 c2 confirm 2 => ok
+        ",
+    );
+}
+
+#[test]
+fn imminent_visit_series_or_group_ends_the_entry() {
+    check(
+        "
+        1 f3 hours CARD 1 2 3 4 5 => ok
+        1 c1 join-list CARD person=1 => ok
+        1 c2 join-list CARD person=2 => ok
+        1 c3 join-list CARD person=3 => ok
+        2 d1 book 1-0 person=1 => granted 0 at 0
+        2 d1 series CARD 3 person=2 => series 1 1
+        2 d1 book 1-3 + 1-4 person=3 => granted 2 at 0,0
+        3 c1 leave-list CARD person=1 => NotWaiting
+        3 c2 leave-list CARD person=2 => NotWaiting
+        3 c3 leave-list CARD person=3 => NotWaiting
+        # Today's visit does not keep the patient from waiting for the next one.
+        4 c1 join-list CARD person=1 => ok
+        4 d1 cancel 1 => ok
+        5 c1 confirm 4 => ok
+        5 d1 attend 0 => ok
+        ",
+    );
+}
+
+#[test]
+fn accepted_offer_replaces_the_later_booking() {
+    let script = check(
+        "
+        1 f3 hours CARD 10 11 => ok
+        1 d1 book 1-1 person=1 => granted 0 at 0
+        2 d1 join-list CARD person=1 => ok
+        2 c2 join-list CARD person=2 => ok
+        3 - offer-place 1-0 person=1 => granted 1 at 0
+        4 d1 confirm 1 => ok
+        5 c2 confirm 2 => ok
+        ",
+    );
+    let [old, new] = [0, 1].map(|id| script.ledger.commitment(CommitmentId(id)).unwrap());
+    assert_eq!(old.status, Status::Ended(Ending::Transferred));
+    assert_eq!(old.rare.as_ref().unwrap().successor.0, Some(CommitmentId(1)));
+    assert_eq!(new.rare.as_ref().unwrap().transferred_from, Some(CommitmentId(0)));
+}
+
+#[test]
+fn offer_does_not_replace_a_booking_that_the_caller_cannot_change() {
+    check(
+        "
+        1 f3 hours CARD 10 11 => ok
+        1 d1 book 1-1 person=1 => granted 0 at 0
+        2 d2 join-list CARD person=1 => ok
+        3 - offer-place 1-0 person=1 => granted 1 at 0
+        4 d2 confirm 1 => ok
+        5 d1 attend 0 => ok
+        ",
+    );
+}
+
+#[test]
+fn offer_of_a_closed_slot_is_withdrawn_and_does_not_count() {
+    let script = check(
+        "
+        1 f3 hours CARD 10 11 => ok
+        1 c1 join-list CARD person=1 => ok
+        2 - offer-place 1-0 person=1 => granted 0 at 0
+        3 f3 block 1 0 1 => ok
+        4 c1 confirm 0 => AlreadyReleased
+        5 - offer-place 1-1 person=1 => granted 1 at 0
+        6 f3 hours CARD 10 => ok
+        7 c1 confirm 1 => AlreadyReleased
+        ",
+    );
+    let service = script.ledger.service(script.service("OCIMB000023/card")).unwrap();
+    assert_eq!(service.waiters()[0].offered, []);
+}
+
+#[test]
+fn third_visit_on_one_day_must_be_asked_for() {
+    check(
+        "
+        1 f3 hours CARD 1 2 3 4 5 17 => ok
+        2 d1 book 1-0 + 1-1 person=1 => granted 0 at 0,0
+        2 d1 book 1-2 person=1 => granted 2 at 0
+        2 d1 book 1-3 person=1 => TooManyVisits
+        2 d1 hold 1-3 person=1 => TooManyVisits
+        2 d1 book 1-3 person=1 another=1 => granted 3 at 0
+        2 d1 book 2-0 person=1 => granted 4 at 0
+        ",
+    );
+}

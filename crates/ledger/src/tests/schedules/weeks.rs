@@ -1,0 +1,136 @@
+//! Weekly agendas. Hours 24, 192, 360 and 528 are one hour of four weeks in a row.
+
+use super::publishing::free;
+use crate::model::{AgendaId, Quota};
+use crate::tests::script::Script;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Agenda 0 is the script's own: the first hours take its slots away.
+#[track_caller]
+fn check(table: &str) -> Script {
+    super::quotas::check(&format!("0 o1 level 8 => ok\n{table}"))
+}
+
+/// The number, columns and rows of each agenda.
+fn shapes(script: &Script) -> Vec<(u32, u16, u16)> {
+    let all = script.ledger.agendas_from(AgendaId(0));
+    all.map(|(id, agenda)| (id.0, agenda.shape.columns, agenda.shape.rows)).collect()
+}
+
+#[test]
+fn the_same_shift_of_all_weeks_is_one_agenda_that_grows_until_a_week_is_missing() {
+    let script = check(
+        "
+        1 f3 hours CARD 24 25 96 192 193 until=200 => ok
+        2 d1 book 1-3 => granted 0 at 0
+        2 d1 book 1-4 => UnknownSlot
+        3600 - roll CARD 360 361 432 until=500 => ok
+        3600 d1 book 1-4 => granted 1 at 0
+        ",
+    );
+    assert_eq!(shapes(&script), [(1, 2, 3), (2, 1, 1), (3, 1, 1)]);
+    let hours: Vec<_> = free(&script).into_iter().map(|(hour, _)| hour).collect();
+    assert_eq!(hours, [24, 25, 96, 192, 361, 432]);
+}
+
+#[test]
+fn a_week_is_forgotten_three_days_after_its_end_and_the_others_stay() {
+    let until = |last: &str| {
+        check(&format!(
+            "
+            1 f3 hours CARD 24 192 360 until=400 => ok
+            2 d1 book 1-1 => granted 0 at 0
+            2 d1 book 1-0 => granted 1 at 0
+            {last}
+            "
+        ))
+    };
+    assert_eq!(until("349199 d1 book 1-0 => SlotBegun").ledger.live_count(), 2);
+    let script = until("349200 d1 book 1-0 => UnknownSlot\n349200 d1 book 1-1 => Taken");
+    assert_eq!((script.ledger.live_count(), free(&script)), (1, [(360, 1)].into()));
+    assert_eq!(until("1558800 d1 book 1-2 => UnknownAgenda").ledger.live_count(), 0);
+}
+
+#[test]
+fn other_hours_cut_the_weeks_that_nobody_needs_and_may_bring_them_back() {
+    let changed = "
+        1 f3 hours CARD 24 192 360 528 until=600 => ok
+        2 d1 book 1-1 => granted 0 at 0
+        3 f3 hours CARD 25 193 361 529 until=600 => WouldStrand
+        3 f3 hours CARD 25 193 361 529 until=600 strand=1 => ok
+        3 d1 book 1-0 => Blocked
+        3 d1 book 1-2 => UnknownSlot
+    ";
+    let script = check(changed);
+    assert_eq!(shapes(&script), [(1, 1, 2), (2, 1, 4)]);
+    let agenda = script.ledger.agenda(AgendaId(1)).expect("somebody is booked there");
+    assert_eq!([0, 1].map(|index| agenda.is_hidden(index)), [true, false]);
+
+    let script = check(&format!("{changed}4 f3 hours CARD 24 192 360 528 until=600 => ok"));
+    assert_eq!(shapes(&script), [(1, 1, 4)]);
+    assert_eq!(free(&script), [(24, 1), (360, 1), (528, 1)]);
+}
+
+#[test]
+fn a_time_that_was_closed_stays_closed_in_a_new_row() {
+    let script = check(
+        "
+        1 f3 hours CARD 24 193 until=600 => ok
+        2 f3 block 2 0 1 => ok
+        3 f3 hours CARD 24 192 360 length=7200 until=600 => ok
+        ",
+    );
+    assert_eq!(free(&script), [(24, 1), (360, 1)]);
+}
+
+#[test]
+fn quotas_of_equal_weeks_are_kept_once_and_new_ones_leave_the_old_weeks_alone() {
+    let script = check(
+        "
+        1 f3 hours CARD 24 25 192 193 until=200 quotas=10000 => ok
+        3600 - roll CARD 360 361 until=400 quotas=10000 => ok
+        3600 - roll CARD 528 529 until=600 quotas=02000 => ok
+        ",
+    );
+    let agenda = script.ledger.agenda(AgendaId(1)).expect("it was published");
+    let (ticket, desk) = (Some(Quota::WalkIn), Some(Quota::Desk));
+    let quotas: Vec<_> = agenda.slots().map(|index| agenda.quota(index)).collect();
+    assert_eq!(quotas, [ticket, None, ticket, None, ticket, None, desk, desk]);
+    assert_eq!(agenda.sessions.0.as_ref().map(|all| all.list.len()), Some(2));
+}
+
+#[test]
+fn a_week_keeps_the_overbooking_it_opened_with_and_taken_extra_places_never_move() {
+    // Twelve no-shows allow twelve extra places for a hundred.
+    let missed: String = (0..12)
+        .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
+        .collect();
+    let terms = |most| format!("cap=10 quotas=00000 until=600 overbook={most} => ok\n");
+    let hours = |most| format!("3700 f3 hours CARD 24 25 192 193 {}", terms(most));
+    let room = |table: &str| -> Vec<u8> {
+        let all = free(&check(&format!("{missed}{table}"))).into_iter();
+        all.filter(|(hour, _)| *hour >= 24).map(|(_, room)| room).collect()
+    };
+    let rolled = format!("{}3700 - roll CARD 360 361 {}", hours(5), terms(10));
+    assert_eq!(room(&rolled), [10, 11, 10, 11, 11, 11]);
+
+    let full: String =
+        (12..23).map(|n| format!("3700 d1 book 1-1 => granted {n} at 0\n")).collect();
+    assert_eq!(room(&format!("{}{full}{}", hours(5), hours(10))), [10, 11, 11]);
+    assert_eq!(room(&format!("{}{full}{}", hours(10), hours(5))), [10, 10, 11]);
+}
+
+#[test]
+fn agendas_from_before_the_level_stay_as_they_are() {
+    let script = super::publishing::check(
+        "
+        1 f3 hours CARD 24 25 192 193 until=200 => ok
+        2 o1 level 8 => ok
+        3 f3 hours CARD 24 25 192 193 until=200 => ok
+        3600 - roll CARD 360 361 528 529 until=600 => ok
+        ",
+    );
+    assert_eq!(shapes(&script), [(1, 2, 1), (2, 2, 1), (3, 2, 2)]);
+}

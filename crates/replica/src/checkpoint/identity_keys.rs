@@ -1,0 +1,123 @@
+//! Compares a node's identity keys with those that made the tokens in a ledger.
+//!
+//! A token names the version of its key but not the key, so the comparison uses fingerprints that
+//! were recorded with the data. Only versions that a registered person still depends on matter:
+//! keys may be added, and retired once every person has a newer token.
+
+use ledger::View;
+use ledger::model::Link;
+use std::collections::BTreeMap;
+use std::num::NonZeroU8;
+
+/// A fingerprint of each identity key, by version.
+pub type Fingerprints = BTreeMap<u32, u64>;
+
+/// How well a set of keys fits the people in a ledger.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct KeyFit {
+    /// A version in use whose key differs from the recorded one. The scan stops there.
+    pub different: Option<u32>,
+    /// A version that is absent, and the number of people who are known only by absent versions.
+    pub missing: Option<(u32, u64)>,
+    /// Whether any person has a token of a version that is present.
+    pub any_present: bool,
+    /// Whether some of those people depend on a key without a recorded fingerprint.
+    pub unverified: bool,
+}
+
+/// Compares the `given` keys with the `recorded` ones. Reads every person.
+#[must_use]
+pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> KeyFit {
+    let differs = |version: &u32| {
+        recorded.get(version).zip(given.get(version)).is_some_and(|(old, new)| old != new)
+    };
+    // The cluster had already dropped such a key, so its absence loses nothing more.
+    let was_retired = |version: &u32| {
+        !recorded.contains_key(version) && recorded.keys().any(|newer| newer > version)
+    };
+    let mut fit = KeyFit::default();
+    for (_, person) in view.people_from(0) {
+        let versions = || person.links().map(|link| u32::from(link.version.get()));
+        if let Some(version) = versions().find(differs) {
+            return KeyFit { different: Some(version), ..fit };
+        }
+        let present = || versions().filter(|version| given.contains_key(version));
+        if present().next().is_some() {
+            fit.any_present = true;
+            fit.unverified |= !present().any(|version| recorded.contains_key(&version));
+        } else if let Some(version) = versions().filter(|version| !was_retired(version)).max() {
+            fit.missing.get_or_insert((version, 0)).1 += 1;
+        }
+    }
+    fit
+}
+
+/// Whether a token, made with the key of this version, belongs to a registered person.
+#[must_use]
+pub fn is_registered(view: &View, version: u8, token: [u8; 16]) -> bool {
+    let link = NonZeroU8::new(version).map(|version| Link { version, token });
+    link.is_some_and(|link| view.find_person(&link).is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture::Nation;
+    use ledger::model::{PersonId, Standing};
+    use ledger::operations::{LinkPerson, RegisterPerson};
+    use ledger::{Act, Outcome};
+    use std::num::NonZeroU128;
+
+    /// A ledger with one person for each list of key versions.
+    fn people(versions: &[&[u8]]) -> View {
+        let mut nation = Nation::new(1);
+        for (number, versions) in (1..).zip(versions) {
+            let person = PersonId(NonZeroU128::new(u128::from(number) << 64).unwrap());
+            let mut links = versions.iter().map(|&version| Link {
+                version: NonZeroU8::new(version).unwrap(),
+                token: [16 * version + number; 16],
+            });
+            let (standing, link) = (Standing::Registered, links.next());
+            let register = Act::RegisterPerson(RegisterPerson { person, standing, link });
+            let more = links.map(|link| Act::LinkPerson(LinkPerson { person, link }));
+            for applied in nation.ask([register].into_iter().chain(more)) {
+                assert!(matches!(applied.outcome, Outcome::Done(_)), "{applied:?}");
+            }
+        }
+        nation.ledger
+    }
+
+    #[track_caller]
+    fn fit(versions: &[&[u8]], recorded: &[(u32, u64)], given: &[(u32, u64)]) -> KeyFit {
+        let [recorded, given] = [recorded, given].map(|keys| keys.iter().copied().collect());
+        compare(&people(versions), &recorded, &given)
+    }
+
+    const FITS: KeyFit =
+        KeyFit { different: None, missing: None, any_present: true, unverified: false };
+    const ONE: (u32, u64) = (1, 11);
+    const TWO: (u32, u64) = (2, 22);
+
+    #[test]
+    fn other_key_matters_only_if_its_version_is_in_use() {
+        assert_eq!(fit(&[&[1]], &[ONE], &[(1, 99)]).different, Some(1));
+        assert_eq!(fit(&[&[1]], &[ONE, TWO], &[ONE, (2, 99)]), FITS);
+        assert_eq!(fit(&[], &[ONE], &[(1, 99)]), KeyFit::default());
+    }
+
+    #[test]
+    fn rotation_fits_while_every_person_keeps_a_key() {
+        assert_eq!(fit(&[&[1]], &[ONE], &[ONE, TWO]), FITS, "a key was added");
+        assert_eq!(fit(&[&[1, 2], &[2]], &[ONE, TWO], &[TWO]), FITS, "all were renewed");
+        assert_eq!(fit(&[&[1], &[2]], &[TWO], &[TWO]), FITS, "retired before the backup");
+        assert_eq!(fit(&[&[1], &[1], &[2]], &[ONE, TWO], &[TWO]).missing, Some((1, 2)));
+        assert_eq!(fit(&[&[2]], &[ONE], &[ONE]).missing, Some((2, 1)), "another node had key 2");
+    }
+
+    #[test]
+    fn keys_are_unverified_without_recorded_fingerprints() {
+        assert_eq!(fit(&[&[1]], &[], &[ONE]), KeyFit { unverified: true, ..FITS });
+        let missing = KeyFit { missing: Some((1, 1)), ..KeyFit::default() };
+        assert_eq!(fit(&[&[1]], &[], &[TWO]), missing);
+    }
+}

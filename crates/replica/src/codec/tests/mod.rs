@@ -1,0 +1,373 @@
+//! The codec against the published messages, against its own past, and against garbage.
+
+mod draw;
+mod goldens;
+mod known;
+pub(super) mod mode;
+mod published;
+mod released_digests;
+
+pub(super) use draw::Draw;
+pub(super) use known::{Fields, Known, number};
+pub(super) use published::{Published, Types};
+
+use super::message::Choice;
+use super::record::{ChunkWriter, Record, decode_meta, encode_meta, read_chunk};
+use super::{
+    DecodeError, FORMAT, assemble_entry, decode_applied, decode_command, decode_entry,
+    decode_events, encode_applied, encode_command, encode_entry, encode_events,
+};
+use bytes::Bytes;
+use goldens::published;
+use ledger::model::{
+    Added, AgendaId, Author, ByTriage, FeatureLevel, Fingerprint, Joint, Moment, PersonId, Place,
+    Presence, RequestId, Role, ServiceId, SlotId,
+};
+use ledger::operations::{Hold, Leg, Terms};
+use ledger::{Act, Applied, Command, Event, Meta};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use prost_reflect::{DescriptorPool, MessageDescriptor, Value};
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+use std::num::NonZeroU128;
+use std::ops::RangeInclusive;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+/// The messages of stored bytes, as they are published.
+static PUBLISHED: LazyLock<DescriptorPool> = LazyLock::new(|| {
+    let set =
+        protox::compile([stored()], [stored().ancestors().nth(4).expect("it lies in proto/")]);
+    let set = set.unwrap_or_else(|error| panic!("{error:?}"));
+    DescriptorPool::from_file_descriptor_set(set).expect("it was compiled just now")
+});
+
+fn stored() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../proto/cupo/internal/v1/stored.proto")
+}
+
+fn message_of(name: &str) -> MessageDescriptor {
+    let name = format!("cupo.internal.v1.{name}");
+    PUBLISHED.get_message_by_name(&name).expect("it is published")
+}
+
+/// Whether no field in a value is one that is not published.
+fn is_known(value: &Value) -> bool {
+    match value {
+        Value::Message(message) => {
+            message.unknown_fields().next().is_none()
+                && message.fields().all(|(_, value)| is_known(value))
+        }
+        Value::List(values) => values.iter().all(is_known),
+        _ => true,
+    }
+}
+
+/// Names, numbers and types in a published text, each under the message or list around it.
+fn numbers(text: &str) -> BTreeSet<String> {
+    let (mut around, mut numbers) = (Vec::new(), BTreeSet::new());
+    for line in text.lines().map(str::trim).filter(|line| !line.starts_with("//")) {
+        if line.ends_with('{') {
+            around.push(line);
+        } else if line == "}" {
+            around.pop();
+        } else if line.ends_with(';') && !around.is_empty() {
+            numbers.insert(format!("{} {line}", around.join(" ")));
+        }
+    }
+    numbers
+}
+
+/// `CUPO_GENERATE=1 cargo test -p replica codec` writes them anew after a change of the tables,
+/// unless that takes away or changes what is published already.
+#[test]
+fn published_messages_are_what_the_tables_say() {
+    let mut types = Types::new();
+    known::publish(&mut types);
+    let (text, kept) = (types.text(), std::fs::read_to_string(stored()).unwrap_or_default());
+    let (now, before) = (numbers(&text), numbers(&kept));
+    let gone: Vec<_> = before.difference(&now).collect();
+    assert!(gone.is_empty(), "this is on disks, and must stay as it is: {gone:#?}");
+    if std::env::var_os("CUPO_GENERATE").is_some() {
+        std::fs::write(stored(), text).expect("proto/ can be written");
+    } else {
+        assert!(
+            text == kept,
+            "stored.proto is older than the codec: run CUPO_GENERATE=1 cargo test -p replica codec"
+        );
+    }
+}
+
+fn chunk(records: &[Record]) -> Vec<u8> {
+    let mut writer = ChunkWriter::new();
+    records.iter().for_each(|record| writer.add(record));
+    writer.bytes().to_vec()
+}
+
+fn records(chunk: &[u8]) -> Result<Vec<Record>, DecodeError> {
+    let mut records = Vec::new();
+    let read = read_chunk(chunk, |record| {
+        records.push(record);
+        Ok::<(), DecodeError>(())
+    });
+    read.map(|()| records)
+}
+
+const MOMENT: Moment = Moment::from_micros(1_790_000_000_123_456);
+
+/// The command nearly every command is: a booking of one place for a person.
+fn booking() -> Command {
+    Command {
+        request: RequestId::Unique(0x0198_f00d_cafe_7abc_8123_4567_89ab_cdef),
+        not_after: MOMENT,
+        author: Some(Author { principal: 4_711, role: Role::Desk }),
+        presence: Presence::default(),
+        policy: None,
+        act: Act::Hold(Hold {
+            legs: vec![Leg { candidates: vec![Place::Bed(ServiceId(77))] }],
+            terms: Terms::Book,
+            arrival_seconds: 0,
+            person: NonZeroU128::new(0xfeed_0000_0000_0000_0000_0000_0000_beef).map(PersonId),
+            overcapacity: None,
+            triage: None,
+            asks: false,
+            another: Added(None),
+        }),
+    }
+}
+
+#[test]
+fn bytes_are_read_and_written_as_they_always_were() {
+    for (snapshot, text) in goldens::read_again() {
+        insta::assert_snapshot!(snapshot, text);
+    }
+}
+
+/// A newer version's message, made of the published one and a field that is not published yet.
+fn with(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
+    prost::encoding::bytes::encode(number, &Bytes::copy_from_slice(content), &mut bytes);
+    bytes
+}
+
+fn in_entry(command: Vec<u8>) -> Bytes {
+    assemble_entry(MOMENT, &[command.into()])
+}
+
+/// The words that are written otherwise than their fields are named.
+#[test]
+fn words_have_these_bytes() {
+    #[track_caller]
+    fn check<V: super::value::Value + Debug + PartialEq>(word: V, expected: &[u8]) {
+        let mut bytes = Vec::new();
+        word.write(&mut bytes);
+        assert_eq!(bytes, expected);
+        assert_eq!(V::read(&mut &*bytes), Ok(word));
+    }
+    check(Place::Bed(ServiceId(77)), &[0xb4, 0x02]);
+    check(Place::Slot(SlotId { agenda: AgendaId(900), index: 12 }), &[0xb1, 0x80, 0xc0, 0x70]);
+    check(Joint { index: 1, count: 2 }, &[0x81, 0x02]);
+    check(Terms::Hold { seconds: 300 }, &[0xac, 0x02]);
+    check(ByTriage([1, 2, 3, 4, 5]), &[10, 0x08, 1, 0x10, 2, 0x18, 3, 0x20, 4, 0x28, 5]);
+    check(Fingerprint([1, 2, 3, 4, 5, 6, 7, 8]), &[8, 7, 6, 5, 4, 3, 2, 1]);
+    check(1_u128, &[16, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1]);
+    check([0_u8, 5, 0, 0, 0, 0, 0, 0], &[2, 0, 5]);
+    check(-2_i32, &[3]);
+}
+
+#[test]
+fn what_is_newer_says_so() {
+    #[track_caller]
+    fn check<T: Debug>(result: Result<T, DecodeError>, expected: &str) {
+        let text = match result {
+            Ok(value) => format!("{value:?}"),
+            Err(error) => error.to_string(),
+        };
+        assert_eq!(text, expected);
+    }
+    let newer = "was written by a newer version of cupo than this one; upgrade this node";
+    let booking = encode_command(&booking()).to_vec();
+
+    check(
+        decode_entry(&in_entry(with(vec![], 59, b""))),
+        &format!("entry.commands.act 59 {newer}"),
+    );
+    let mut format = booking.clone();
+    format.extend([0x10, 2]);
+    check(decode_entry(&in_entry(format)), &format!("entry.commands.format 2 {newer}"));
+    check(decode_entry(&[0x08, 9]), &format!("entry.format 9 {newer}"));
+    check(decode_applied(&[0x08, 9]), &format!("answers.format 9 {newer}"));
+    check(decode_events(&[0x08, 9]), &format!("events.format 9 {newer}"));
+    check(decode_meta(&[0x08, 127]), &format!("checkpoint.level 127 {newer}"));
+    check(records(&[0x08, 9]), &format!("chunk.format 9 {newer}"));
+    check(records(&[0x08, 1, 0xc2, 0x0c, 0]), &format!("chunk.table 200 {newer}"));
+
+    let level = with(vec![], 81, &[0x08, 0xff, 0x01]);
+    check(decode_command(&level), &format!("command.act.RaiseLevel.to 255 {newer}"));
+    let place = with(vec![], 40, &with(vec![], 1, &with(vec![], 1, &[3])));
+    check(decode_command(&place), &format!("command.act.Hold.legs.candidates 3 {newer}"));
+    let role = with(booking, 7, &[0x10, 6]);
+    check(decode_command(&role), &format!("command.author.role 6 {newer}"));
+    let outcome = with(vec![0x08, 1], 2, &with(vec![], 2, &[0x92, 0x01, 0]));
+    check(decode_applied(&outcome), &format!("answers.applied.outcome 18 {newer}"));
+    let event = with(vec![0x08, 1], 4, &[0x8a, 0x03, 0]);
+    check(decode_events(&event), &format!("events.events.happening 49 {newer}"));
+}
+
+#[test]
+fn what_is_damaged_says_where() {
+    #[track_caller]
+    fn check(bytes: &[u8], expected: &str) {
+        let error = decode_entry(bytes).expect_err("it is damaged");
+        assert_eq!(error.to_string(), expected);
+    }
+    check(&[], "entry.format is missing; the bytes are damaged or are another message");
+    check(&[0x08, 1], "entry.commands is missing; the bytes are damaged or are another message");
+    check(
+        &in_entry(vec![]),
+        "entry.commands.act is missing; the bytes are damaged or are another message",
+    );
+    check(&[0x08], "entry.format is cut short or is no such field; the bytes are damaged");
+    check(
+        &in_entry(with(vec![], 40, &[0x22, 2, 0, 0])),
+        "entry.commands.act.Hold.person holds a value outside its bounds; the bytes are damaged",
+    );
+    check(
+        &in_entry(with(vec![], 1, b"").into_iter().chain([0x18, 0]).collect()),
+        "entry.commands.unique is cut short or is no such field; the bytes are damaged",
+    );
+    let both = encode_command(&booking()).to_vec();
+    check(
+        &in_entry(with(both, 4, &with(vec![], 1, &[0; 16]))),
+        "entry.commands.request holds a value outside its bounds; the bytes are damaged",
+    );
+    let many = [0x1a, 2, 0x0a, 0].repeat(ledger::limits::COMMANDS_PER_ENTRY_MAX + 1);
+    check(&[vec![0x08, 1], many].concat(), "entry.commands has 16385; at most 16384 are allowed");
+}
+
+#[test]
+fn fields_of_later_versions_are_passed_over_and_kept_in_the_log() {
+    let command = booking();
+    let newer = with(encode_command(&command).to_vec(), 300, b"later");
+    let entry = in_entry(newer.clone());
+    assert_eq!(decode_entry(&entry), Ok((MOMENT, vec![command])));
+    assert!(entry.windows(newer.len()).any(|window| window == newer));
+}
+
+/// The acts of the first release. Every later one came with a level, and so says which.
+const FIRST_ACTS: [RangeInclusive<u32>; 9] =
+    [1..=1, 10..=22, 30..=32, 40..=50, 60..=66, 70..=78, 80..=80, 90..=93, 100..=106];
+
+#[test]
+fn a_later_act_names_its_level() {
+    for nth in 0..4_000 {
+        let act = Act::draw_fields(&mut Draw::nth(nth));
+        let mut out = Vec::new();
+        act.put(&mut out);
+        let (number, _) = prost::encoding::decode_key(&mut &*out).expect("it is a field");
+        let first = FIRST_ACTS.iter().any(|range| range.contains(&number));
+        let named = act.level() > FeatureLevel::FIRST || matches!(act, Act::RaiseLevel(_));
+        assert!(first || named, "{act:?}: see `Act::level`");
+    }
+}
+
+/// Anything that is drawn like this.
+fn any_of<T: Debug>(draw: fn(&mut Draw) -> T) -> impl Strategy<Value = T> {
+    vec(any::<u8>(), 0..1_000).prop_map(move |bytes| draw(&mut Draw::new(bytes)))
+}
+
+proptest! {
+    #[test]
+    fn entries_come_back_and_are_published(
+        moment in any_of(Moment::draw),
+        commands in vec(any_of(Command::draw), 1..4),
+    ) {
+        let entry = encode_entry(moment, &commands);
+        published("Entry", &entry);
+        let parts: Vec<Bytes> = commands.iter().map(encode_command).collect();
+        prop_assert_eq!(&assemble_entry(moment, &parts), &entry);
+        prop_assert_eq!(decode_command(&parts[0]), Ok(commands[0].clone()));
+        prop_assert_eq!(decode_entry(&entry), Ok((moment, commands)));
+    }
+
+    #[test]
+    fn answers_come_back_and_are_published(applied in vec(any_of(Applied::draw), 0..4)) {
+        let bytes = encode_applied(&applied);
+        published("Answers", &bytes);
+        prop_assert_eq!(decode_applied(&bytes), Ok(applied));
+    }
+
+    #[test]
+    fn events_come_back_and_are_published(events in vec(any_of(Event::draw_fields), 0..4)) {
+        let bytes = encode_events(&events);
+        published("Events", &bytes);
+        prop_assert_eq!(decode_events(&bytes), Ok(events));
+    }
+
+    #[test]
+    fn records_come_back_and_are_published(
+        record in any_of(Record::draw_fields),
+        meta in any_of(Meta::draw),
+    ) {
+        let bytes = chunk(&[record.clone(), record.clone()]);
+        published("Chunk", &bytes);
+        prop_assert_eq!(records(&bytes), Ok(vec![record.clone(), record]));
+        let bytes = encode_meta(&meta);
+        published("CheckpointMeta", &bytes);
+        prop_assert_eq!(decode_meta(&bytes), Ok(meta));
+    }
+
+    #[test]
+    fn any_bytes_are_read_or_refused(bytes in vec(any::<u8>(), 0..200)) {
+        let _ = decode_entry(&bytes);
+        let _ = decode_applied(&bytes);
+        let _ = decode_events(&bytes);
+        let _ = decode_meta(&bytes);
+        let _ = records(&bytes);
+    }
+
+    /// Bytes that begin well get further in, and what is read is something that can be written.
+    #[test]
+    fn a_changed_byte_is_read_or_refused(
+        command in any_of(Command::draw),
+        event in any_of(Event::draw_fields),
+        record in any_of(Record::draw_fields),
+        place in any::<proptest::sample::Index>(),
+        byte in any::<u8>(),
+    ) {
+        let change = |bytes: &[u8]| {
+            let mut bytes = bytes.to_vec();
+            let place = place.index(bytes.len());
+            bytes[place] = byte;
+            bytes
+        };
+        let entry = change(&encode_entry(Moment::MAX, &[command]));
+        if let Ok((moment, commands)) = decode_entry(&entry) {
+            prop_assert_eq!(
+                decode_entry(&encode_entry(moment, &commands)),
+                Ok((moment, commands))
+            );
+        }
+        if let Ok(events) = decode_events(&change(&encode_events(&[event]))) {
+            let events: Vec<Event> = events;
+            prop_assert_eq!(decode_events(&encode_events(&events)), Ok(events));
+        }
+        if let Ok(read) = records(&change(&chunk(&[record]))) {
+            prop_assert_eq!(records(&chunk(&read)), Ok(read));
+        }
+    }
+}
+
+#[test]
+fn formats_are_written_first() {
+    assert_eq!(FORMAT, 1);
+    for bytes in [
+        encode_entry(Moment::ZERO, &[Command::natural(Act::Tick)]).to_vec(),
+        encode_applied(&[]).to_vec(),
+        encode_events(&[]).to_vec(),
+        encode_meta(&Meta::draw(&mut Draw::new(vec![]))),
+        chunk(&[]),
+    ] {
+        assert_eq!(bytes[..2], [0x08, 1]);
+    }
+}

@@ -1,0 +1,190 @@
+//! What all handles of a replica share, and what is done with several of its parts at once.
+
+use crate::core::Core;
+use crate::error::ProposeError;
+use crate::history::History;
+use crate::journal;
+use crate::limits::{NO_QUORUM_RETRY, OVERLOADED_RETRY};
+use crate::maintenance::incoming::Incoming;
+use crate::maintenance::soundness::Kept;
+use crate::member::Member;
+use crate::membership::Registrar;
+use crate::membership::handover::Handover;
+use crate::membership::pulse::Pulse;
+use crate::raft::config::Metrics;
+use crate::raft::submission::{Answer, Submission, Waitroom};
+use crate::raft::{members, writer};
+use crate::read::Reader;
+use crate::runtime::Instant;
+use crate::settings::Settings;
+use crate::status::{LogStatus, MemberStatus, Role, Status};
+use crate::views::watch::Watchtower;
+use bytes::Bytes;
+use openraft::ServerState;
+use std::sync::{Arc, PoisonError};
+use std::time::Duration;
+use tokio::sync::{mpsc, oneshot, watch};
+
+/// What the handles share.
+pub(crate) struct Inner {
+    pub settings: Settings,
+    pub core: Core,
+    pub waitroom: Arc<Waitroom>,
+    pub submissions: mpsc::UnboundedSender<Submission>,
+    pub reader: Reader,
+    pub tower: Watchtower,
+    pub pulse: Pulse,
+    pub registrar: Registrar,
+    pub handover: Handover,
+    pub incoming: Incoming,
+    pub history: Arc<History>,
+    pub kept: Kept,
+    pub covered: watch::Receiver<u64>,
+    pub log: mpsc::Sender<writer::Order>,
+    pub journal: mpsc::Sender<journal::Order>,
+    pub stopping: watch::Sender<bool>,
+}
+
+impl Inner {
+    /// Hands encoded commands to the proposer and waits for their outcomes.
+    pub async fn submit(
+        &self,
+        commands: Vec<Bytes>,
+        identified: bool,
+        forwarded: bool,
+        until: Instant,
+    ) -> Answer {
+        self.admit(forwarded)?;
+        let bytes = commands.iter().map(Bytes::len).sum();
+        let count = commands.len();
+        let room = self.waitroom.enter(count, bytes)?;
+        let (submission, stage, answer) =
+            Submission::new(room, commands, identified, forwarded, until);
+        self.core.gate.set_idle(false);
+        if self.submissions.send(submission).is_err() {
+            return Err(ProposeError::Stopping);
+        }
+        match tokio::time::timeout_at(until, answer).await {
+            Ok(Ok(answer)) => answer,
+            _ if !stage.abandon() => Err(ProposeError::OutcomeUnknown),
+            _ if self.core.gate.is_stopping() => Err(ProposeError::Stopping),
+            _ if self.has_leader() => {
+                Err(ProposeError::Overloaded { retry_after: OVERLOADED_RETRY })
+            }
+            _ => Err(ProposeError::NoQuorum { retry_after: NO_QUORUM_RETRY }),
+        }
+    }
+
+    fn admit(&self, forwarded: bool) -> Result<(), ProposeError> {
+        // What others forward to a leader without room goes back to them while it hands over, and
+        // from there to the next.
+        let passes = forwarded && self.core.gate.is_handing_over();
+        if self.core.gate.is_stopping() {
+            Err(ProposeError::Stopping)
+        } else if self.core.gate.is_diverged() {
+            Err(ProposeError::Diverged)
+        } else if self.core.gate.is_full() && !passes {
+            Err(ProposeError::Full)
+        } else if self.core.metrics.borrow().membership_config.log_id().is_none() {
+            Err(ProposeError::NotReady)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn has_leader(&self) -> bool {
+        let metrics = self.core.metrics.borrow();
+        let lonely = metrics.millis_since_quorum_ack.is_some_and(|millis| {
+            Duration::from_millis(millis) > self.settings.election.wait_max * 2
+        });
+        metrics.current_leader.is_some() && !(metrics.state.is_leader() && lonely)
+    }
+
+    pub async fn wind_up(&self) {
+        self.handover.give().await;
+        self.core.gate.idle().await;
+    }
+
+    /// Ends what runs, and syncs.
+    pub async fn end(&self) {
+        self.stopping.send_replace(true);
+        if self.core.raft.shutdown().await.is_err() {
+            tracing::error!("agreement had ended before it was stopped");
+        }
+        let (done, synced) = oneshot::channel();
+        if self.log.send(writer::Order::Finish(done)).await.is_err() || synced.await.is_err() {
+            tracing::error!("failed to sync the raft log during shutdown");
+        }
+        let (done, synced) = oneshot::channel();
+        let sent = self.journal.send(journal::Order::Sync(done)).await.is_ok();
+        if !sent || !matches!(synced.await, Ok(Ok(_))) {
+            tracing::error!("failed to sync the journal during shutdown");
+        }
+    }
+
+    pub fn status(&self) -> Status {
+        let metrics = self.core.metrics.borrow().clone();
+        let (revision, moment, digest) = self
+            .core
+            .published
+            .tell(|ledger| (ledger.revision(), ledger.moment(), ledger.digest()));
+        let position = self.core.published.position();
+        let role = match metrics.state {
+            ServerState::Leader => Role::Leader,
+            ServerState::Follower => Role::Follower,
+            ServerState::Candidate => Role::Candidate,
+            ServerState::Learner => Role::Learner,
+            ServerState::Shutdown => Role::Stopped,
+        };
+        Status {
+            node: self.settings.node,
+            role,
+            // Whoever has heard no majority lately leads nobody.
+            leader: metrics
+                .current_leader
+                .filter(|_| self.has_leader())
+                .and_then(|id| members::member(&metrics, id)),
+            term: metrics.current_term,
+            members: self.member_statuses(&metrics),
+            revision,
+            moment,
+            digest,
+            level: position.level,
+            log: LogStatus {
+                last: metrics.last_log_index.unwrap_or(0),
+                applied: position.index,
+                covered: *self.covered.borrow(),
+                purged: metrics.purged.map_or(0, |id| id.index),
+            },
+            history: self.history.revision().ok(),
+            age: self.core.published.age(Instant::now()),
+            waiting: self.waitroom.commands(),
+            full: self.core.gate.is_full(),
+            clock_off: self.core.gate.is_clock_off(),
+            diverged: self.core.gate.is_diverged(),
+        }
+    }
+
+    fn member_statuses(&self, metrics: &Metrics) -> Vec<MemberStatus> {
+        let voters = members::voters(metrics);
+        let heard = self.pulse.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let own = self.settings.node;
+        let status = |member: Member| {
+            let (revision, level) = if member.id == own {
+                (Some(self.core.published.position().revision), Some(self.core.level))
+            } else {
+                let heard = heard.get(&member.id);
+                (heard.map(|heard| heard.revision), heard.map(|heard| heard.level))
+            };
+            MemberStatus {
+                votes: voters.contains(&member.id),
+                revision,
+                level,
+                silent: member.id != own
+                    && !heard.get(&member.id).is_some_and(|it| self.pulse.is_recent(it)),
+                member,
+            }
+        };
+        members::members(metrics).into_iter().map(status).collect()
+    }
+}

@@ -1,0 +1,195 @@
+//! What the journal loses is lost to the history, and nothing else is: an index that gave it up is
+//! the one that is made of what is left.
+
+use crate::history::tests::{World, catch_up, open};
+use crate::history::tree::tests::expected;
+use crate::history::{Follower, HistoryError, IndexRoom, MemoryRoom, Retention, Retired};
+use ledger::model::{Moment, Revision};
+use std::sync::Arc;
+use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
+
+/// A room whose index can be looked at from outside.
+#[derive(Clone, Default)]
+struct Glass(Arc<MemoryIndex>);
+
+impl IndexRoom for Glass {
+    fn open(&self) -> Result<Box<dyn Index>, IndexError> {
+        Ok(Box::new(self.clone()))
+    }
+
+    fn renew(&self) -> Result<Box<dyn Index>, IndexError> {
+        panic!("nothing is made anew")
+    }
+}
+
+impl Index for Glass {
+    fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
+        self.0.apply_batch(changes, mark)
+    }
+
+    fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError> {
+        self.0.value(key)
+    }
+
+    fn range(&self, prefix: &[u8], after: Option<&[u8]>, n: u64) -> Result<Vec<Pair>, IndexError> {
+        self.0.range(prefix, after, n)
+    }
+
+    fn mark(&self) -> Result<Mark, IndexError> {
+        self.0.mark()
+    }
+
+    fn flush(&self) -> Result<(), IndexError> {
+        self.0.flush()
+    }
+}
+
+impl Glass {
+    /// Every row.
+    fn rows(&self) -> Vec<Pair> {
+        let mut rows: Vec<Pair> = Vec::new();
+        loop {
+            let after = rows.last().map(|(key, _)| key.clone());
+            let some = self.range(&[], after.as_deref(), 1_000).expect("it is memory");
+            if some.is_empty() {
+                return rows;
+            }
+            rows.extend(some);
+        }
+    }
+}
+
+const EVERYTHING_OLD: Retention = Retention { from: Moment::MAX, behind: Revision(u64::MAX) };
+
+/// Takes the oldest segment out of the index; nothing when it stays.
+fn retire(follower: &mut Follower, world: &World, kept: &Retention) -> Option<(u64, Vec<u8>)> {
+    loop {
+        match follower.retire(&world.reader(), kept).expect("the journal is whole") {
+            Retired::Nothing => return None,
+            Retired::Part(count) => assert!(count > 0),
+            Retired::Segment { through, note } => return Some((through.0, note)),
+        }
+    }
+}
+
+#[test]
+fn what_is_left_is_the_history_of_what_is_left() {
+    let mut world = World::busy();
+    for _ in 0..20 {
+        world.book(60);
+    }
+    let glass = Glass::default();
+    let (history, mut follower) = open(glass.clone());
+    catch_up(&mut follower, &world.reader());
+    let all = expected(&world);
+    let newest = *all.last().expect("there are batches");
+    for _ in 0..2 {
+        let last = world.reader().sealed()[0].last;
+        let (through, note) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+        assert_eq!(through, last);
+        assert_eq!(
+            retire(&mut follower, &world, &EVERYTHING_OLD),
+            Some((through, note.clone())),
+            "until the journal has lost it"
+        );
+        world.lose(through, note);
+        catch_up(&mut follower, &world.reader());
+
+        let fresh = Glass::default();
+        let (_history, mut anew) = open(fresh.clone());
+        catch_up(&mut anew, &world.reader());
+        assert!(glass.rows() == fresh.rows(), "row by row");
+        assert_eq!(glass.mark().expect("it is memory"), fresh.mark().expect("it is memory"));
+
+        let removed = |found: Result<_, HistoryError>| {
+            let first = through + 1;
+            matches!(found, Err(HistoryError::Removed { first: told }) if told == first)
+        };
+        let proven = history.tree(|tree| {
+            assert_eq!(tree.first().0, through + 1);
+            assert_eq!(tree.standing(0)?.map(|at| at.batches), Some(0));
+            for at in &all {
+                if at.revision.0 < through {
+                    assert!(removed(tree.standing(at.batches).map(drop)));
+                    assert!(removed(tree.leaf_of(at.revision).map(drop)));
+                    assert!(removed(tree.consistency(at.batches, newest.batches).map(drop)));
+                    continue;
+                }
+                assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
+                let proof = tree.consistency(at.batches, newest.batches)?;
+                assert!(proof.expect("it is a beginning").holds(&at.root, &newest.root));
+                if at.revision.0 == through {
+                    continue;
+                }
+                let leaf = tree.leaf_of(at.revision)?.expect("the tree goes so far");
+                let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
+                let proof = tree.inclusion(leaf.number, newest.batches)?;
+                assert_eq!(proof.expect("it is in the tree").root(&own), Some(newest.root));
+            }
+            Ok(())
+        });
+        proven.expect("the index is whole");
+    }
+}
+
+#[test]
+fn nothing_leaves_before_its_time() {
+    let mut world = World::busy();
+    for _ in 0..20 {
+        world.book(60);
+    }
+    let first = world.reader().sealed()[0].clone();
+    let in_first = world.events.iter().filter(|event| event.revision.0 <= first.last);
+    let newest = in_first.map(|event| event.moment).max().expect("there are events");
+    let later = Moment::from_micros(newest.micros() + 1);
+    let rows = [
+        ("its last moment is kept", newest, u64::MAX, false),
+        ("a restart would need it", later, first.last - 1, false),
+        ("nobody needs it", later, first.last, true),
+    ];
+    for (name, from, behind, leaves) in rows {
+        let (history, mut follower) = open(MemoryRoom);
+        let kept = Retention { from, behind: Revision(behind) };
+        let early = follower.retire(&world.reader(), &kept);
+        assert!(matches!(early, Err(HistoryError::NotReady)), "{name}: nothing is open");
+        follower.step(&world.reader()).expect("the journal is whole");
+        let behind_it = history.revision().expect("it is open").0 < first.last;
+        assert!(behind_it, "a step is less than a segment");
+        assert_eq!(follower.retire(&world.reader(), &kept).expect("sound"), Retired::Nothing);
+        catch_up(&mut follower, &world.reader());
+        assert_eq!(retire(&mut follower, &world, &kept).is_some(), leaves, "{name}");
+    }
+}
+
+/// An index that was thrown away, or that knows of segments which are gone, begins where the
+/// journal does; a journal that cannot say what went before leaves an index that knows as it is.
+#[test]
+fn an_index_that_knows_too_much_or_nothing_begins_anew() {
+    let mut world = World::busy();
+    for _ in 0..20 {
+        world.book(60);
+    }
+    let (history, mut follower) = open(MemoryRoom);
+    let (aged, mut ignorant) = open(MemoryRoom);
+    catch_up(&mut follower, &world.reader());
+    catch_up(&mut ignorant, &world.reader());
+    let newest = |history: &crate::history::History| {
+        history.tree(|tree| tree.standing(tree.size())).expect("the index is whole")
+    };
+    let before = newest(&history);
+    let (through, note) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+    world.lose(through, note);
+    for (history, follower) in [(&history, &mut follower), (&aged, &mut ignorant)] {
+        catch_up(follower, &world.reader());
+        assert_eq!(newest(history), before);
+        let first = history.tree(|tree| Ok(tree.first().0)).expect("the index is whole");
+        assert_eq!(first, through + 1);
+    }
+    let (through, _) = retire(&mut follower, &world, &EVERYTHING_OLD).expect("it is old");
+    world.lose(through, Vec::new());
+    catch_up(&mut follower, &world.reader());
+    assert_eq!(newest(&history), before);
+    follower.rebuild(&world.reader()).expect("memory has room");
+    let found = follower.step(&world.reader());
+    assert!(matches!(found, Err(HistoryError::JournalBegins { .. })), "{found:?}");
+}

@@ -1,0 +1,77 @@
+//! The tree says what the journal says, however it was made.
+
+use crate::history::tests::{World, catch_up, open};
+use crate::history::{MemoryRoom, Standing};
+use audit::Frontier;
+use ledger::model::Revision;
+
+/// What the tree ought to say after each batch, from the journal alone.
+pub(crate) fn expected(world: &World) -> Vec<Standing> {
+    let mut tree = Frontier::default();
+    let mut events = world.events.iter().peekable();
+    let (mut count, mut moment) = (0, ledger::model::Moment::ZERO);
+    let mut standing = |batch: store::journal::Batch| {
+        while let Some(event) = events.next_if(|event| event.revision.0 <= batch.last) {
+            (count, moment) = (count + 1, event.moment);
+        }
+        tree.push(audit::leaf(batch.first, batch.last, &batch.head), |_| {});
+        Standing {
+            revision: Revision(batch.last),
+            batches: tree.size(),
+            events: count,
+            moment,
+            chain: batch.head,
+            root: tree.root(),
+        }
+    };
+    world.reader().read_from(1).map(|batch| standing(batch.expect("whole"))).collect()
+}
+
+#[test]
+fn every_batch_is_a_leaf_and_every_leaf_is_proven() {
+    let mut world = World::busy();
+    let (history, mut follower) = open(MemoryRoom);
+    catch_up(&mut follower, &world.reader());
+    // Some more, so that the tree is taken up again from the index.
+    for _ in 0..7 {
+        world.book(10);
+        catch_up(&mut follower, &world.reader());
+    }
+    let expected = expected(&world);
+    let size = expected.len() as u64;
+    let proven = history.tree(|tree| {
+        assert_eq!(tree.size(), size);
+        assert_eq!(tree.standing(0)?.map(|at| at.batches), Some(0));
+        assert_eq!(tree.standing(size + 1)?, None);
+        for at in &expected {
+            assert_eq!(tree.standing(at.batches)?.as_ref(), Some(at));
+            let leaf = tree.leaf_of(at.revision)?.expect("the tree goes so far");
+            assert_eq!((leaf.number, leaf.last), (at.batches - 1, at.revision));
+            assert_eq!(tree.leaf_of(leaf.first)?.as_ref(), Some(&leaf));
+            let own = audit::leaf(leaf.first.0, leaf.last.0, &leaf.head);
+            let last = expected.last().expect("there are batches");
+            let proof = tree.inclusion(leaf.number, size)?.expect("it is in the tree");
+            assert_eq!(proof.root(&own), Some(last.root));
+            let proof = tree.consistency(at.batches, size)?.expect("it is a beginning");
+            assert!(proof.holds(&at.root, &last.root));
+        }
+        assert_eq!(tree.leaf_of(world.nation.ledger.revision().next())?, None);
+        Ok(())
+    });
+    proven.expect("the index is whole");
+}
+
+#[test]
+fn an_index_made_anew_has_the_same_tree() {
+    let world = World::busy();
+    let (history, mut follower) = open(MemoryRoom);
+    catch_up(&mut follower, &world.reader());
+    let newest = |history: &crate::history::History| {
+        history.tree(|tree| tree.standing(tree.size())).expect("the index is whole")
+    };
+    let before = newest(&history);
+    follower.rebuild(&world.reader()).expect("memory has room");
+    catch_up(&mut follower, &world.reader());
+    assert_eq!(newest(&history), before);
+    assert_eq!(before, expected(&world).last().copied());
+}

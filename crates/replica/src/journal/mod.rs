@@ -1,0 +1,207 @@
+//! The journal's one writer. Applying never waits for it unless its queue is full; checkpoints
+//! wait until it is durable up to where they stand.
+
+pub(crate) mod leaves;
+
+use crate::codec;
+use crate::limits::JOURNAL_BATCH_BYTES;
+use crate::runtime::background::{Announcements, Worker};
+use crate::runtime::fatal::Fatal;
+use bytes::Bytes;
+use ledger::{Event, Ledger};
+use std::sync::Arc;
+use store::StoreError;
+use store::journal::{Beginning, Head, Journal, chain};
+use tokio::sync::oneshot;
+
+/// What the journal's writer is asked to do.
+pub(crate) enum Order {
+    /// Add the events of an entry.
+    Append(Page),
+    /// Sync, and say so, with where the journal then ends.
+    Sync(oneshot::Sender<Result<(u64, Head), String>>),
+    /// Sync, though nobody waits for it.
+    Tidy,
+    /// Remove the oldest segments through this revision, and note what is to be known of them.
+    Remove(u64, Vec<u8>),
+    /// Forget everything, and begin where another node's journal begins.
+    BeginAnew(Beginning),
+}
+
+/// The events of one entry, or some of them where very much happened.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Page {
+    /// Its first revision.
+    pub first: u64,
+    /// Its last revision.
+    pub last: u64,
+    /// The events, encoded.
+    pub payload: Bytes,
+}
+
+impl Page {
+    /// The events of an entry as pages of at most so many bytes: one, but where very much happened
+    /// at once. They are parted between revisions, on every node alike; what happened at one
+    /// revision stays together.
+    pub fn parted(
+        first: u64,
+        last: u64,
+        mut events: Vec<Event>,
+        bytes_max: usize,
+    ) -> Vec<(Self, Vec<Event>)> {
+        let payload = codec::encode_events(&events);
+        let middle = events.get(events.len() / 2).map_or(first, |event| event.revision.0);
+        if payload.len() <= bytes_max || first == last {
+            return vec![(Self { first, last, payload }, events)];
+        }
+        let next = middle.clamp(first + 1, last);
+        let later = events.split_off(events.partition_point(|event| event.revision.0 < next));
+        let mut pages = Self::parted(first, next - 1, events, bytes_max);
+        pages.extend(Self::parted(next, last, later, bytes_max));
+        pages
+    }
+}
+
+/// Chains the events of an entry of so many commands, which was just applied, into the ledger's
+/// journal, whose next pages they are.
+pub(crate) fn chained(
+    ledger: &mut Ledger,
+    commands: usize,
+    events: Vec<Event>,
+) -> Vec<(Page, Vec<Event>)> {
+    let last = ledger.revision().0;
+    let first = last + 1 - commands as u64;
+    let pages = Page::parted(first, last, events, JOURNAL_BATCH_BYTES);
+    for (page, events) in &pages {
+        let before = ledger.journal();
+        let head = chain(&before.head, page.first, page.last, &page.payload);
+        ledger.seal(ledger::Journal { events: before.events + events.len() as u64, head });
+    }
+    pages
+}
+
+pub(crate) struct JournalWriter {
+    journal: Journal,
+    fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
+    failed: Option<String>,
+}
+
+impl JournalWriter {
+    pub fn new(journal: Journal, fatal: Arc<dyn Fn(Fatal) + Send + Sync>) -> Self {
+        Self { journal, fatal, failed: None }
+    }
+
+    /// Adds a page. One that is there already is left as it is: a node that fetched the journal
+    /// from another computes the same pages again when it applies.
+    fn append(&mut self, page: &Page) -> Result<(), StoreError> {
+        if page.last > self.journal.end().revision {
+            self.journal.append(page.first, page.last, &page.payload)?;
+        }
+        Ok(())
+    }
+
+    /// Removes what is no longer kept. It can wait for room, and it may have been asked for twice.
+    fn remove(&mut self, through: u64, note: Vec<u8>) -> Result<(), StoreError> {
+        match self.journal.remove_through(through, note) {
+            Ok(()) => {
+                tracing::info!(through, "the journal's oldest segments were removed");
+                Ok(())
+            }
+            Err(StoreError::OutOfOrder { .. }) => Ok(()),
+            Err(error @ StoreError::Full { .. }) => {
+                tracing::warn!(%error, "the journal's oldest segments stay for now");
+                Ok(())
+            }
+            Err(error) => Err(error),
+        }
+    }
+
+    fn carry_out(
+        &mut self,
+        order: Order,
+        announcements: &mut Announcements,
+    ) -> Result<(), StoreError> {
+        match order {
+            Order::Append(page) => self.append(&page)?,
+            Order::Tidy => self.journal.sync()?,
+            Order::Remove(through, note) => self.remove(through, note)?,
+            Order::BeginAnew(beginning) => {
+                tracing::info!(revision = beginning.base.revision, "the journal begins anew");
+                self.journal.begin_anew(beginning)?;
+            }
+            Order::Sync(done) => {
+                let synced = self.journal.sync();
+                let end = self.journal.end();
+                let result = match &synced {
+                    Ok(()) => Ok((end.revision, end.head)),
+                    Err(error) => Err(error.to_string()),
+                };
+                announcements.push(move || drop(done.send(result)));
+                synced?;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Worker for JournalWriter {
+    type Order = Order;
+
+    fn work(&mut self, orders: Vec<Order>, announcements: &mut Announcements) {
+        for order in orders {
+            if let Some(reason) = self.failed.clone() {
+                if let Order::Sync(done) = order {
+                    announcements.push(move || drop(done.send(Err(reason))));
+                }
+                continue;
+            }
+            if let Err(error) = self.carry_out(order, announcements) {
+                let reason = error.to_string();
+                tracing::error!(%reason, "the journal cannot be written");
+                self.failed = Some(reason.clone());
+                (self.fatal)(Fatal::Disk { reason });
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ledger::Happening;
+    use ledger::model::{Added, CommitmentId, Moment, Revision};
+
+    #[test]
+    fn much_that_happens_at_once_is_parted_between_revisions() {
+        let event = |(revision, at): (u64, u64)| Event {
+            revision: Revision(revision),
+            moment: Moment::from_seconds(1),
+            facility: None,
+            author: None,
+            office: Added(None),
+            policy: None,
+            happening: Happening::Overdue { commitment: CommitmentId(at) },
+        };
+        // Nothing happens at some revisions, and very much at one.
+        let at = [(5, 1), (5, 2), (7, 3), (8, 90), (9, 4), (12, 5)];
+        let events = at.iter().flat_map(|(revision, many)| (0..*many).map(|at| (*revision, at)));
+        let events: Vec<Event> = events.map(event).collect();
+        let whole = Page::parted(5, 13, events.clone(), usize::MAX);
+        assert_eq!(whole.len(), 1);
+        let most = whole[0].0.payload.len() / 4;
+        let pages = Page::parted(5, 13, events.clone(), most);
+        assert!(pages.len() > 2);
+        let mut next = 5;
+        for (page, events) in &pages {
+            assert_eq!(page.first, next);
+            next = page.last + 1;
+            let within = |event: &Event| (page.first..=page.last).contains(&event.revision.0);
+            assert!(events.iter().all(within));
+            assert!(page.payload.len() <= most || page.first == page.last, "{page:?}");
+            assert_eq!(codec::decode_events(&page.payload).as_ref(), Ok(events));
+        }
+        assert_eq!(next, 14);
+        let parted: Vec<Event> = pages.into_iter().flat_map(|(_, events)| events).collect();
+        assert_eq!(parted, events);
+    }
+}

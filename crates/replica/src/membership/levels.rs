@@ -1,0 +1,98 @@
+//! Feature levels among the members: what each one's program knows, and raising the cluster's once
+//! all know the new one.
+
+use crate::core::Core;
+use crate::error::{ProposeError, RaiseError};
+use crate::member::Member;
+use crate::member::MemberLevel;
+use crate::membership::hello;
+use crate::raft::level_check::{check, waited_for};
+use crate::raft::members;
+use futures::future::join_all;
+use ledger::model::{Author, FeatureLevel};
+use ledger::operations::RaiseLevel;
+use ledger::{Act, Command};
+use std::fmt::Write;
+
+/// Asks every member, this node too.
+pub(crate) async fn ask(core: &Core) -> Vec<MemberLevel> {
+    let members = members::members(&core.metrics.borrow());
+    let asked = members.into_iter().map(|member| async {
+        let known = if member.id == core.node {
+            Ok(core.level)
+        } else {
+            let hello = hello::ask(core, &member).await;
+            hello.map(|hello| hello.level()).map_err(|error| error.to_string())
+        };
+        MemberLevel { member, known }
+    });
+    join_all(asked).await
+}
+
+/// The highest feature level that any of them knows, when all of them do.
+///
+/// # Errors
+/// Those that do not know it, or say nothing.
+pub(crate) fn common(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseError> {
+    let known = members.iter().filter_map(|one| one.known.as_ref().ok());
+    let level = known.max().copied().unwrap_or_default();
+    let behind = members.iter().filter(|one| one.known != Ok(level));
+    let behind: Vec<MemberLevel> = behind.cloned().collect();
+    if members.is_empty() {
+        Err(RaiseError::Propose(ProposeError::NotReady))
+    } else if behind.is_empty() {
+        Ok(level)
+    } else {
+        Err(RaiseError::Behind { level, behind })
+    }
+}
+
+/// The command that raises the level.
+pub(crate) fn raise(to: FeatureLevel, author: Option<Author>) -> Command {
+    Command { author, ..Command::natural(Act::RaiseLevel(RaiseLevel { to })) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::member::NodeId;
+
+    #[test]
+    fn a_level_is_common_once_the_last_member_knows_it() {
+        let rows: [(&[Result<u16, &str>], &str); 5] = [
+            (&[Ok(2), Ok(2), Ok(2)], "2"),
+            (&[Ok(1)], "1"),
+            (
+                &[Ok(2), Ok(1), Ok(3)],
+                "level 3 needs every member, and node 1 knows 2, node 2 knows 1",
+            ),
+            (&[Ok(2), Err("node 2 does not answer")], "and node 2 does not answer: upgrade"),
+            (&[], "in no cluster yet"),
+        ];
+        for (known, expected) in rows {
+            let members: Vec<_> = (1..)
+                .zip(known)
+                .map(|(id, known)| MemberLevel {
+                    member: Member { id: NodeId(id), address: String::new() },
+                    known: known.map(FeatureLevel).map_err(str::to_owned),
+                })
+                .collect();
+            let found = match common(&members) {
+                Ok(level) => level.to_string(),
+                Err(error) => error.to_string(),
+            };
+            assert!(found.contains(expected), "{found} does not say {expected}");
+        }
+    }
+
+    #[test]
+    fn what_came_later_waits_and_an_older_program_stops_there() {
+        let raise = raise(FeatureLevel(2), None);
+        let commands = [Command::natural(Act::Tick), raise];
+        assert_eq!(waited_for(&commands, FeatureLevel::FIRST), None);
+        assert_eq!(waited_for(&commands, FeatureLevel(0)), Some(FeatureLevel::FIRST));
+        assert_eq!(check(&commands, FeatureLevel(2)), Ok(()));
+        let refused = check(&commands, FeatureLevel::FIRST).unwrap_err();
+        assert!(refused.contains("needs feature level 2, and this program knows 1"), "{refused}");
+    }
+}

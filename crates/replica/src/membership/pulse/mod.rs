@@ -1,0 +1,328 @@
+//! What nodes tell each other twice a second: clocks, digests, how far they are, and whether they
+//! are fit to lead; and what follows from it.
+
+mod remembered;
+
+pub(crate) use remembered::Life;
+
+use crate::core::Core;
+use crate::error::PeerError;
+use crate::member::{Member, NodeId};
+use crate::membership::handover::Handover;
+use crate::membership::hello::{self, heard};
+use crate::peers::digests::{Digests, Verdict};
+use crate::raft::members;
+use crate::runtime::Instant;
+use crate::runtime::background::failures::TaskFailure;
+use crate::runtime::fatal::Fatal;
+use crate::runtime::parts::PeerCall;
+use futures::future::join_all;
+use ledger::Digest;
+use ledger::model::{FeatureLevel, Moment, Revision};
+use prost::Message;
+use remembered::LifeWord;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+/// What a node tells of itself.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct PulseWord {
+    /// Its clock, in microseconds since 1970.
+    #[prost(uint64, tag = "1")]
+    pub clock: u64,
+    /// The last command it applied.
+    #[prost(uint64, tag = "2")]
+    pub revision: u64,
+    /// The digests of its newest states.
+    #[prost(message, repeated, tag = "3")]
+    pub digests: Vec<DigestWord>,
+    /// Whether it had better not lead: its disk is nearly full, or its clock is far off.
+    #[prost(bool, tag = "4")]
+    pub unfit: bool,
+    /// The highest feature level that it knows; the first release says nothing.
+    #[prost(uint32, tag = "5")]
+    pub level: u32,
+    /// How far it is, and since when it runs; the first release says nothing.
+    #[prost(message, optional, tag = "6")]
+    pub life: Option<LifeWord>,
+    /// The last entry that who hears this is known to have held before it started.
+    #[prost(uint64, tag = "7")]
+    pub had: u64,
+    /// Fingerprints of its identity keys, by version.
+    #[prost(btree_map = "uint32, fixed64", tag = "8")]
+    pub identity_keys: BTreeMap<u32, u64>,
+    /// In a call: the start that `had` speaks of. Who is called may have started again since.
+    #[prost(uint64, optional, tag = "9")]
+    pub had_before: Option<u64>,
+    /// The recent failures of its background tasks.
+    #[prost(message, repeated, tag = "10")]
+    pub failures: Vec<TaskFailure>,
+}
+
+/// A state's digest.
+#[derive(Clone, Copy, PartialEq, Message)]
+pub(crate) struct DigestWord {
+    #[prost(uint64, tag = "1")]
+    pub revision: u64,
+    #[prost(fixed64, tag = "2")]
+    pub digest: u64,
+}
+
+/// Tells and hears.
+#[derive(Clone)]
+pub(crate) struct Pulse {
+    pub core: Core,
+    pub digests: Arc<Digests>,
+    pub handover: Handover,
+    pub interval: Duration,
+    /// This node's life: what it held when it began.
+    pub life: Life,
+    /// What each member said last.
+    pub heard: Arc<Mutex<BTreeMap<NodeId, Heard>>>,
+}
+
+/// What a member said of itself.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Heard {
+    /// The last command it had applied.
+    pub revision: Revision,
+    /// The highest feature level that it knows.
+    pub level: FeatureLevel,
+    /// How far it is, and was before it started.
+    life: Life,
+    /// Whether it had better not lead.
+    unfit: bool,
+    /// The version of an identity key of its own that is not this node's.
+    other_key: Option<u32>,
+    at: Instant,
+}
+
+/// Pulses after which a member that says nothing is not counted on to lead.
+const SILENT_PULSES: u32 = 4;
+
+impl Pulse {
+    /// Tells all members until this node stops; at once when the leader changes, because a new
+    /// leader stamps nothing before it knows a quorum's clocks.
+    pub async fn run(mut self) {
+        self.introduce().await;
+        if !self.core.gate.is_introduced() {
+            // It must not go on: it stands for no election either.
+            return;
+        }
+        let mut leader = None;
+        loop {
+            for member in members::members(&self.core.metrics.borrow()) {
+                if member.id != self.core.node {
+                    let pulse = self.clone();
+                    self.core.tasks.spawn("pulse", async move {
+                        pulse.tell(&member).await;
+                    });
+                }
+            }
+            self.judge_fitness();
+            let next = tokio::time::sleep(self.interval);
+            tokio::pin!(next);
+            loop {
+                tokio::select! {
+                    () = &mut next => break,
+                    changed = self.core.metrics.changed() => {
+                        if changed.is_err() || self.core.gate.is_stopping() {
+                            return;
+                        }
+                        let now = self.core.metrics.borrow().current_leader;
+                        if now != leader {
+                            leader = now;
+                            break;
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Whether that was said lately.
+    pub fn is_recent(&self, heard: &Heard) -> bool {
+        heard.at.elapsed() < self.interval * SILENT_PULSES
+    }
+
+    /// What this node tells of itself.
+    pub fn own(&self) -> PulseWord {
+        let digests = self.digests.newest().into_iter();
+        PulseWord {
+            clock: self.core.clocks.own().micros(),
+            revision: self.core.published.position().revision.0,
+            digests: digests
+                .map(|(revision, digest)| DigestWord { revision: revision.0, digest: digest.0 })
+                .collect(),
+            unfit: self.core.gate.is_full() || self.core.gate.is_clock_off(),
+            level: self.core.level.0.into(),
+            life: Some(self.life.word(
+                self.core.published.position().index,
+                self.core.metrics.borrow().current_term,
+                self.core.gate.is_introduced(),
+            )),
+            had: 0,
+            had_before: None,
+            identity_keys: (*self.core.identity_keys).clone(),
+            failures: self.core.tasks.failures().local(),
+        }
+    }
+
+    /// Hears from all others what they remember of this node, before it takes part in agreement.
+    /// Who does not answer in time is not waited for.
+    async fn introduce(&self) {
+        // Until agreement has begun it does not tell who belongs to it.
+        if self.core.raft.with_raft_state(|_| ()).await.is_err() {
+            return;
+        }
+        let mut members = members::members(&self.core.metrics.borrow());
+        members.retain(|member| member.id != self.core.node);
+        let met = members.iter().map(|member| self.tell(member));
+        if join_all(met).await.into_iter().all(|goes_on| goes_on) {
+            self.core.gate.set_introduced();
+        }
+    }
+
+    /// Another node has told of itself, and is answered.
+    ///
+    /// # Errors
+    /// [`PeerError::TooOld`] when it cannot go on from this cluster's log.
+    pub fn answer(&self, from: NodeId, word: &PulseWord) -> Result<PulseWord, PeerError> {
+        let had = self.hear(from, word);
+        // A disk from before this node joined names nobody whom it could have asked.
+        if word.had_before == Some(self.life.started) {
+            self.goes_on(word.had);
+        }
+        let (known, in_force) = (heard(word.level), self.core.published.position().level);
+        if known < in_force {
+            return Err(PeerError::TooOld { known, in_force });
+        }
+        Ok(PulseWord { had, ..self.own() })
+    }
+
+    /// Another node has told of itself. The last entry that it had before it started, as far as is
+    /// known here.
+    fn hear(&self, from: NodeId, word: &PulseWord) -> u64 {
+        self.core.clocks.heard(from, Moment::from_micros(word.clock));
+        self.core.tasks.failures().set_remote(from, &word.failures);
+        let (revision, unfit) = (Revision(word.revision), word.unfit);
+        let level = heard(word.level);
+        // What it acknowledges from now on says nothing of before.
+        let begins = word.life.as_ref().filter(|life| !life.introduced);
+        let acknowledged = begins.map_or(0, |life| self.acknowledged(from, life.term));
+        let mut all = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let former = all.get(&from).copied();
+        let life = former.map_or_else(Life::default, |former| former.life);
+        let life = word.life.as_ref().map_or(life, |word| life.next(word, acknowledged));
+        let other_key = hello::other_key(&self.core.identity_keys, &word.identity_keys);
+        all.insert(from, Heard { revision, unfit, level, life, other_key, at: Instant::now() });
+        drop(all);
+        let in_force = self.core.published.position().level;
+        if level < in_force && former.is_none_or(|former| former.level != level) {
+            tracing::error!(%from, known = %level, %in_force, "a node's program is too old");
+        }
+        let voters = members::voters(&self.core.metrics.borrow());
+        let theirs = word.digests.iter().map(|d| (Revision(d.revision), Digest(d.digest)));
+        let keys_in_doubt = self.judge_keys(&voters);
+        match self.digests.compare(from, theirs, &voters) {
+            Verdict::Equal => self.core.gate.set_diverged(keys_in_doubt),
+            Verdict::Majority => {
+                tracing::error!(%from, "another node's state differs; the majority agrees with us");
+                self.core.gate.set_diverged(keys_in_doubt);
+            }
+            Verdict::Undecided(revision) => {
+                tracing::error!(%from, %revision, "nodes disagree and no majority is known");
+                self.core.gate.set_diverged(true);
+            }
+            Verdict::Minority(revision) => {
+                tracing::error!(%from, %revision, "the majority's state is another one");
+                (self.core.fatal)(Fatal::Diverged { revision: revision.0 });
+            }
+        }
+        life.before
+    }
+
+    /// Stops this node if a majority has other identity keys: one CURP would become two people.
+    /// Says whether some differ, and no majority is known either way.
+    fn judge_keys(&self, voters: &[NodeId]) -> bool {
+        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let said = voters.iter().filter_map(|id| Some((*id, heard.get(id)?.other_key)));
+        let (same, others): (Vec<_>, Vec<_>) = said.partition(|(_, key)| key.is_none());
+        drop(heard);
+        let Some(&(other, Some(version))) = others.first() else { return false };
+        if others.len() > voters.len() / 2 {
+            (self.core.fatal)(Fatal::OtherIdentityKeys { version, other });
+        }
+        let in_doubt =
+            same.len() + usize::from(voters.contains(&self.core.node)) <= voters.len() / 2;
+        if in_doubt {
+            tracing::error!(%other, version, "nodes have other identity keys, and no majority");
+        }
+        in_doubt
+    }
+
+    /// Up to which entry a node has told this one that it holds all; 0 where this one does not
+    /// lead, or no longer: who leads after it may have had the node remove some.
+    fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
+        let metrics = self.core.metrics.borrow();
+        if metrics.current_term < term {
+            return 0;
+        }
+        let replication = metrics.replication.as_ref();
+        let log = replication.and_then(|all| all.get(&id.0).copied().flatten());
+        log.map_or(0, |log| log.index)
+    }
+
+    /// What is remembered of a member.
+    fn life_of(&self, id: NodeId) -> Option<Life> {
+        self.heard.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|heard| heard.life)
+    }
+
+    /// Tells a member, and hears it. False when this node must not go on.
+    async fn tell(&self, member: &Member) -> bool {
+        let life = self.life_of(member.id);
+        let (had, had_before) = (life.map_or(0, |it| it.before), life.map(|it| it.started));
+        let own = PulseWord { had, had_before, ..self.own() };
+        let answer = self.core.peers.call(member, PeerCall::Pulse, &own, self.interval).await;
+        let answer: Result<PulseWord, _> = answer;
+        let Ok(answer) = answer else { return true };
+        self.hear(member.id, &answer);
+        self.goes_on(answer.had)
+    }
+
+    /// Stops this node if it began with less than it `had` before. False when it does.
+    fn goes_on(&self, had: u64) -> bool {
+        let (node, holds) = (self.core.node, self.life.held);
+        let goes_on = had <= holds;
+        if !goes_on {
+            (self.core.fatal)(Fatal::WentBack { node, had, holds });
+        }
+        goes_on
+    }
+
+    /// A node whose clock is far from the others' does not stand for election, nor lead on. One
+    /// whose disk is nearly full leaves that to those that have room, while there are such.
+    fn judge_fitness(&self) {
+        let voters = members::voters(&self.core.metrics.borrow());
+        let (off, full) = (self.core.clocks.is_off(&voters), self.core.gate.is_full());
+        let yields = off || self.core.gate.is_stopping() || (full && self.handover.is_led());
+        self.core.raft.runtime_config().elect(!yields);
+        self.core.gate.set_clock_off(off);
+        let successors = if off { voters } else { self.fit(voters) };
+        let goes = off || full && !successors.is_empty();
+        if goes && self.core.leads() && !self.core.gate.is_handing_over() {
+            let handover = self.handover.clone();
+            self.core.tasks.spawn("leadership-transfer", async move {
+                handover.give_to(&successors).await;
+            });
+        }
+    }
+
+    /// Those of them that said not long ago that nothing keeps them from leading.
+    fn fit(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        nodes.retain(|id| heard.get(id).is_some_and(|it| !it.unfit && self.is_recent(it)));
+        nodes
+    }
+}

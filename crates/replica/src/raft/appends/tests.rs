@@ -1,0 +1,183 @@
+//! A peer that answers late gets nothing twice.
+
+use super::*;
+use crate::member::{NodeId, Pact};
+use crate::raft::config::{Entry, Proposal};
+use crate::runtime::clock::SystemClock;
+use crate::runtime::parts::Network;
+use async_trait::async_trait;
+use bytes::Bytes;
+use openraft::CommittedLeaderId;
+use prost::Message;
+use std::sync::Mutex;
+
+const HEARTBEAT: Duration = Duration::from_millis(100);
+
+/// A peer that takes its time and remembers what came, and after what.
+#[derive(Default)]
+struct Slow {
+    takes: Mutex<Vec<Duration>>,
+    conflicts: bool,
+    came: Mutex<Vec<(u64, Vec<u64>)>>,
+}
+
+#[async_trait]
+impl Network for Slow {
+    async fn call(
+        &self,
+        _: &Member,
+        _: PeerCall,
+        body: Bytes,
+        _: Instant,
+    ) -> Result<Bytes, Unreachable> {
+        let pact = Pact { cluster: 1, fingerprint: [0; 32] };
+        let (_, message) = crate::peers::wrapping::unwrap(&pact, body).expect("it is wrapped");
+        let word = AppendWord::decode(message).expect("it is an append");
+        let request = word.request().expect("it is whole");
+        let Some(previous) = request.prev_log_id else {
+            // A word of who leads is answered at once.
+            return Ok(AppendedWord::new(&AppendEntriesResponse::Success, 1)
+                .encode_to_vec()
+                .into());
+        };
+        let indices = request.entries.iter().map(|entry| entry.log_id.index).collect();
+        self.came.lock().unwrap().push((previous.index, indices));
+        let takes = self.takes.lock().unwrap().pop().unwrap_or_default();
+        tokio::time::sleep(takes).await;
+        let answer = match self.conflicts {
+            true => AppendEntriesResponse::Conflict,
+            false => AppendEntriesResponse::Success,
+        };
+        Ok(AppendedWord::new(&answer, 1).encode_to_vec().into())
+    }
+}
+
+fn place(index: u64) -> LogId {
+    LogId::new(CommittedLeaderId::new(1, 1), index)
+}
+
+fn request(indices: std::ops::RangeInclusive<u64>) -> AppendEntriesRequest<Types> {
+    let entry = Bytes::from(vec![7; 200 << 10]);
+    let payload = |_| EntryPayload::Normal(Proposal { entry: entry.clone(), ticket: 0, term: 0 });
+    AppendEntriesRequest {
+        vote: Vote::new_committed(1, 1),
+        prev_log_id: Some(place(indices.start() - 1)),
+        leader_commit: None,
+        entries: indices.map(|i| Entry { log_id: place(i), payload: payload(i) }).collect(),
+    }
+}
+
+fn appends(peer: &Arc<Slow>) -> Appends {
+    let pact = Pact { cluster: 1, fingerprint: [0; 32] };
+    let clocks = Arc::new(Clocks::new(NodeId(1), Arc::new(SystemClock::default())));
+    let to = Member { id: NodeId(2), address: String::new() };
+    let (tasks, _) = crate::runtime::background::supervisor::Supervisor::fake();
+    Appends::new(Peers::new(peer.clone(), pact, NodeId(1), tasks), clocks, HEARTBEAT, to)
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_openraft_gives_up_arrives_once_and_it_hears_so_at_once() {
+    let peer = Arc::new(Slow::default());
+    peer.takes.lock().unwrap().push(Duration::from_millis(250));
+    let mut appends = appends(&peer);
+    for _ in 0..2 {
+        let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+        assert!(given_up.is_err());
+    }
+    // Meanwhile there is more to send: openraft is told what arrived, and sends the rest itself.
+    let part = AppendEntriesResponse::PartialSuccess(Some(place(7)));
+    for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
+        let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
+        assert_eq!(answer.expect("in time"), Ok(expected));
+    }
+    assert_eq!(*peer.came.lock().unwrap(), [(4, vec![5, 6, 7]), (7, vec![8, 9])]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_late_conflict_is_heard() {
+    let takes = Mutex::new(vec![Duration::from_millis(150)]);
+    let peer = Arc::new(Slow { takes, conflicts: true, came: Mutex::default() });
+    let mut appends = appends(&peer);
+    let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
+    assert!(given_up.is_err());
+    let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=8))).await;
+    assert_eq!(answer.expect("in time"), Ok(AppendEntriesResponse::Conflict));
+    assert_eq!(peer.came.lock().unwrap().len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_was_lost_on_the_way_is_sent_again_whole() {
+    let peer = Arc::new(Slow::default());
+    peer.takes.lock().unwrap().push(Duration::from_secs(60));
+    let mut appends = appends(&peer);
+    let mut answered = None;
+    for _ in 0..10 {
+        let waited = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=6))).await;
+        if let Ok(Ok(answer)) = waited {
+            answered = Some(answer);
+            break;
+        }
+    }
+    assert_eq!(answered, Some(AppendEntriesResponse::Success));
+    assert_eq!(*peer.came.lock().unwrap(), [(4, vec![5, 6]), (4, vec![5, 6])]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_committed_goes_with_the_next_entries_or_soon_by_itself() {
+    let peer = Arc::new(Slow::default());
+    let mut appends = appends(&peer);
+    let committed = |index| AppendEntriesRequest {
+        leader_commit: Some(place(index)),
+        entries: Vec::new(),
+        prev_log_id: Some(place(index)),
+        ..request(1..=1)
+    };
+    // After a first group, which may be the only one, it is said at once.
+    appends.send(request(1..=1)).await.expect("an answer");
+    appends.send(committed(1)).await.expect("an answer");
+    assert_eq!(peer.came.lock().unwrap().len(), 2);
+    for index in 2..=4 {
+        appends.send(request(index..=index)).await.expect("an answer");
+        appends.send(committed(index)).await.expect("an answer");
+        tokio::time::sleep(FOLLOW_UP / 2).await;
+    }
+    let came = || peer.came.lock().unwrap().len();
+    assert_eq!(came(), 5, "the next entries say it");
+    tokio::time::sleep(2 * FOLLOW_UP).await;
+    assert_eq!(came(), 6, "none came");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_was_sent_early_is_answered_for_and_not_sent_again() {
+    let peer = Arc::new(Slow::default());
+    let mut appends = appends(&peer);
+    let came = || peer.came.lock().unwrap().clone();
+    appends.send_early(&request(1..=1).entries, None);
+    assert_eq!(appends.send(request(1..=1)).await, Ok(AppendEntriesResponse::Success));
+    assert_eq!(came(), [(0, vec![1])], "nobody knows yet what the peer has");
+
+    appends.send_early(&request(3..=3).entries, None);
+    appends.send_early(&request(2..=2).entries, None);
+    appends.send_early(&request(3..=3).entries, None);
+    let committed = AppendEntriesRequest { entries: Vec::new(), ..request(2..=2) };
+    appends.send(committed).await.expect("it goes with the next");
+    assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
+    assert_eq!(came(), [(0, vec![1]), (1, vec![2])], "only what follows, one after the other");
+
+    let mut of_another_term = request(3..=3).entries;
+    of_another_term[0].log_id = LogId::new(CommittedLeaderId::new(2, 1), 3);
+    appends.send_early(&of_another_term, None);
+    assert_eq!(appends.send(request(3..=3)).await, Ok(AppendEntriesResponse::Success));
+    assert_eq!(came().len(), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_was_sent_early_and_was_lost_is_sent_again_when_openraft_asks() {
+    let peer = Arc::new(Slow::default());
+    let mut appends = appends(&peer);
+    appends.send(request(1..=1)).await.expect("an answer");
+    peer.takes.lock().unwrap().push(Duration::from_secs(60));
+    appends.send_early(&request(2..=2).entries, None);
+    assert_eq!(appends.send(request(2..=2)).await, Ok(AppendEntriesResponse::Success));
+    assert_eq!(*peer.came.lock().unwrap(), [(0, vec![1]), (1, vec![2]), (1, vec![2])]);
+}

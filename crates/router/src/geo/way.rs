@@ -1,0 +1,194 @@
+//! Estimates travel times, in whole seconds: the straight line, lengthened by region, at three
+//! speeds, slower at night.
+
+use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, ARRIVAL_SECONDS_MAX};
+use ledger::model::{Moment, Position, Routing};
+use std::collections::BTreeMap;
+
+/// Road driven at a town's speed, in metres.
+const TOWN_METRES: u64 = 10_000;
+
+/// Road driven at a country road's speed after that, in metres.
+const COUNTRY_METRES: u64 = 50_000;
+
+/// How long a bed waits for a patient at this travel time, in seconds: the default, or one and a
+/// half times the travel time if that is longer.
+pub(crate) fn arrival_seconds(way_seconds: u32) -> u32 {
+    let half = ARRIVAL_SECONDS_DEFAULT / 2;
+    way_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
+}
+
+/// Measured travel times between municipalities, used instead of estimates where they are known.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MeasuredWays(BTreeMap<(u16, u16), u32>);
+
+impl MeasuredWays {
+    /// How many are known.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Whether none is.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl FromIterator<((u16, u16), u32)> for MeasuredWays {
+    /// From pairs of municipalities (INEGI's codes, from and to) and seconds by day.
+    fn from_iter<I: IntoIterator<Item = ((u16, u16), u32)>>(ways: I) -> Self {
+        Self(ways.into_iter().collect())
+    }
+}
+
+/// Travel times from one place at one moment.
+pub(crate) struct Roads<'a> {
+    routing: &'a Routing,
+    measured: Option<(&'a MeasuredWays, u16)>,
+    night: bool,
+    /// The minimum ratio of a road to the straight line, in thousandths.
+    least_permille: u16,
+}
+
+impl<'a> Roads<'a> {
+    /// Travel times with these weights, and with the measured times from this municipality.
+    pub fn new(
+        routing: &'a Routing,
+        measured: Option<(&'a MeasuredWays, u16)>,
+        near: Option<Position>,
+        now: Moment,
+    ) -> Self {
+        let detours = routing.detours.iter().map(|detour| detour.permille);
+        let least_permille = detours.fold(routing.detour_permille, u16::min);
+        let night = near.is_some_and(|near| is_night(near, now));
+        Self { routing, measured, night, least_permille }
+    }
+
+    /// Travel time to a facility in this municipality at this distance.
+    pub fn seconds(&self, metres: u32, municipality: u16) -> u32 {
+        let detour = self.routing.detour(u8::try_from(municipality / 1_000).unwrap_or_default());
+        let measured = self.measured.and_then(|(ways, from)| ways.0.get(&(from, municipality)));
+        let by_day = match measured {
+            // A facility may stand at the far end of a municipality: nobody flies there.
+            Some(seconds) => u64::from(*seconds).max(self.flight(metres)),
+            None => self.drive(metres, detour),
+        };
+        narrow(self.by_night(by_day))
+    }
+
+    /// The minimum travel time for this distance, in any direction. It grows with the distance, so
+    /// that a search can stop.
+    pub fn least_seconds(&self, metres: u32) -> u32 {
+        let by_day = if self.measured.is_some() {
+            self.flight(metres)
+        } else {
+            self.drive(metres, self.least_permille)
+        };
+        narrow(self.by_night(by_day))
+    }
+
+    fn drive(&self, metres: u32, detour_permille: u16) -> u64 {
+        let road = u64::from(metres) * u64::from(detour_permille) / 1_000;
+        let town = road.min(TOWN_METRES);
+        let country = (road - town).min(COUNTRY_METRES);
+        let highway = road - town - country;
+        seconds_at(town, self.routing.town_kmh)
+            + seconds_at(country, self.routing.country_kmh)
+            + seconds_at(highway, self.routing.highway_kmh)
+    }
+
+    /// The straight line at the greatest speed.
+    fn flight(&self, metres: u32) -> u64 {
+        seconds_at(metres.into(), self.routing.highway_kmh)
+    }
+
+    fn by_night(&self, seconds: u64) -> u64 {
+        if self.night { seconds * u64::from(self.routing.night_permille) / 1_000 } else { seconds }
+    }
+}
+
+fn seconds_at(metres: u64, kmh: u16) -> u64 {
+    metres * 18 / (5 * u64::from(kmh.max(1)))
+}
+
+fn narrow(seconds: u64) -> u32 {
+    u32::try_from(seconds).unwrap_or(u32::MAX)
+}
+
+/// Whether it is between 20:00 and 06:00 solar time, which follows daylight and not the legal time.
+fn is_night(near: Position, now: Moment) -> bool {
+    const DAY: i64 = 86_400;
+    let sun = i64::from(near.longitude_e6) * DAY / 360_000_000;
+    let seconds = i64::try_from(now.micros() / 1_000_000).unwrap_or(i64::MAX - DAY);
+    !(6 * 3_600..20 * 3_600).contains(&(seconds + sun).rem_euclid(DAY))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    const MEXICO_CITY: Position = Position { latitude_e6: 19_432_608, longitude_e6: -99_133_208 };
+
+    fn at(hour: u64) -> Moment {
+        Moment::from_seconds(1_800_000_000 / 86_400 * 86_400 + hour * 3_600)
+    }
+
+    #[test]
+    fn a_way_is_driven_at_three_speeds() {
+        #[track_caller]
+        fn check(metres: u32, municipality: u16, hour: u64, expected: u32) {
+            let routing = Routing::usual();
+            let roads = Roads::new(&routing, None, Some(MEXICO_CITY), at(hour));
+            assert_eq!(roads.seconds(metres, municipality), expected);
+        }
+        // 18 h in Greenwich is noon in Mexico City; 8 h is two in the morning.
+        check(0, 9_001, 18, 0);
+        check(1_000, 9_001, 18, 162);
+        check(10_000, 9_001, 18, 1_200 + 210);
+        check(100_000, 9_001, 18, 1_200 + 3_000 + 3_375);
+        check(100_000, 20_067, 18, 1_200 + 3_000 + 4_950);
+        check(100_000, 9_001, 8, 8_332);
+    }
+
+    #[test]
+    fn a_measured_way_stands_for_a_reckoned_one_and_nobody_flies() {
+        let routing = Routing::usual();
+        let ways: MeasuredWays = [((9_001, 15_058), 2_000)].into_iter().collect();
+        let from = |town| Roads::new(&routing, Some((&ways, town)), None, at(18));
+        assert_eq!(from(9_001).seconds(20_000, 15_058), 2_000);
+        assert_eq!(from(9_001).seconds(80_000, 15_058), 3_600);
+        assert_eq!(from(9_002).seconds(20_000, 15_058), 1_200 + 1_020);
+        let reckoned = Roads::new(&routing, None, None, at(18));
+        assert_eq!(reckoned.seconds(20_000, 15_058), 1_200 + 1_020);
+        assert_eq!((ways.len(), ways.is_empty()), (1, false));
+    }
+
+    #[test]
+    fn darkness_follows_the_sun() {
+        let night: Vec<u64> = (0..24).filter(|hour| is_night(MEXICO_CITY, at(*hour))).collect();
+        assert_eq!(night, (3..=12).collect::<Vec<_>>(), "20:23 to 5:23 by the sun");
+    }
+
+    proptest! {
+        #[test]
+        fn the_least_way_is_least_and_grows(
+            metres in 0_u32..4_000_000,
+            more in 0_u32..100_000,
+            municipality in 1_001_u16..32_999,
+            measured in 0_u32..100_000,
+            hour in 0_u64..24,
+        ) {
+            let routing = Routing::usual();
+            let ways: MeasuredWays = [((9_001, municipality), measured)].into_iter().collect();
+            for measured in [None, Some((&ways, 9_001))] {
+                let roads = Roads::new(&routing, measured, Some(MEXICO_CITY), at(hour));
+                let least = roads.least_seconds(metres);
+                prop_assert!(least <= roads.seconds(metres, municipality));
+                prop_assert!(least <= roads.least_seconds(metres + more));
+            }
+        }
+    }
+}

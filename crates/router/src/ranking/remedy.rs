@@ -1,0 +1,112 @@
+//! Finds what would lead to a better place.
+
+use crate::geo::atlas::{Atlas, Spot};
+use crate::limits::SURVEYED_MAX;
+use crate::ranking::candidate::Candidate;
+use crate::ranking::exclusion::Exclusion;
+use crate::ranking::query::Query;
+use crate::ranking::{Ranking, search};
+use ledger::View;
+use ledger::model::{Moment, Need, NeedKind, ServiceId, Vacancy};
+use std::mem::take;
+
+/// How much later slots are searched, in seconds: sixty days.
+const LATER_SECONDS: u64 = 60 * 86_400;
+
+/// Better places that a change of the query would give.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Remedies {
+    /// With the person's consent.
+    pub permitted: Option<Candidate>,
+    /// Farther away than was asked.
+    pub farther: Option<Candidate>,
+    /// Later than was asked.
+    pub later: Option<Candidate>,
+    /// Without isolation, where nothing was found.
+    pub without_isolation: Option<Candidate>,
+    /// Without a ventilator, where nothing was found.
+    pub without_ventilator: Option<Candidate>,
+    /// Without both, where neither alone would do.
+    pub without_both: Option<Candidate>,
+    /// Whether no facility has such a place, free or taken.
+    pub nowhere: bool,
+    /// The nearest service to wait for, where no appointment was found.
+    pub waiting_list: Option<ServiceId>,
+}
+
+/// The best place with each change of the query, if it is better than the best one found, or if
+/// none was found.
+#[must_use]
+pub fn remedies(
+    atlas: &Atlas,
+    view: &View,
+    query: &Query,
+    now: Moment,
+    found: &Ranking,
+) -> Remedies {
+    let best = found.candidates.first();
+    let one = Query { limit: 1, survey: false, ..query.clone() };
+    let better = |query: &Query, lawless: bool| {
+        let other = search(atlas, view, query, now, lawless).candidates.first().copied()?;
+        let improves = best.is_none_or(|best| other.cost.total() < best.cost.total());
+        (improves && best.is_none_or(|best| best.service != other.service)).then_some(other)
+    };
+    let anywhere = (one.radius_metres > 0).then(|| Query { radius_metres: 0, ..one.clone() });
+    let any_time = match one.need.kind {
+        NeedKind::Slot { specialty, remote, earliest, latest } => {
+            let latest = latest.plus_seconds(LATER_SECONDS);
+            let kind = NeedKind::Slot { specialty, remote, earliest, latest };
+            Some(Query { need: Need { kind, ..one.need }, ..one.clone() })
+        }
+        NeedKind::Bed { .. } => None,
+    };
+    // Whatever is better than the best was looked at: if the law was against none, it changes none.
+    let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted];
+    let denied = denied.into_iter().any(|why| found.excluded.count(why) > 0);
+    // Who needs less than was asked for decides that themself: nothing is booked that does not fit.
+    let without = |drop: fn(&mut NeedKind) -> bool| {
+        let mut kind = one.need.kind;
+        let drops = best.is_none() && drop(&mut kind);
+        let query = Query { need: Need { kind, ..one.need }, ..one.clone() };
+        drops.then(|| better(&query, false)).flatten()
+    };
+    let without_isolation = without(|kind| match kind {
+        NeedKind::Bed { isolation, .. } => take(isolation),
+        NeedKind::Slot { .. } => false,
+    });
+    let without_ventilator = without(|kind| match kind {
+        NeedKind::Bed { ventilator, .. } => take(ventilator),
+        NeedKind::Slot { .. } => false,
+    });
+    let neither = without_isolation.is_none() && without_ventilator.is_none();
+    let without_both = neither.then(|| {
+        without(|kind| match kind {
+            NeedKind::Bed { isolation, ventilator, .. } => take(isolation) & take(ventilator),
+            NeedKind::Slot { .. } => false,
+        })
+    });
+    Remedies {
+        permitted: denied.then(|| better(&one, true)).flatten(),
+        farther: anywhere.and_then(|query| better(&query, false)),
+        later: any_time.filter(|_| best.is_none()).and_then(|query| better(&query, false)),
+        without_isolation,
+        without_ventilator,
+        without_both: without_both.flatten(),
+        nowhere: best.is_none() && !atlas.has(&one.need),
+        waiting_list: best.is_none().then(|| to_wait_for(atlas, view, query, now)).flatten(),
+    }
+}
+
+/// The nearest service with appointments of this kind that has hours, and that the person may use.
+fn to_wait_for(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Option<ServiceId> {
+    let NeedKind::Slot { .. } = query.need.kind else { return None };
+    let asked = |spot: &Spot| {
+        (query.institutions.is_empty() || query.institutions.contains(&spot.institution))
+            && view.vacancy(spot.service) != Vacancy::Nothing
+    };
+    let all = atlas.nearest(query.need.kind.class(), query.need.near?, |spot, _| {
+        asked(spot).then_some(spot.service)
+    });
+    let mut near = all.take(SURVEYED_MAX).filter_map(|(_, service)| service);
+    near.find(|id| query.seeker.person.is_none_or(|person| view.may_wait(*id, person, now)))
+}

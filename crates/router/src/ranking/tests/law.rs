@@ -1,0 +1,181 @@
+//! What the law and the services themselves leave out, and what would change the answer.
+
+use super::services;
+use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
+use crate::{Atlas, Exclusion, Query, Remedies, remedies};
+use ledger::Seeker;
+use ledger::model::{
+    AgeGroup, BasisKind, BedType, Day, InstitutionCode, Moment, NeedKind, PersonId, Place,
+    Position, Routing, ServiceKind, Specialty, Triage,
+};
+use ledger::operations::ConfirmCapacity;
+use ledger::{Act, Ledger};
+
+fn of(person: PersonId) -> Query {
+    Query { seeker: Seeker { person: Some(person), ..Seeker::default() }, ..bed_need() }
+}
+
+/// A visit of somebody, from so many seconds on.
+fn visit(person: PersonId, from: u64) -> Query {
+    let (earliest, latest) = (START.plus_seconds(from), Moment::MAX);
+    let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
+    Query { seeker: of(person).seeker, ..Query::of(need(kind), 4) }
+}
+
+fn remedies_of(world: &World, query: &Query) -> Remedies {
+    let atlas = Atlas::draw(&world.ledger);
+    remedies(&atlas, &world.ledger, query, world.now, &world.rank(query))
+}
+
+#[test]
+fn without_permission_there_is_only_the_own_institution_and_it_is_said_what_permission_would_do() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let person = world.person();
+    let own = world.beds(40, 1);
+    let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
+    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: other, beds: 10 }));
+    world.report(other, 3);
+
+    let ranking = world.rank(&of(person));
+    assert_eq!(services(&ranking), [own]);
+    assert_eq!(ranking.excluded.count(Exclusion::NeedsPermission), 1);
+    let permitted = remedies_of(&world, &of(person)).permitted.expect("it is nearer");
+    assert_eq!((permitted.service, permitted.facts.crossing), (other, true));
+
+    world.consent(person, 86_400);
+    let ranking = world.rank(&of(person));
+    assert_eq!(services(&ranking), [other, own]);
+    assert_eq!(ranking.candidates[0].basis, Some(BasisKind::Consent));
+    assert_eq!(ranking.candidates[0].cost.crossing, Routing::usual().crossing_seconds);
+    assert_eq!(remedies_of(&world, &of(person)), Remedies::default());
+}
+
+#[test]
+fn who_finds_nothing_is_told_what_there_is_with_less() {
+    let mut world = World::new();
+    let ward = world.beds(1, 1);
+    let told = |world: &World, [isolation, ventilator]: [bool; 2]| {
+        let query = Query::of(need(bed(AgeGroup::Any, isolation, ventilator)), 4);
+        let found = remedies_of(world, &query);
+        let less = [found.without_isolation, found.without_ventilator];
+        (found.nowhere, less.map(|place| place.map(|place| place.service)))
+    };
+    assert_eq!(told(&world, [true, false]), (true, [Some(ward), None]));
+    assert_eq!(told(&world, [false, true]), (true, [None, Some(ward)]));
+    assert_eq!(told(&world, [true, true]), (true, [None, None]));
+    assert_eq!(told(&world, [false, false]), (false, [None, None]));
+    // There is one, and it is taken.
+    let isolated = ServiceKind::Bed(BedType { isolation: true, ..WARD });
+    let isolated = world.facility(1, isolated, "IMB");
+    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
+    world.report(isolated, 0);
+    assert_eq!(told(&world, [true, false]), (false, [Some(ward), None]));
+}
+
+#[test]
+fn an_emergency_goes_to_the_nearest_whatever_the_institution_or_the_load() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let person = world.person();
+    let other = world.facility(1, ServiceKind::Bed(WARD), "SSA");
+    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: other, beds: 1_000 }));
+    world.report(other, 1);
+    let own = world.beds(2, 10);
+    let by = |triage| {
+        let seeker = Seeker { person: Some(person), triage: Some(triage), asks: false };
+        Query { seeker, ..bed_need() }
+    };
+    assert_eq!(services(&world.rank(&by(Triage::Orange))), [other, own]);
+    assert_eq!(world.rank(&by(Triage::Red)).candidates[0].basis, Some(BasisKind::Emergency));
+    assert_eq!(services(&world.rank(&by(Triage::Yellow))), [own]);
+}
+
+#[test]
+fn a_permission_that_ends_before_the_visit_is_none() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let person = world.person();
+    world.consent(person, 90 * MINUTE);
+    let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "SSA");
+    world.agenda(service, 3);
+    assert_eq!(services(&world.rank(&visit(person, 0))), [service]);
+    let late = world.rank(&visit(person, 61 * MINUTE));
+    assert_eq!(services(&late), []);
+    assert_eq!(late.excluded.count(Exclusion::NotPermitted), 1);
+}
+
+#[test]
+fn no_visit_is_found_for_a_day_on_which_nobody_answers_for_its_patient() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let person = world.person();
+    let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    world.agenda(service, 72);
+    let (soon, late) = (visit(person, 0), visit(person, 48 * 60 * MINUTE));
+    assert_eq!(services(&world.rank(&late)), [service]);
+    let imb = InstitutionCode::parse("IMB").expect("three letters");
+    world.insure(person, imb, Day(Day::of(START).0 + 1));
+    assert_eq!(services(&world.rank(&soon)), [service]);
+    assert_eq!(services(&world.rank(&late)), []);
+    world.consent(person, 100 * 60 * MINUTE);
+    assert_eq!(services(&world.rank(&late)), [service], "somebody may see them by then");
+}
+
+#[test]
+fn a_permission_lasts_until_who_has_far_to_go_is_there() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let person = world.person();
+    world.consent(person, 300 * MINUTE);
+    let near = world.beds_of("SSA", 10, 1);
+    let far = world.beds_of("SSA", 900, 1);
+    let found = world.rank(&of(person));
+    assert_eq!(services(&found), [near], "{far:?} is more than five hours away");
+    assert_eq!(found.excluded.count(Exclusion::NotPermitted), 1);
+}
+
+#[test]
+fn what_would_change_the_answer_is_said() {
+    let mut world = World::new();
+    let far = world.beds(30, 1);
+    let near = Query { radius_metres: 10_000, ..bed_need() };
+    let remedies = remedies_of(&world, &near);
+    assert_eq!(remedies.farther.map(|found| found.service), Some(far));
+    let metres = remedies.farther.and_then(|found| found.distance_metres);
+    assert!(metres.is_some_and(|metres| metres.abs_diff(30_000) <= 1), "{metres:?}");
+
+    let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    world.agenda(service, 3);
+    let latest = START.plus_seconds(30 * MINUTE);
+    let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest: START, latest };
+    let later = remedies_of(&world, &Query::of(need(kind), 4)).later.expect("in an hour");
+    assert_eq!(later.facts.wait_seconds, 3_600);
+    assert!(matches!(later.place, Place::Slot(slot) if slot.index == 0));
+}
+
+#[test]
+fn the_one_free_bed_is_found_at_the_other_end_of_the_country() {
+    let mut world = World::new();
+    for kilometres in 1..200 {
+        world.beds(kilometres, 0);
+    }
+    let only = world.beds(900, 1);
+    let ranking = world.rank(&bed_need());
+    assert_eq!(services(&ranking), [only]);
+    assert_eq!(ranking.excluded.count(Exclusion::Full), 199, "they were counted on the way");
+    let elsewhere = Position { latitude_e6: 0, longitude_e6: 900 * KILOMETRE_E6 };
+    let mut query = bed_need();
+    query.need.near = Some(elsewhere);
+    query.radius_metres = 1_000;
+    assert_eq!(services(&world.rank(&query)), [only]);
+    query.need.near = Some(Position::default());
+    let none = world.rank(&query);
+    assert_eq!((services(&none), none.excluded.count(Exclusion::TooFar)), (vec![], 1));
+}
+
+#[test]
+fn an_empty_ledger_has_no_places() {
+    let world = World { ledger: Ledger::new(1), now: START };
+    assert_eq!(world.rank(&bed_need()).candidates, []);
+}

@@ -1,0 +1,166 @@
+//! Rankings over a small world.
+
+mod country;
+mod law;
+mod needs;
+mod oracle;
+mod weights;
+pub(crate) mod world;
+
+use crate::{Candidate, Exclusion, Query, Ranking};
+use ledger::Act;
+use ledger::model::{
+    AgeGroup, BedType, InstitutionCode, Level, Need, NeedKind, Place, ServiceId, ServiceKind,
+    Specialty,
+};
+use ledger::operations::{CloseFacility, ConfirmCapacity};
+use world::{MINUTE, START, WARD, World, bed, bed_need, need};
+
+fn services(ranking: &Ranking) -> Vec<ServiceId> {
+    ranking.candidates.iter().map(|candidate| candidate.service).collect()
+}
+
+#[test]
+fn near_goes_first_and_an_old_report_costs_some_of_the_way() {
+    let mut world = World::new();
+    let aged = world.beds(1, 2);
+    world.now = START.plus_seconds(31 * MINUTE);
+    let (far, near) = (world.beds(3, 2), world.beds(2, 1));
+    let ranking = world.rank(&bed_need());
+    assert_eq!(services(&ranking), [near, far, aged]);
+    let metres: Vec<_> = ranking.candidates.iter().map(|c| c.distance_metres).collect();
+    assert_eq!(metres, [Some(2_000), Some(3_000), Some(1_000)]);
+    let free: Vec<_> = ranking.candidates.iter().map(|c| (c.free, c.aged)).collect();
+    assert_eq!(free, [(1, false), (2, false), (2, true)]);
+    assert_eq!(ranking.candidates[0].heard, Some(world.now));
+}
+
+#[test]
+fn isolation_is_left_to_who_needs_it() {
+    let mut world = World::new();
+    let isolation = ServiceKind::Bed(BedType { isolation: true, ..WARD });
+    let isolated = world.facility(1, isolation, "IMB");
+    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));
+    world.report(isolated, 10);
+    let ward = world.beds(1, 1);
+    assert_eq!(services(&world.rank(&bed_need())), [ward, isolated]);
+    let needed = Query::of(need(bed(AgeGroup::Any, true, false)), 10);
+    assert_eq!(services(&world.rank(&needed)), [isolated]);
+}
+
+#[test]
+fn the_limit_and_the_radius_end_the_search() {
+    let mut world = World::new();
+    let places: Vec<_> = (1..=5).map(|kilometres| world.beds(kilometres, 1)).collect();
+    let ranking = world.rank(&Query { limit: 2, ..bed_need() });
+    assert_eq!(services(&ranking), places[..2]);
+    let ranking = world.rank(&Query { radius_metres: 3_500, ..bed_need() });
+    assert_eq!(services(&ranking), places[..3]);
+    let ranking = world.rank(&Query { limit: 0, ..bed_need() });
+    assert_eq!(ranking.candidates, []);
+    let nowhere = Need { near: None, ..bed_need().need };
+    let ranking = world.rank(&Query { need: nowhere, radius_metres: 1, ..bed_need() });
+    assert_eq!(ranking.candidates.len(), 5);
+    assert!(ranking.candidates.iter().all(|c| c.distance_metres.is_none()));
+}
+
+#[test]
+fn what_is_left_out_is_counted_by_reason() {
+    #[track_caller]
+    fn check(prepare: impl FnOnce(&mut World), query: &Query, expected: Exclusion) {
+        let mut world = World::new();
+        prepare(&mut world);
+        let ranking = world.rank(query);
+        assert_eq!(ranking.candidates, []);
+        assert_eq!(ranking.excluded.iter().collect::<Vec<_>>(), [(expected, 1)]);
+    }
+    let beds = bed_need();
+    let of = |institution: &str| InstitutionCode::parse(institution).expect("three letters");
+    let only = Query { institutions: vec![of("SSA")], ..bed_need() };
+    let with = |age, isolation, ventilator| Query::of(need(bed(age, isolation, ventilator)), 10);
+    let one = |world: &mut World| {
+        world.beds(1, 1);
+    };
+    check(one, &only, Exclusion::OtherInstitution);
+    check(one, &with(AgeGroup::Paediatric, false, false), Exclusion::OtherType);
+    check(one, &with(AgeGroup::Adult, true, false), Exclusion::OtherType);
+    check(one, &with(AgeGroup::Adult, false, true), Exclusion::OtherType);
+    let full = |world: &mut World| {
+        let service = world.beds(1, 1);
+        world.book(Place::Bed(service));
+    };
+    check(full, &beds, Exclusion::Full);
+    let silent = |world: &mut World| {
+        world.beds(1, 1);
+        world.now = START.plus_seconds(121 * MINUTE);
+    };
+    check(silent, &beds, Exclusion::Silent);
+    let unconfirmed = |world: &mut World| {
+        world.facility(1, ServiceKind::Bed(WARD), "IMB");
+    };
+    check(unconfirmed, &beds, Exclusion::Unconfirmed);
+    let unreported = |world: &mut World| {
+        let service = world.facility(1, ServiceKind::Bed(WARD), "IMB");
+        world.done(Act::ConfirmCapacity(ConfirmCapacity { service, beds: 1 }));
+    };
+    check(unreported, &beds, Exclusion::NeverReported);
+    let closed = |world: &mut World| {
+        let service = world.beds(1, 1);
+        let facility = world.ledger.service(service).expect("it was registered").facility;
+        world.done(Act::CloseFacility(CloseFacility { facility }));
+    };
+    check(closed, &beds, Exclusion::Closed);
+    let no_slots = |world: &mut World| {
+        world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    };
+    check(no_slots, &slot_need(0, 86_400), Exclusion::NoSlots);
+    let third = Need { level: Level::Third, ..beds.need };
+    check(one, &Query { need: third, ..bed_need() }, Exclusion::LowerLevel);
+    check(one, &Query { passed: vec![ServiceId(0)], ..bed_need() }, Exclusion::Passed);
+}
+
+fn slot_need(from_seconds: u64, to_seconds: u64) -> Query {
+    let kind = NeedKind::Slot {
+        specialty: Specialty(8),
+        remote: false,
+        earliest: START.plus_seconds(from_seconds),
+        latest: START.plus_seconds(to_seconds),
+    };
+    Query::of(need(kind), 10)
+}
+
+#[test]
+fn the_first_slot_with_room_in_the_window_is_offered() {
+    let mut world = World::new();
+    let service = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    world.facility(1, ServiceKind::Teleconsultation(Specialty(8)), "IMB");
+    world.agenda(service, 5);
+    let offered = |world: &World, query: &Query| -> Option<(u16, u32)> {
+        let ranking = world.rank(query);
+        let Some(Candidate { place: Place::Slot(slot), free, .. }) = ranking.candidates.first()
+        else {
+            return None;
+        };
+        Some((slot.index, *free))
+    };
+    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((0, 5)));
+    assert_eq!(offered(&world, &slot_need(2 * 3_600, 4 * 3_600)), Some((1, 2)));
+    assert_eq!(offered(&world, &slot_need(0, 3_600)), None);
+    let first = world.rank(&slot_need(0, 86_400)).candidates[0].place;
+    world.book(first);
+    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((1, 4)));
+    // A slot that begins now has begun.
+    world.now = START.plus_seconds(2 * 3_600);
+    assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((2, 3)));
+}
+
+#[test]
+fn who_is_seen_at_a_distance_has_no_way_that_could_be_too_long() {
+    let mut world = World::new();
+    let service = world.facility(500, ServiceKind::Teleconsultation(Specialty(8)), "IMB");
+    world.agenda(service, 1);
+    let (earliest, latest) = (START, START.plus_seconds(86_400));
+    let kind = NeedKind::Slot { specialty: Specialty(8), remote: true, earliest, latest };
+    let query = Query { way_seconds: 600, ..Query::of(need(kind), 1) };
+    assert_eq!(services(&world.rank(&query)), [service]);
+}

@@ -1,0 +1,111 @@
+//! Ten thousand random needs in a whole nation: the search finds what looking at everything does.
+
+use super::country::{Country, DAYS};
+use super::oracle::everything;
+use crate::{Atlas, MeasuredWays, Query, ranking};
+use ledger::Seeker;
+use ledger::model::{BedType, FacilityId, Level, Need, NeedKind, Position, Sex, Specialty, Triage};
+use std::sync::Arc;
+
+/// A third of the country's: to look at everything ten thousand times takes seconds here, and half
+/// a minute in all of them.
+const FACILITIES: u32 = 10_000;
+
+const NEEDS: u32 = 10_000;
+
+impl Country {
+    fn query(&mut self) -> Query {
+        let kind = if self.chance.percent(60) { self.bed() } else { self.slot() };
+        let levels = [Level::NotApplicable, Level::NotApplicable, Level::Second, Level::Third];
+        let need = Need {
+            kind,
+            near: self.near(),
+            level: *self.chance.pick(&levels),
+            sex: *self.chance.pick(&[Sex::Any, Sex::Female, Sex::Male]),
+        };
+        let mut query = Query::of(need, self.chance.between(1, 8) as usize);
+        query.seeker = self.seeker();
+        if self.chance.percent(20) {
+            query.radius_metres = self.chance.between(1_000, 500_000);
+        }
+        if self.chance.percent(20) {
+            query.way_seconds = self.chance.between(600, 20_000);
+        }
+        if self.chance.percent(15) {
+            query.institutions = self.some_institutions();
+        }
+        if self.chance.percent(20) {
+            query.known_at = Some(FacilityId(self.chance.below(FACILITIES)));
+        }
+        query
+    }
+
+    fn bed(&mut self) -> NeedKind {
+        let BedType { area, age, isolation, ventilator, .. } = self.bed_type();
+        NeedKind::Bed { area, age, isolation, ventilator }
+    }
+
+    fn slot(&mut self) -> NeedKind {
+        // General practice, families' doctors and dentists are everywhere, the others in hospitals.
+        let specialty = Specialty(*self.chance.pick(&[1, 2, 36, 3, 4, 5, 6, 7, 8, 17, 25, 42]));
+        let hours = u32::from(DAYS) * 24;
+        let earliest = self.world.now.plus_seconds(u64::from(self.chance.below(hours)) * 3_600);
+        let latest = earliest.plus_seconds(u64::from(self.chance.between(1, hours)) * 3_600);
+        NeedKind::Slot { specialty, remote: self.chance.percent(25), earliest, latest }
+    }
+
+    /// At a facility, anywhere in the rectangle around Mexico, or nowhere in particular.
+    fn near(&mut self) -> Option<Position> {
+        match self.chance.below(20) {
+            0 => None,
+            1..14 => Some(*self.chance.pick(&self.facilities)),
+            _ => Some(Position {
+                latitude_e6: 23_500_000 + self.chance.around(9_000_000),
+                longitude_e6: -102_000_000 + self.chance.around(15_000_000),
+            }),
+        }
+    }
+
+    fn seeker(&mut self) -> Seeker {
+        use Triage::{Blue, Green, Orange, Red, Yellow};
+        let person = self.chance.percent(70).then(|| *self.chance.pick(&self.people));
+        let level = *self.chance.pick(&[Red, Orange, Yellow, Green, Blue]);
+        let triage = self.chance.percent(60).then_some(level);
+        Seeker { person, triage, asks: false }
+    }
+
+    /// Measured ways between municipalities, some shorter than reckoned and some longer.
+    fn ways(&mut self) -> MeasuredWays {
+        let facilities = self.world.ledger.facilities_from(FacilityId(0));
+        let towns: Vec<u16> = facilities.map(|(_, known)| known.profile.municipality).collect();
+        let way = |_| {
+            let between = (*self.chance.pick(&towns), *self.chance.pick(&towns));
+            (between, self.chance.below(40_000))
+        };
+        (0..5_000).map(way).collect()
+    }
+}
+
+#[test]
+fn the_first_of_a_whole_nation_are_the_best_there_are() {
+    let mut country = Country::new(FACILITIES);
+    let ways = Arc::new(country.ways());
+    let reckoned = Atlas::draw(&country.world.ledger);
+    let measured = Atlas::draw(&country.world.ledger).with_measured(ways);
+    let mut met = 0;
+    for number in 0..NEEDS {
+        let mut query = country.query();
+        let atlas = if number % 2 == 0 { &reckoned } else { &measured };
+        let world = &country.world;
+        let search = |query: &Query| rank(atlas, &world.ledger, query, world.now).candidates;
+        if number % 5 == 0 {
+            // Whoever was found has refused.
+            query.passed = search(&query).iter().map(|found| found.service).collect();
+            query.passed.sort_unstable();
+        }
+        let found = search(&query);
+        assert_eq!(found, everything(world, atlas, &query), "need {number}: {query:?}");
+        met += u32::from(!found.is_empty());
+    }
+    assert!(met > NEEDS / 2, "only {met} needs were met: most say nothing of the order");
+}

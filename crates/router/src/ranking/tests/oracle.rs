@@ -1,0 +1,112 @@
+//! The lazy search against looking at everything: the same order, always.
+
+use super::world::{START, World, bed_need};
+use crate::geo::sphere;
+use crate::geo::way::Roads;
+use crate::limits::FREE_COUNTED_MAX;
+use crate::ranking::judge::Judge;
+use crate::ranking::query::level_fits;
+use crate::{Atlas, Candidate, MeasuredWays, Query, ranking};
+use ledger::Act;
+use ledger::model::{NeedKind, Position, Routing, ServiceId};
+use ledger::operations::PutFacility;
+use proptest::prelude::*;
+use std::sync::Arc;
+
+/// Every service of the catalogue, judged and sorted. It relies neither on what lies near on the
+/// map nor on what the ledger keeps at hand of who has room.
+pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate> {
+    let usual = Routing::usual();
+    let routing = world.ledger.policy().map_or(&usual, |(_, policy)| &policy.routing);
+    let (need, near) = (&query.need, query.need.near);
+    let roads = Roads::new(routing, atlas.ways_from(near), near, world.now);
+    let mut judge = Judge::new(&world.ledger, query, world.now, routing, roads);
+    let here = near.map(sphere::point);
+    let services = (0..u32::try_from(world.ledger.service_count()).expect("few services"))
+        .filter_map(|number| atlas.spot(ServiceId(number)));
+    let suitable = services.filter(|spot| need.suits_kind(spot.kind));
+    let mut found: Vec<Candidate> = suitable
+        .filter_map(|spot| {
+            let metres = here.map(|here| spot.metres_from(&here));
+            let asked = &query.institutions;
+            let fits = (asked.is_empty() || asked.contains(&spot.institution))
+                && level_fits(need, spot.level)
+                && !query.passed.contains(&spot.service)
+                && (query.radius_metres == 0 || metres <= Some(query.radius_metres));
+            fits.then(|| judge.judge(spot, metres).ok()).flatten()
+        })
+        .collect();
+    found.sort_by_key(|found| (found.cost.total(), found.service));
+    found.truncate(query.limit);
+    for found in &mut found {
+        found.free = free(world, need.kind, found);
+    }
+    found
+}
+
+/// Places free where a candidate is: the ward's, or those of all slots in the window.
+fn free(world: &World, need: NeedKind, found: &Candidate) -> u32 {
+    let NeedKind::Slot { earliest, latest, .. } = need else { return found.free };
+    let service = world.ledger.service(found.service).expect("it was found");
+    let agendas = service.agendas.iter().filter_map(|id| world.ledger.agenda(*id));
+    let free = agendas.flat_map(|agenda| {
+        let slots = 0..u16::try_from(agenda.shape.slots()).expect("few slots");
+        slots.filter_map(|slot| {
+            let start = agenda.shape.slot_start(slot);
+            let fits = start > world.now && start >= earliest && start < latest;
+            fits.then(|| u32::from(agenda.available(slot)))
+        })
+    });
+    free.sum::<u32>().min(FREE_COUNTED_MAX)
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(256))]
+
+    /// Places anywhere on the globe, with all, some, few or no beds, reported at different times;
+    /// with and without measured ways between their municipalities.
+    #[test]
+    fn the_first_are_the_best_there_are(
+        places in proptest::collection::vec(
+            (-17_000_i32..17_000, -8_000_i32..8_000, 0_u32..11, 0_u64..150), 1..60),
+        full in 0_u32..11,
+        ways in proptest::collection::vec((0_u16..5, 0_u16..5, 0_u32..60_000), 0..12),
+        needs in proptest::collection::vec(
+            (-17_000_i32..17_000, -8_000_i32..8_000, 0_usize..12, 0_u32..3_000_000), 40),
+    ) {
+        let mut world = World::new();
+        let mut places = places;
+        places.sort_by_key(|(.., at)| *at);
+        for (longitude, latitude, available, at) in places {
+            // Over two and a half hours: the first are silent by the end.
+            world.now = world.now.max(START.plus_seconds(at * 60));
+            let service = world.beds(0, 0);
+            let facility = world.ledger.service(service).expect("registered").facility;
+            let known = world.ledger.facility(facility).expect("registered");
+            let (mut profile, clues) = (known.profile.clone(), known.clues);
+            profile.position = Position {
+                latitude_e6: latitude * 10_000,
+                longitude_e6: longitude * 10_000,
+            };
+            profile.municipality = 20_001 + u16::try_from(service.0 % 5).expect("below five");
+            let (aliases, services) = (Vec::new(), Vec::new());
+            world.done(Act::PutFacility(PutFacility { clues, aliases, profile, services }));
+            world.now = world.now.plus_seconds(1);
+            world.report(service, available.saturating_sub(full));
+        }
+        world.now = START.plus_seconds(151 * 60);
+        let between = |(from, to, seconds)| ((20_001 + from, 20_001 + to), seconds);
+        let ways: MeasuredWays = ways.into_iter().map(between).collect();
+        let atlas = Atlas::draw(&world.ledger).with_measured(Arc::new(ways));
+        for (longitude, latitude, limit, radius) in needs {
+            let mut query = Query { limit, ..bed_need() };
+            query.need.near = Some(Position {
+                latitude_e6: latitude * 10_000,
+                longitude_e6: longitude * 10_000,
+            });
+            query.radius_metres = if radius < 1_000_000 { 0 } else { radius };
+            let found = rank(&atlas, &world.ledger, &query, world.now);
+            prop_assert_eq!(found.candidates, everything(&world, &atlas, &query));
+        }
+    }
+}

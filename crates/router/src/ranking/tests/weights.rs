@@ -1,0 +1,95 @@
+//! Each weight moves the answer, and only where it should.
+
+use super::services;
+use super::world::{World, bed_need};
+use crate::Query;
+use ledger::Act;
+use ledger::model::{CommitmentId, Place, Routing, ServiceId};
+use ledger::operations::Arrive;
+
+/// Two wards, the first a little nearer; a weight turns the order round.
+fn check(
+    prepare: impl FnOnce(&mut World, ServiceId),
+    weigh: impl FnOnce(&mut Routing),
+    query: &Query,
+) {
+    let order = |routing: Routing, prepare: &mut dyn FnMut(&mut World, ServiceId)| {
+        let mut world = World::new();
+        world.policy(routing);
+        let near = world.beds(2, 5);
+        let far = world.beds(3, 5);
+        prepare(&mut world, near);
+        let ranked = services(&world.rank(query));
+        if ranked == [near, far] {
+            "near first"
+        } else {
+            assert_eq!(ranked, [far, near]);
+            "far first"
+        }
+    };
+    let nothing = Routing {
+        load_seconds: 0,
+        age_permille: 0,
+        refusal_seconds: 0,
+        divergence_seconds: 0,
+        crossing_seconds: 0,
+        newcomer_seconds: 0,
+        ..Routing::usual()
+    };
+    let mut prepare = Some(prepare);
+    let mut once = |world: &mut World, near: ServiceId| {
+        if let Some(prepare) = prepare.take() {
+            prepare(world, near);
+        }
+    };
+    let mut weights = nothing.clone();
+    weigh(&mut weights);
+    assert_eq!(order(nothing, &mut |_, _| {}), "near first");
+    assert_eq!(order(weights, &mut once), "far first");
+}
+
+#[test]
+fn load_moves_patients_to_the_emptier_ward() {
+    check(
+        |world, near| {
+            world.now = world.now.plus_seconds(1);
+            world.report(near, 1);
+        },
+        |weights| weights.load_seconds = 3_600,
+        &bed_need(),
+    );
+}
+
+#[test]
+fn where_somebody_is_known_they_go_before() {
+    let known_at = Some(ledger::model::FacilityId(1));
+    let query = Query { known_at, ..bed_need() };
+    check(|_, _| {}, |weights| weights.newcomer_seconds = 3_600, &query);
+}
+
+#[test]
+fn a_report_that_misses_who_is_there_counts_less() {
+    check(
+        |world, near| {
+            world.book(Place::Bed(near));
+            world.done(Act::Arrive(Arrive { commitment: CommitmentId(0) }));
+            world.now = world.now.plus_seconds(1);
+            world.report(near, 6);
+        },
+        |weights| weights.divergence_seconds = 3_600,
+        &bed_need(),
+    );
+}
+
+#[test]
+fn an_old_word_counts_less() {
+    check(
+        |world, near| {
+            world.now = world.now.plus_seconds(1_800);
+            let far = ServiceId(near.0 + 1);
+            world.report(far, 4);
+        },
+        |weights| weights.age_permille = 1_000,
+        &bed_need(),
+    );
+}

@@ -1,0 +1,255 @@
+//! A small world: facilities on a line going east, from no distance to a few kilometres.
+
+use crate::{Atlas, Query, Ranking, ranking};
+use ledger::model::{
+    Added, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel, Coverage,
+    Day, Deed, Deeds, Disposal, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
+    Need, NeedKind, Overcapacity, PersonId, Place, Policy, PolicyVersion, Position, Purposes,
+    Reach, ReferralTimes, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, Sex, Standing,
+    Text, Triage,
+};
+use ledger::operations::{
+    AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, Leg, PublishAgenda,
+    PutFacility, PutInstitution, PutPolicy, PutService, RegisterPerson, Report, Terms,
+};
+use ledger::{Act, Command, Ledger, Outcome};
+use std::num::{NonZeroU8, NonZeroU128};
+
+pub const START: Moment = Moment::from_seconds(1_767_225_600);
+pub const MINUTE: u64 = 60;
+pub const KILOMETRE_E6: i32 = 8_993;
+
+pub const WARD: BedType = BedType {
+    area: BedArea::General,
+    age: AgeGroup::Adult,
+    isolation: false,
+    ventilator: false,
+    censable: true,
+};
+
+/// A ledger and its present.
+pub struct World {
+    pub ledger: Ledger,
+    pub now: Moment,
+}
+
+impl World {
+    pub fn new() -> Self {
+        let mut world = Self { ledger: Ledger::new(1), now: START };
+        for code in ["IMB", "SSA"] {
+            let code = InstitutionCode::parse(code).expect("three letters");
+            let institution = Institution::named(Text::new("institution").expect("short"));
+            world.done(Act::PutInstitution(PutInstitution { code, institution }));
+        }
+        world
+    }
+
+    pub fn done(&mut self, act: Act) {
+        let author = Some(Author { principal: 1, role: Role::Operator });
+        let command = Command { author, ..Command::natural(act) };
+        let outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
+        assert!(matches!(outcome[0].outcome, Outcome::Done(_)), "{outcome:?}");
+    }
+
+    /// A facility this many kilometres east of the origin, with one service.
+    pub fn facility(&mut self, kilometres: i32, kind: ServiceKind, institution: &str) -> ServiceId {
+        let number = self.ledger.facility_count();
+        let code = format!("OC{institution}{number:05}0");
+        let mut put = PutFacility::example(&code, vec![PutService::new("one", kind)]);
+        put.profile.position = Position { latitude_e6: 0, longitude_e6: kilometres * KILOMETRE_E6 };
+        self.done(Act::PutFacility(put));
+        ServiceId(u32::try_from(self.ledger.service_count() - 1).expect("few services"))
+    }
+
+    pub fn beds(&mut self, kilometres: i32, available: u32) -> ServiceId {
+        self.beds_of("IMB", kilometres, available)
+    }
+
+    pub fn beds_of(&mut self, institution: &str, kilometres: i32, available: u32) -> ServiceId {
+        let service = self.facility(kilometres, ServiceKind::Bed(WARD), institution);
+        self.done(Act::ConfirmCapacity(ConfirmCapacity { service, beds: 10 }));
+        self.report(service, available);
+        service
+    }
+
+    pub fn report(&mut self, service: ServiceId, available: u32) {
+        self.count(service, 10, available);
+    }
+
+    /// A ward says that it has so many beds, of which so many are available.
+    pub fn count(&mut self, service: ServiceId, beds: u32, available: u32) {
+        let beds = BedCount { free: beds, open: beds, ..BedCount::default() };
+        self.done(Act::Report(Report {
+            service,
+            sequence: self.now.micros(),
+            incarnation: 1,
+            beds,
+            available,
+            accounted_through: 0,
+            exceptions: Vec::new(),
+            counted: Added(None),
+        }));
+    }
+
+    /// Hourly slots from an hour after now.
+    pub fn agenda(&mut self, service: ServiceId, slots: u16) {
+        let start = self.now.plus_seconds(60 * MINUTE);
+        self.done(Act::PublishAgenda(PublishAgenda {
+            service,
+            shape: AgendaShape {
+                start,
+                step_seconds: 3_600,
+                length_seconds: 3_600,
+                columns: slots,
+                row_seconds: 1_000_000,
+                rows: 1,
+                capacity: 1,
+            },
+        }));
+    }
+
+    pub fn book(&mut self, place: Place) {
+        self.done(Act::Hold(Hold {
+            legs: vec![Leg { candidates: vec![place] }],
+            terms: Terms::Book,
+            arrival_seconds: 0,
+            person: None,
+            triage: None,
+            asks: false,
+            another: Added(None),
+            overcapacity: None,
+        }));
+    }
+
+    pub fn rank(&self, query: &Query) -> Ranking {
+        rank(&Atlas::draw(&self.ledger), &self.ledger, query, self.now)
+    }
+
+    /// Puts a policy by which a consent permits everything and an emergency a bed, and a place may
+    /// be kept while its person is asked.
+    pub fn policy(&mut self, routing: Routing) {
+        self.put_policy(None, routing, ReferralTimes::usual());
+    }
+
+    /// Puts the same policy with the usual weights, by which referrals are searched for so far.
+    pub fn reaching(&mut self, reach: Reach) {
+        let times = ReferralTimes { reach: Added(Some(reach)), ..ReferralTimes::usual() };
+        self.put_policy(None, Routing::usual(), times);
+    }
+
+    /// Puts the same policy, by which somebody in danger is sent to a full ward where no bed is
+    /// free within this way.
+    pub fn crowding(&mut self, way_seconds: u32) {
+        let reason = Text::new("full").expect("short");
+        let overcapacity = Added(Some(Overcapacity { way_seconds, beds: 2, reason }));
+        let times = ReferralTimes { overcapacity, ..ReferralTimes::usual() };
+        let current = self.ledger.policy().map(|(version, _)| version);
+        self.put_policy(current, Routing::usual(), times);
+    }
+
+    /// Puts another in the place of the one in force.
+    pub fn replace_policy(&mut self, routing: Routing) {
+        let current = self.ledger.policy().map(|(version, _)| version);
+        self.put_policy(current, routing, ReferralTimes::usual());
+    }
+
+    fn put_policy(
+        &mut self,
+        replaces: Option<PolicyVersion>,
+        routing: Routing,
+        referral: ReferralTimes,
+    ) {
+        let rule = |basis, deeds| Rule {
+            basis,
+            deeds,
+            purposes: Purposes::ALL,
+            from: Moment::ZERO,
+            until: Moment::MAX,
+        };
+        let policy = Policy {
+            source: Text::new("decree").expect("short"),
+            rules: vec![
+                rule(BasisKind::Consent, Deeds::ALL),
+                rule(BasisKind::Emergency, Deeds(7)),
+                rule(BasisKind::ConsentRequest, Deeds(Deed::Hold as u8)),
+            ],
+            unaffiliated: None,
+            person_required: Moment::MAX,
+            emergency: Triage::Orange,
+            answer_seconds: 900,
+            decide_seconds: 86_400,
+            undecided: Disposal::Release,
+            justify_seconds: 86_400,
+            order_roles: Roles(16),
+            credential_days: 3_652,
+            cohorts: Vec::new(),
+            journal_days: JournalDays(0),
+            overdue_seconds: Added(None),
+            evidence: Added(None),
+            feeders: Added(None),
+            routing,
+            referral: referral.into(),
+        };
+        self.done(Act::PutPolicy(PutPolicy { replaces, policy }));
+    }
+
+    /// Somebody for whom IMB answers.
+    pub fn person(&mut self) -> PersonId {
+        self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("three letters"))
+    }
+
+    /// Somebody with this number, for whom this institution answers.
+    pub fn insured(&mut self, number: NonZeroU8, institution: InstitutionCode) -> PersonId {
+        let person = PersonId(NonZeroU128::from(number));
+        let link = Link { version: NonZeroU8::MIN, token: [number.get(); 16] };
+        let register = RegisterPerson { person, standing: Standing::Registered, link: Some(link) };
+        self.done(Act::RegisterPerson(register));
+        self.insure(person, institution, Day::MAX);
+        person
+    }
+
+    /// An institution answers for somebody until a day.
+    pub fn insure(&mut self, person: PersonId, institution: InstitutionCode, until: Day) {
+        let (coverage, from) = (Coverage::Active, Day(7_000));
+        let line = AffiliationLine { person, link: None, coverage, from, until };
+        let fed = self.ledger.feeds().find(|(code, _)| *code == institution);
+        let sequence = fed.map_or(1, |(_, feed)| feed.sequence + 1);
+        let feed = FeedAffiliations { institution, sequence, lines: vec![line] };
+        self.done(Act::FeedAffiliations(feed));
+    }
+
+    /// They permit everything everywhere, for so many seconds.
+    pub fn consent(&mut self, person: PersonId, seconds: u64) {
+        self.consent_to(Vec::new(), person, seconds);
+    }
+
+    /// They permit everything at these institutions, for so many seconds.
+    pub fn consent_to(&mut self, those: Vec<InstitutionCode>, person: PersonId, seconds: u64) {
+        let scope = Scope {
+            purposes: Purposes::ALL,
+            institutions: those,
+            from: Moment::ZERO,
+            until: self.now.plus_seconds(seconds),
+        };
+        let (channel, witness) = (Channel::Counter, Some(1));
+        self.done(Act::GrantConsent(GrantConsent {
+            person,
+            scope,
+            channel,
+            witness,
+            evidence: Added(None),
+        }));
+    }
+}
+
+pub fn bed(age: AgeGroup, isolation: bool, ventilator: bool) -> NeedKind {
+    NeedKind::Bed { area: BedArea::General, age, isolation, ventilator }
+}
+
+pub fn need(kind: NeedKind) -> Need {
+    Need { kind, near: Some(Position::default()), level: Level::NotApplicable, sex: Sex::Any }
+}
+
+pub fn bed_need() -> Query {
+    Query::of(need(bed(AgeGroup::Any, false, false)), 10)
+}

@@ -1,0 +1,138 @@
+//! Full wards: who is sent there, and who is not.
+
+use crate::ranking::tests::world::{World, bed, need};
+use ledger::model::{
+    Added, AgeGroup, FacilityId, ReferralId, Role, Routing, ServiceId, Stage, Triage,
+};
+use ledger::operations::{Advice, Cancel, RequestReferral};
+use ledger::{Act, Outcome};
+
+impl World {
+    /// Refers somebody in danger from a facility; where they are sent, and whether it is full.
+    fn danger(&mut self, origin: Option<FacilityId>) -> Option<(ServiceId, bool)> {
+        let id = ReferralId(self.ledger.referral_count());
+        let asked = RequestReferral {
+            origin,
+            person: None,
+            need: need(bed(AgeGroup::Any, false, false)),
+            triage: Some(Triage::Red),
+            suggested: None,
+            known_at: Added(None),
+            advice: Advice::default(),
+        };
+        self.by(Role::Desk, Act::RequestReferral(asked));
+        let full = self.proceed(id).overcapacity.is_some();
+        let referral = self.ledger.referral(id).expect("open");
+        referral.offers.first().map(|offer| (offer.service, full))
+    }
+}
+
+#[test]
+fn nobody_in_danger_is_refused_nor_driven_past_able_hospitals() {
+    // All wards are full but one: how many are proposed, and whether beyond the room there is.
+    #[track_caller]
+    fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {
+        let mut world = World::new();
+        world.crowding(way_seconds);
+        world.beds(2, 0);
+        let free = if free_at > 0 { Some(world.beds(free_at, 1)) } else { None };
+        world.beds(400, 0);
+        let id = world.refer(triage);
+        let offering = world.proceed(id);
+        let beyond = offering.overcapacity.is_some();
+        assert_eq!((offering.candidates.len(), beyond), expected);
+        let referral = world.ledger.referral(id).expect("open");
+        assert_eq!(referral.stage == Stage::Accepted, expected.0 > 0);
+        let first = referral.offers.first().map(|offer| offer.service);
+        assert_eq!(first.is_some() && first == free, !beyond && expected.0 > 0);
+        assert_eq!(world.ledger.violation(), None);
+    }
+    // Fifteen kilometres take half an hour, a hundred take hours.
+    check(Triage::Red, 3_600, 15, (1, false));
+    check(Triage::Orange, 3_600, 100, (1, true));
+    check(Triage::Red, 3_600, 0, (1, true));
+    check(Triage::Red, 3_600, 1, (1, false));
+    // Nearer than any that is full, it is taken however far that is.
+    check(Triage::Red, 0, 1, (1, false));
+    // Who can wait does.
+    check(Triage::Green, 3_600, 0, (0, false));
+}
+
+#[test]
+fn after_a_disaster_the_wards_share_who_comes_beyond_their_beds() {
+    let mut world = World::new();
+    world.crowding(3_600);
+    let wards = [1, 2, 3].map(|kilometres| world.beds(kilometres, 0));
+    let mut sent = Vec::new();
+    for _ in 0..6 {
+        let id = world.refer(Triage::Red);
+        world.proceed(id);
+        sent.extend(world.ledger.referral(id).expect("open").offers.iter().map(|one| one.service));
+    }
+    let [first, second, third] = wards;
+    assert_eq!(sent, [first, first, second, second, third, third]);
+    let last = world.refer(Triage::Red);
+    assert_eq!(world.proceed(last).candidates, [], "nobody can take more");
+    assert_eq!(world.stage(last), Stage::Searching);
+}
+
+#[test]
+fn who_refers_has_no_place() {
+    let mut world = World::new();
+    world.crowding(3_600);
+    let (own, other) = (world.beds(0, 0), world.beds(20, 0));
+    let origin = world.ledger.service(own).expect("it is there").facility;
+    assert_eq!(world.danger(Some(origin)), Some((other, true)));
+}
+
+#[test]
+fn a_free_bed_a_little_farther_on_goes_before_a_full_ward() {
+    let mut world = World::new();
+    world.crowding(3_600);
+    let (full, free) = (world.beds(150, 0), world.beds(151, 1));
+    assert_eq!(world.danger(None), Some((free, false)));
+    assert_eq!(world.danger(None), Some((full, true)));
+}
+
+#[test]
+fn whoever_comes_too_late_for_the_near_bed_is_not_driven_for_hours() {
+    let mut world = World::new();
+    world.crowding(3_600);
+    let (near, far) = (world.beds(2, 1), world.beds(400, 5));
+    let full = world.beds(3, 0);
+    let id = world.refer(Triage::Red);
+    let found = world.plan(id).expect("there is a bed");
+    assert_eq!(found.candidates.len(), 1, "{far:?} is hours away");
+    assert_eq!(world.danger(None), Some((near, false)));
+    assert_eq!(world.danger(None), Some((near, true)), "as near as {full:?}, and nearer");
+}
+
+#[test]
+fn whoever_was_sent_away_is_sent_again_before_nobody_is_asked() {
+    let mut world = World::new();
+    world.crowding(3_600);
+    let full = world.beds(3, 0);
+    let id = world.refer(Triage::Red);
+    for _ in 0..2 {
+        world.proceed(id);
+        let booking = world.ledger.referral(id).and_then(|known| known.commitment);
+        let commitment = booking.expect("they are expected");
+        let cancelled = world.by(Role::Facility, Act::Cancel(Cancel { commitment }));
+        assert!(matches!(cancelled, Outcome::Done(_)), "{cancelled:?}");
+        assert_eq!(world.stage(id), Stage::Searching);
+        world.now = world.now.plus_seconds(60);
+        world.report(full, 0);
+    }
+}
+
+#[test]
+fn a_policy_that_lets_full_wards_be_told_holds_for_who_waits_already() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    world.beds(3, 0);
+    let id = world.refer(Triage::Red);
+    assert_eq!(world.proceed(id).candidates, []);
+    assert_eq!(world.plan(id), None, "nothing is new");
+    world.crowding(3_600);
+    assert_eq!(world.proceed(id).candidates.len(), 1);
+}

@@ -1,0 +1,425 @@
+//! What is proposed for a referral, as the ledger takes it.
+
+use crate::ranking::tests::world::{WARD, World, bed, need};
+use crate::referrals::{nearer, plan};
+use crate::{Atlas, Exclusion, advise, is_ordered, recompute};
+use ledger::model::{
+    Added, AgeGroup, Author, Channel, ConsentRequestId, FacilityId, Feature, PersonId, Place,
+    ReferralId, ReferralTimes, RefusalReason, Role, Routing, ServiceKind, Stage, Triage,
+};
+use ledger::operations::{
+    Advice, Answer, AnswerConsentRequest, AnswerOffer, ConfirmCapacity, MakeOffers, OfferMode,
+    OfferReply, Offering, RaiseLevel, RequestReferral, TriageReferral,
+};
+use ledger::{Act, Command, Outcome};
+use std::sync::Arc;
+
+/// Somebody says how urgent a referral is.
+fn level(referral: ReferralId, triage: Triage) -> TriageReferral {
+    let (triage, advice) = (Some(triage), Advice::default());
+    TriageReferral { referral, triage, suggested: None, advice }
+}
+
+impl World {
+    pub(crate) fn refer(&mut self, triage: Triage) -> ReferralId {
+        self.refer_known(triage, None)
+    }
+
+    fn refer_known(&mut self, triage: Triage, known_at: Option<FacilityId>) -> ReferralId {
+        self.refer_somebody(triage, known_at, None)
+    }
+
+    fn refer_somebody(
+        &mut self,
+        triage: Triage,
+        known_at: Option<FacilityId>,
+        person: Option<PersonId>,
+    ) -> ReferralId {
+        let need = need(bed(AgeGroup::Any, false, false));
+        let number = self.ledger.referral_count();
+        self.by(
+            Role::Desk,
+            Act::RequestReferral(RequestReferral {
+                origin: None,
+                person,
+                need,
+                triage: Some(triage),
+                suggested: None,
+                known_at: Added(known_at),
+                advice: Advice::default(),
+            }),
+        );
+        ReferralId(number)
+    }
+
+    pub(crate) fn by(&mut self, role: Role, act: Act) -> Outcome {
+        let author = Some(Author { principal: 1, role });
+        let command = Command { author, ..Command::natural(act) };
+        let mut outcome = self.ledger.apply(self.now, &[command], &mut Vec::new());
+        outcome.remove(0).outcome
+    }
+
+    pub(crate) fn plan(&self, id: ReferralId) -> Option<Offering> {
+        let planned = plan(&Atlas::draw(&self.ledger), &self.ledger, id, self.now);
+        planned.map(|made| made.offering)
+    }
+
+    /// Plans, lets the ledger take it, and gives what was planned.
+    pub(crate) fn proceed(&mut self, id: ReferralId) -> Offering {
+        let offering = self.plan(id).expect("there is something to propose");
+        let round = self.ledger.referral(id).expect("it searches").round;
+        let made = MakeOffers { referral: id, round, offering: offering.clone() };
+        let command = Command::natural(Act::MakeOffers(made));
+        let applied = self.ledger.apply(self.now, &[command], &mut Vec::new());
+        assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{:?}", applied[0]);
+        offering
+    }
+
+    pub(crate) fn stage(&self, id: ReferralId) -> Stage {
+        self.ledger.referral(id).expect("it is remembered").stage
+    }
+}
+
+#[test]
+fn how_places_are_offered_follows_urgency() {
+    #[track_caller]
+    fn check(triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
+        check_under(true, triage, mode, places, stage);
+        // Without a policy the usual times and numbers hold.
+        check_under(false, triage, mode, places, stage);
+    }
+    #[track_caller]
+    fn check_under(policy: bool, triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
+        let mut world = World::new();
+        if policy {
+            world.policy(Routing::usual());
+        }
+        for kilometres in 1..=5 {
+            world.beds(kilometres, 2);
+        }
+        let id = world.refer(triage);
+        let planned = world.proceed(id);
+        assert_eq!((planned.mode, planned.candidates.len()), (mode, places));
+        assert_eq!(world.stage(id), stage);
+        assert_eq!(world.plan(id), None, "nothing is new");
+        assert_eq!(world.ledger.violation(), None);
+    }
+    check(Triage::Red, OfferMode::Notified, 5, Stage::Accepted);
+    check(Triage::Orange, OfferMode::Notified, 5, Stage::Accepted);
+    check(Triage::Yellow, OfferMode::Invited, 3, Stage::Offered);
+    check(Triage::Green, OfferMode::Held, 5, Stage::Offered);
+    check(Triage::Blue, OfferMode::Held, 5, Stage::Offered);
+}
+
+/// While a ward thinks an invitation over, who comes after is sent elsewhere.
+#[test]
+fn nobody_is_sent_to_a_bed_that_somebody_before_them_is_invited_to() {
+    let mut world = World::new();
+    world.done(Act::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
+    world.beds(1, 1);
+    let (before, after) = (world.refer(Triage::Yellow), world.refer(Triage::Green));
+    world.proceed(before);
+    let nothing = world.plan(after).expect("that there is nothing is recorded");
+    assert!(nothing.candidates.is_empty());
+    assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Full as u16);
+    let farther = world.beds(2, 1);
+    assert_eq!(world.proceed(after).candidates, [Place::Bed(farther)]);
+}
+
+#[test]
+fn what_is_advised_is_what_would_be_proposed_a_moment_later() {
+    #[track_caller]
+    fn check(triage: Option<Triage>) {
+        let mut world = World::new();
+        for kilometres in 1..=5 {
+            world.beds(kilometres, 2);
+        }
+        let author = Author { principal: 1, role: Role::Desk };
+        let asked = RequestReferral {
+            origin: None,
+            person: None,
+            need: need(bed(AgeGroup::Any, false, false)),
+            triage,
+            suggested: None,
+            known_at: Added(None),
+            advice: Advice::default(),
+        };
+        let advice = advise(&Atlas::draw(&world.ledger), &world.ledger, &asked, author, world.now);
+        world.by(Role::Desk, Act::RequestReferral(asked));
+        let mut planned = world.plan(ReferralId(0));
+        if let (Some(advised), Some(planned)) = (&advice.0, &mut planned) {
+            // It is the same decision, looked up in a newer picture.
+            Arc::make_mut(&mut planned.decision).revision = advised.decision.revision;
+        }
+        assert_eq!(advice.0, planned);
+        assert_eq!(advice.0.is_some(), triage.is_some());
+    }
+    check(None);
+    check(Some(Triage::Red));
+    check(Some(Triage::Yellow));
+    check(Some(Triage::Green));
+}
+
+#[test]
+fn a_cascade_goes_on_after_a_refusal_and_asks_again_before_nobody_is_asked() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let (near, far) = (world.beds(1, 1), world.beds(2, 1));
+    let id = world.refer(Triage::Green);
+    for service in [near, far] {
+        world.proceed(id);
+        let open = world.ledger.referral(id).expect("open").open_offers().next().copied();
+        let offer = open.expect("one is asked");
+        assert_eq!(offer.service, service);
+        let answer = OfferReply::Refuse(RefusalReason::NoStaff);
+        let answer = AnswerOffer { referral: id, offer: offer.number, answer };
+        assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
+        assert_eq!(world.stage(id), Stage::Searching);
+    }
+    // Both have refused: that is proposed once, with its reason, and not every second.
+    let nothing = world.proceed(id);
+    assert_eq!(nothing.candidates, []);
+    assert_eq!(nothing.decision.excluded.len(), 1);
+    assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Passed as u16);
+    world.now = world.now.plus_seconds(60);
+    assert_eq!(world.plan(id), None);
+    // After as long as an answer may take they are asked once more.
+    world.now = world.now.plus_seconds(1_800);
+    let again = world.proceed(id);
+    assert!(again.widened);
+    assert_eq!(world.stage(id), Stage::Offered);
+}
+
+/// The next of another institution is not asked about either; their own stays, however far.
+#[test]
+fn who_did_not_permit_it_is_not_asked_about_that_institution_again() {
+    #[track_caller]
+    fn check(answer: Option<Answer>) {
+        let mut world = World::new();
+        world.policy(Routing::usual());
+        let others = [1, 2].map(|kilometres| world.beds_of("SSA", kilometres, 5));
+        let own = world.beds(300, 5);
+        let person = Some(world.person());
+        let id = world.refer_somebody(Triage::Green, None, person);
+        world.proceed(id);
+        let asked = world.ledger.referral(id).expect("open").open_offers().next().copied();
+        assert_eq!(asked.map(|offer| offer.service), Some(others[0]));
+        let request = ConsentRequestId(0);
+        match answer {
+            Some(answer) => {
+                let (channel, witness) = (Channel::App, None);
+                let no = AnswerConsentRequest {
+                    request,
+                    answer,
+                    channel,
+                    witness,
+                    evidence: Added(None),
+                };
+                world.by(Role::Citizen, Act::AnswerConsentRequest(no));
+            }
+            None => {
+                world.now = world.now.plus_seconds(1_800);
+                world.by(Role::Operator, Act::Tick);
+                for service in [others[0], others[1], own] {
+                    world.report(service, 5);
+                }
+            }
+        }
+        assert_eq!(world.stage(id), Stage::Searching);
+        assert_eq!(world.proceed(id).candidates, [Place::Bed(own)]);
+    }
+    check(Some(Answer::No));
+    check(None);
+}
+
+#[test]
+fn whoever_was_refused_at_once_is_asked_for_again_though_it_is_said_again_that_there_is_nobody() {
+    #[track_caller]
+    fn check(triage: Triage) {
+        let mut world = World::new();
+        world.policy(Routing::usual());
+        let service = world.beds(1, 1);
+        let id = world.refer(triage);
+        world.proceed(id);
+        let answer = OfferReply::Refuse(RefusalReason::NoStaff);
+        let answer = AnswerOffer { referral: id, offer: 1, answer };
+        assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
+        // The worker looks every minute, as long as an answer may take and a little longer.
+        let usual = ReferralTimes::usual().answer.of(triage);
+        for minute in 0..=usual / 60 {
+            if world.plan(id).is_some() {
+                world.proceed(id);
+            }
+            if world.stage(id) == Stage::Offered {
+                assert!(minute > 0, "asked again at once");
+                return;
+            }
+            world.now = world.now.plus_seconds(60);
+            world.report(service, 1);
+        }
+        panic!("{triage:?}: the only ward was never asked again");
+    }
+    check(Triage::Yellow);
+    check(Triage::Green);
+    check(Triage::Blue);
+}
+
+#[test]
+fn a_worker_that_repeats_itself_is_not_heard_twice() {
+    let mut world = World::new();
+    world.beds(1, 2);
+    let id = world.refer(Triage::Green);
+    let offering = world.proceed(id);
+    let again = Command::natural(Act::MakeOffers(MakeOffers { referral: id, round: 0, offering }));
+    let applied = world.ledger.apply(world.now, &[again], &mut Vec::new());
+    assert!(matches!(applied[0].outcome, Outcome::Refused(_)));
+    assert_eq!(world.ledger.referral(id).expect("open").offers.len(), 1);
+}
+
+#[test]
+fn a_bed_far_away_waits_as_long_as_the_way_takes() {
+    #[track_caller]
+    fn check(kilometres: i32, expected: impl FnOnce(u32) -> u32) {
+        let mut world = World::new();
+        world.beds(kilometres, 2);
+        let id = world.refer(Triage::Red);
+        let planned = world.proceed(id);
+        let way = planned.decision.rows[0].way_seconds;
+        assert_eq!(planned.arrival_seconds, expected(way), "{way} s");
+    }
+    check(10, |_| 0);
+    check(900, |way| way + 7_200);
+}
+
+#[test]
+fn where_somebody_is_known_weighs_in_the_search_but_not_in_an_emergency() {
+    #[track_caller]
+    fn check(triage: Triage, first: usize) {
+        let mut world = World::new();
+        world.policy(Routing::usual());
+        // A kilometre more takes less than the five minutes that a stranger's history is worth.
+        let wards = [world.beds(1, 1), world.beds(2, 1)];
+        let known_at = world.ledger.service(wards[1]).expect("a ward").facility;
+        let id = world.refer_known(triage, Some(known_at));
+        let decision = world.proceed(id).decision;
+        assert_eq!(decision.rows[0].service, wards[first], "{triage:?}");
+        for row in &decision.rows {
+            assert_eq!(row.known, row.service == wards[1], "the journal says where");
+        }
+    }
+    check(Triage::Green, 1);
+    check(Triage::Red, 0);
+}
+
+#[test]
+fn a_level_is_needed_before_anybody_is_asked() {
+    let mut world = World::new();
+    world.beds(1, 2);
+    let need = need(bed(AgeGroup::Any, false, false));
+    world.by(
+        Role::Desk,
+        Act::RequestReferral(RequestReferral {
+            origin: None,
+            person: None,
+            need,
+            triage: None,
+            suggested: None,
+            known_at: Added(None),
+            advice: Advice::default(),
+        }),
+    );
+    assert_eq!(world.plan(ReferralId(0)), None);
+    world.by(Role::Desk, Act::TriageReferral(level(ReferralId(0), Triage::Blue)));
+    assert!(world.plan(ReferralId(0)).is_some());
+}
+
+#[test]
+fn a_decision_is_recomputed_to_the_same_costs_and_a_changed_one_is_found() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let far = world.facility(30, ServiceKind::Bed(WARD), "SSA");
+    world.done(Act::ConfirmCapacity(ConfirmCapacity { service: far, beds: 20 }));
+    world.report(far, 10);
+    world.beds(1, 1);
+    let id = world.refer(Triage::Green);
+    let planned = world.proceed(id);
+    // Another version of the policy does not change what an older one decided.
+    let other = Routing { load_seconds: 1, ..Routing::usual() };
+    world.replace_policy(other);
+    let decision = (*planned.decision).clone();
+    let rows = recompute(&world.ledger, &decision).expect("its policy is known");
+    assert_eq!(rows.len(), 2);
+    assert!(rows.iter().all(|row| row.holds) && is_ordered(&decision));
+    let mut forged = decision.clone();
+    forged.rows[0].metres = 0;
+    forged.rows[0].way_seconds = 0;
+    let rows = recompute(&world.ledger, &forged).expect("its policy is known");
+    assert_eq!(rows.iter().map(|row| row.holds).collect::<Vec<_>>(), [false, true]);
+    let mut swapped = decision;
+    swapped.rows.swap(0, 1);
+    assert!(!is_ordered(&swapped));
+}
+
+#[test]
+fn the_waiting_are_told_once_and_found_when_there_is_room() {
+    let mut world = World::new();
+    world.policy(Routing::usual());
+    let service = world.beds(1, 0);
+    let id = world.refer(Triage::Green);
+    let nothing = world.proceed(id);
+    assert_eq!((nothing.candidates.len(), nothing.decision.rows.len()), (0, 0));
+    assert_eq!(world.plan(id), None);
+    world.now = world.now.plus_seconds(5);
+    world.report(service, 1);
+    assert_eq!(world.proceed(id).candidates.len(), 1);
+    assert_eq!(world.ledger.queue_position(id), None, "it is no longer in the queue");
+}
+
+#[test]
+fn whoever_is_in_danger_goes_to_a_nearer_place_than_the_one_that_is_kept_for_them() {
+    // From where the bed is that is kept, from where there are others by now, and how many do.
+    #[track_caller]
+    fn check(kept: i32, free: &[i32], triage: Triage, found: usize) {
+        let mut world = World::new();
+        world.policy(Routing::usual());
+        world.beds(kept, 1);
+        let id = world.refer(Triage::Green);
+        world.proceed(id);
+        let others: Vec<_> = free.iter().map(|at| Place::Bed(world.beds(*at, 1))).collect();
+        let author = Author { principal: 1, role: Role::Desk };
+        let asked = level(id, triage);
+        let atlas = Atlas::draw(&world.ledger);
+        let advice = nearer(&atlas, &world.ledger, &asked, author, world.now);
+        let advised = advice.0.as_ref().map_or(&[][..], |offering| &offering.candidates[..]);
+        assert_eq!(advised, &others[..found]);
+        world.by(Role::Desk, Act::TriageReferral(TriageReferral { advice, ..asked }));
+        let referral = world.ledger.referral(id).expect("open");
+        assert_eq!(referral.stage == Stage::Accepted, triage == Triage::Red);
+        assert_eq!(world.ledger.violation(), None);
+    }
+    check(40, &[5], Triage::Red, 1);
+    // What is farther than that is no better, be the nearer one taken or not.
+    check(40, &[5, 60], Triage::Red, 1);
+    check(5, &[40], Triage::Red, 0);
+    check(40, &[5], Triage::Yellow, 0);
+}
+
+#[test]
+fn who_is_referred_once_more_in_danger_is_not_sent_farther() {
+    #[track_caller]
+    fn check(booked: i32, free: i32, found: bool) {
+        let mut world = World::new();
+        world.policy(Routing::usual());
+        let person = Some(world.person());
+        world.beds(booked, 1);
+        let first = world.refer_somebody(Triage::Green, None, person);
+        world.proceed(first);
+        let accept = AnswerOffer { referral: first, offer: 1, answer: OfferReply::Accept };
+        world.by(Role::Facility, Act::AnswerOffer(accept));
+        world.beds(free, 1);
+        let again = world.refer_somebody(Triage::Red, None, person);
+        assert_eq!(world.plan(again).is_some(), found);
+    }
+    check(40, 5, true);
+    check(5, 40, false);
+}

@@ -1,0 +1,56 @@
+//! Who waits is not overtaken by who has just come.
+
+use crate::ranking::tests::world::{World, bed, need};
+use crate::{Atlas, advise};
+use ledger::Act;
+use ledger::model::{Added, AgeGroup, Author, ByTriage, Need, Position, Reach, Role, Sex, Triage};
+use ledger::operations::{Advice, RequestReferral};
+
+/// A green referral from so many kilometres east of the origin.
+fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
+    let near = Some(Position { latitude_e6: 0, longitude_e6: kilometres * 8_993 });
+    let need = Need { near, sex, ..need(bed(AgeGroup::Any, false, false)) };
+    RequestReferral {
+        origin: None,
+        person: None,
+        need,
+        triage: Some(triage),
+        suggested: None,
+        known_at: Added(None),
+        advice: Advice::default(),
+    }
+}
+
+/// Whether a green referral at the origin is answered with the free bed beside it, while these
+/// wait.
+#[track_caller]
+fn check(waiting: &[RequestReferral], expected: bool) {
+    let mut world = World::new();
+    let levels = |seconds| ByTriage([seconds; 5]);
+    world.reaching(Reach { way: levels(3_600), stay: levels(3_600), growth: 2 });
+    for one in waiting {
+        world.by(Role::Desk, Act::RequestReferral(one.clone()));
+    }
+    world.beds(1, 1);
+    let author = Author { principal: 1, role: Role::Desk };
+    let asked = asked(Triage::Green, 0, Sex::Any);
+    let advice = advise(&Atlas::draw(&world.ledger), &world.ledger, &asked, author, world.now);
+    assert_eq!(advice.0.is_some(), expected);
+}
+
+#[test]
+fn whoever_waits_longer_for_the_same_place_is_next() {
+    check(&[], true);
+    check(&[asked(Triage::Green, 0, Sex::Any)], false);
+    check(&[asked(Triage::Red, 0, Sex::Any)], false);
+}
+
+#[test]
+fn who_could_not_take_it_or_comes_later_is_nobodys_rival() {
+    check(&[asked(Triage::Blue, 0, Sex::Any)], true);
+    // Too far away for somebody who can wait, at least for now.
+    check(&[asked(Triage::Green, 900, Sex::Any)], true);
+    // Many may wait elsewhere; but nobody looks at more than some hundreds of them.
+    check(&vec![asked(Triage::Green, 900, Sex::Any); 200], true);
+    check(&vec![asked(Triage::Green, 900, Sex::Any); 300], false);
+}

@@ -1,0 +1,124 @@
+//! Whose turn it is.
+
+use crate::limits::LOOKED_AT_MAX;
+use crate::ranking::tests::world::{World, bed, need};
+use crate::referrals::turns::turns;
+use crate::{Atlas, Turns};
+use ledger::model::{
+    Added, AgeGroup, AgendaId, Author, CommitmentId, Moment, NeedKind, Place, ReferralId, Role,
+    ServiceKind, SlotId, Specialty, Triage,
+};
+use ledger::operations::{Advice, Cancel, MakeOffers, RequestReferral};
+use ledger::{Act, Command};
+use std::time::Duration;
+
+impl World {
+    fn requested(&mut self, triage: Triage) -> ReferralId {
+        self.asked_for(bed(AgeGroup::Any, false, false), triage)
+    }
+
+    fn asked_for(&mut self, kind: NeedKind, triage: Triage) -> ReferralId {
+        let (id, need) = (ReferralId(self.ledger.referral_count()), need(kind));
+        let (triage, suggested) = (Some(triage), None);
+        let known_at = Added(None);
+        let (origin, person, advice) = (None, None, Advice::default());
+        let act = RequestReferral { origin, person, need, triage, suggested, known_at, advice };
+        let author = Some(Author { principal: 1, role: Role::Desk });
+        let command = Command { author, ..Command::natural(Act::RequestReferral(act)) };
+        self.ledger.apply(self.now, &[command], &mut Vec::new());
+        id
+    }
+
+    fn turn(&self, turns: &mut Turns, seconds: u64) -> Vec<MakeOffers> {
+        let clock = Duration::from_secs(seconds);
+        turns.plan(&Atlas::draw(&self.ledger), &self.ledger, self.now, clock).proposals
+    }
+}
+
+fn whose(proposals: &[MakeOffers]) -> Vec<u64> {
+    proposals.iter().map(|made| made.referral.0).collect()
+}
+
+#[test]
+fn who_has_waited_longest_with_the_head_start_of_the_more_urgent_comes_first() {
+    let mut world = World::new();
+    world.beds(1, 5);
+    for triage in [Triage::Blue, Triage::Green, Triage::Yellow, Triage::Green] {
+        world.requested(triage);
+        world.now = world.now.plus_seconds(60);
+    }
+    assert_eq!(whose(&world.turn(&mut Turns::default(), 0)), [2, 1, 3, 0]);
+}
+
+#[test]
+fn nobody_is_thought_of_twice_for_nothing_and_nobody_is_forgotten() {
+    let mut world = World::new();
+    let ward = world.beds(1, 5);
+    let (one, mut turns) = (world.requested(Triage::Green), Turns::default());
+    assert_eq!(whose(&world.turn(&mut turns, 0)), [0]);
+    // It has been proposed, and nothing was heard: for a while that is waited for.
+    assert!(world.turn(&mut turns, 4).is_empty());
+    assert_eq!(whose(&world.turn(&mut turns, 5)), [0]);
+    // It was refused: soon again.
+    turns.try_again(&[one], Duration::from_secs(5));
+    assert!(world.turn(&mut turns, 5).is_empty());
+    assert_eq!(whose(&world.turn(&mut turns, 6)), [0]);
+    // More services have room than when it was last thought of.
+    world.beds(2, 5);
+    assert_eq!(whose(&world.turn(&mut turns, 7)), [0]);
+    // It moved on, so that its round is another.
+    let made = world.turn(&mut turns, 13).remove(0);
+    let command = Command::natural(Act::MakeOffers(made));
+    world.ledger.apply(world.now, &[command], &mut Vec::new());
+    assert!(world.turn(&mut turns, 14).is_empty(), "it was offered a place");
+    world.now = world.now.plus_seconds(3_600);
+    world.report(ward, 5);
+    assert_eq!(whose(&world.turn(&mut turns, 15)), [0], "nobody answered");
+    // Who begins afresh thinks of everybody.
+    assert_eq!(whose(&world.turn(&mut Turns::default(), 0)), [0]);
+}
+
+#[test]
+fn a_place_that_is_given_up_is_offered_at_once_to_who_is_next() {
+    let mut world = World::new();
+    let clinic = world.facility(1, ServiceKind::Outpatient(Specialty(8)), "IMB");
+    world.agenda(clinic, 2);
+    let slots = [0, 1].map(|index| Place::Slot(SlotId { agenda: AgendaId(0), index }));
+    slots.into_iter().for_each(|slot| world.book(slot));
+    let (earliest, latest) = (world.now, Moment::MAX);
+    let visit = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
+    let waiting = [(); 3].map(|()| world.asked_for(visit, Triage::Green));
+    let mut turns = Turns::default();
+    // That there is nothing is proposed, so that the journal says why, and then no more.
+    for made in world.turn(&mut turns, 0) {
+        world.done(Act::MakeOffers(made));
+    }
+    assert!(world.turn(&mut turns, 1).is_empty());
+    assert!(world.turn(&mut turns, 1).is_empty(), "nothing has changed");
+    world.done(Act::Cancel(Cancel { commitment: CommitmentId(1) }));
+    let made = world.turn(&mut turns, 1);
+    assert_eq!(whose(&made), [waiting[0].0], "nobody else is next for it");
+    assert_eq!(made[0].offering.candidates, [slots[1]]);
+    // While that is agreed on, what else is given up is for whoever comes next.
+    world.done(Act::Cancel(Cancel { commitment: CommitmentId(0) }));
+    assert_eq!(whose(&world.turn(&mut turns, 1)), [waiting[1].0]);
+    // What is taken again before anybody thinks of it is nobody's.
+    slots.into_iter().for_each(|slot| world.book(slot));
+    world.done(Act::Cancel(Cancel { commitment: CommitmentId(2) }));
+    world.book(slots[0]);
+    assert!(world.turn(&mut turns, 2).is_empty());
+}
+
+#[test]
+fn a_long_queue_for_something_else_hides_nobody() {
+    let mut world = World::new();
+    world.beds(1, 1);
+    let (earliest, latest) = (world.now, Moment::MAX);
+    let visit = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
+    for _ in 0..=LOOKED_AT_MAX {
+        world.asked_for(visit, Triage::Yellow);
+    }
+    let last = world.requested(Triage::Green);
+    let looked_at = turns(&world.ledger);
+    assert!(looked_at.contains(&last) && looked_at.len() <= LOOKED_AT_MAX + 1);
+}

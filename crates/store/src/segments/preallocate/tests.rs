@@ -1,0 +1,165 @@
+//! Preallocated zeros are never read as a record, and never keep one from being written.
+
+use crate::disk::{Disk, MemoryDisk, RecordingDisk};
+use crate::error::StoreError;
+use crate::segments::scan::bytes_before_zeros;
+use crate::segments::{HEADER_BYTES, Header, RECORD_HEADER_BYTES, Replay, Segments, Stream};
+use proptest::prelude::*;
+use std::sync::Arc;
+
+const FILE: &str = "log/00000001.seg";
+/// A record of [`push`] in bytes.
+const RECORD: u64 = RECORD_HEADER_BYTES as u64 + 20;
+
+fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
+    let directory = "log".to_owned();
+    let (segment_bytes, zeros_bytes) = (1_500, 400);
+    let stream =
+        Stream { name: "log", directory, segment_bytes, hashed: false, zeros_bytes, beside: "" };
+    let mut seen = Vec::new();
+    let mut visit = |_, _, payload: &[u8]| {
+        seen.push(payload.to_vec());
+        Ok(())
+    };
+    let segments = Segments::open(disk, stream, Header::first(), Replay::Everything, &mut visit)?;
+    Ok((segments, seen))
+}
+
+fn push(segments: &mut Segments, number: u8) {
+    segments.prepare(20).expect("memory has room");
+    segments.push(1, &[&[number; 20]]);
+}
+
+/// Records 1 to `count`, each with its own sync.
+fn filled(count: u8) -> (MemoryDisk, Segments) {
+    let disk = MemoryDisk::new(1);
+    let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
+    for number in 1..=count {
+        push(&mut segments, number);
+        segments.sync().expect("there is room");
+    }
+    (disk, segments)
+}
+
+#[test]
+fn zeros_are_laid_in_steps_up_to_the_size_of_a_segment() {
+    let end = |count: u8| HEADER_BYTES as u64 + u64::from(count) * RECORD;
+    // (records, the file's size)
+    let rows = [
+        (0, end(0)),
+        (1, end(1) + 400),
+        (11, end(1) + 400),
+        (12, end(12) + 400),
+        (33, end(23) + 400),
+        (34, 1_500),
+        (37, 1_500),
+        (38, end(38)),
+    ];
+    for (count, expected) in rows {
+        let (disk, segments) = filled(count);
+        assert_eq!(disk.size(FILE).expect("it is there"), expected, "{count} records");
+        assert_eq!(segments.written(), end(count), "readers see the records alone");
+    }
+}
+
+#[test]
+fn no_zeros_are_laid_behind_writes_that_would_soon_use_them_up() {
+    let (disk, mut segments) = filled(0);
+    (1..=3).for_each(|number| push(&mut segments, number));
+    segments.sync().expect("there is room");
+    assert_eq!(disk.size(FILE).expect("it is there"), segments.written());
+}
+
+#[test]
+fn a_complete_segment_has_its_records_alone() {
+    let (disk, mut segments) = filled(3);
+    assert!(disk.size(FILE).expect("it is there") > segments.written());
+    let written = segments.written();
+    segments.roll(0, [0; 64], &[]).expect("there is room");
+    assert_eq!(disk.size(FILE).expect("it is there"), written);
+    disk.power_cut();
+    assert_eq!(open(Arc::new(disk)).expect("sound").1.len(), 3);
+}
+
+#[test]
+fn a_disk_without_room_for_zeros_still_takes_the_records() {
+    for spare in [0, 1, 362] {
+        let (disk, mut segments) = filled(0);
+        disk.set_capacity(Some(disk.used_bytes() + 2 * RECORD + spare));
+        push(&mut segments, 1);
+        segments.sync().expect("the record fits");
+        assert_eq!(disk.size(FILE).expect("it is there"), segments.written(), "the room is free");
+        push(&mut segments, 2);
+        segments.sync().expect("the record fits");
+        disk.set_capacity(Some(disk.used_bytes()));
+        push(&mut segments, 3);
+        assert!(matches!(segments.sync(), Err(StoreError::Full { .. })));
+        disk.power_cut();
+        disk.set_capacity(None);
+        assert_eq!(open(Arc::new(disk)).expect("sound").1.len(), 2);
+    }
+}
+
+#[test]
+fn what_stands_before_the_zeros_is_told_apart() {
+    let third = HEADER_BYTES as u64 + 2 * RECORD;
+    // (name, the byte turned, records found, bytes of an unfinished write)
+    let rows = [
+        ("nothing", None, Some(5), 0),
+        ("a torn header", Some(third + 2 * RECORD + 3), Some(4), RECORD),
+        ("a torn payload", Some(third + 3 * RECORD - 1), Some(4), RECORD),
+        ("a durable record that others follow", Some(third + 20), None, 3 * RECORD),
+    ];
+    for (name, turned, expected, cut) in rows {
+        let (disk, segments) = filled(5);
+        let size = disk.size(FILE).expect("it is there");
+        assert!(size > segments.written(), "zeros follow");
+        if let Some(offset) = turned {
+            disk.corrupt(FILE, offset, 0x10).expect("it is there");
+        }
+        let end = segments.written() - cut;
+        assert_eq!(bytes_before_zeros(&disk, FILE, end).expect("it is there"), cut, "{name}");
+        let found = match open(Arc::new(disk)) {
+            Ok((_, seen)) => Some(seen.len()),
+            Err(StoreError::Damaged { .. }) => None,
+            Err(error) => panic!("{name}: {error}"),
+        };
+        assert_eq!(found, expected, "{name}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(300))]
+
+    /// Over several steps of zeros and segments, the power may go anywhere.
+    #[test]
+    fn no_cut_loses_a_synced_record_or_finds_another(
+        groups in prop::collection::vec(1_u8..5, 1..60),
+        cut in 0.0..1.0,
+        seed in any::<u64>(),
+    ) {
+        let disk = RecordingDisk::new(Arc::new(MemoryDisk::new(0)));
+        let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
+        let (mut written, mut confirmed) = (0_u8, vec![(disk.steps(), 0)]);
+        for group in groups {
+            // Some segments are complete before their size, with zeros still ahead.
+            if segments.is_due() || group == 4 {
+                segments.roll(0, [0; 64], &[]).expect("memory has room");
+            }
+            for _ in 0..group {
+                written += 1;
+                push(&mut segments, written);
+            }
+            segments.sync().expect("memory has room");
+            confirmed.push((disk.steps(), written));
+        }
+        let cut = (disk.steps() as f64 * cut) as usize;
+        let promised = confirmed.iter().rfind(|(step, _)| *step <= cut).map_or(0, |(_, n)| *n);
+        let image = disk.image(cut, seed).expect("it repeats");
+        let (_, seen) = open(Arc::new(image)).expect("a cut damages nothing");
+        prop_assert!(seen.len() >= usize::from(promised), "{} of {promised}", seen.len());
+        for (number, payload) in (1_u8..).zip(&seen) {
+            prop_assert_eq!(payload, &vec![number; 20]);
+        }
+    }
+}

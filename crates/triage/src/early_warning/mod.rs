@@ -1,0 +1,84 @@
+//! The National Early Warning Score 2 (Royal College of Physicians, 2017).
+
+use crate::findings::{Consciousness, Findings, Measure};
+
+/// A band of values and its points: from the band before up to this value.
+pub(crate) type Band = (i16, u8);
+
+/// Points for oxygen being given.
+const OXYGEN_POINTS: u8 = 2;
+
+/// Points for not being alert.
+const NOT_ALERT_POINTS: u8 = 3;
+
+/// The points of each measure, by bands.
+pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
+    (Measure::RespiratoryRate, &[(8, 3), (11, 1), (20, 0), (24, 2), (i16::MAX, 3)]),
+    (Measure::Systolic, &[(90, 3), (100, 2), (110, 1), (219, 0), (i16::MAX, 3)]),
+    (Measure::HeartRate, &[(40, 3), (50, 1), (90, 0), (110, 1), (130, 2), (i16::MAX, 3)]),
+    (Measure::TemperatureTenths, &[(350, 3), (360, 1), (380, 0), (390, 1), (i16::MAX, 2)]),
+];
+
+/// The points of oxygen saturation: scale 1; and scale 2, where 88 to 92 % are aimed at, without
+/// and with oxygen.
+pub(crate) const SATURATION: [&[Band]; 3] = [
+    &[(91, 3), (93, 2), (95, 1), (i16::MAX, 0)],
+    &[(83, 3), (85, 2), (87, 1), (i16::MAX, 0)],
+    &[(83, 3), (85, 2), (87, 1), (92, 0), (94, 1), (96, 2), (i16::MAX, 3)],
+];
+
+/// A score: what is missing counts nothing, so an incomplete one is too low rather than too high.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Score {
+    /// All points.
+    pub total: u8,
+    /// The most points of one parameter.
+    pub highest: u8,
+    /// Parameters that were found, of seven.
+    pub found: u8,
+}
+
+impl Score {
+    /// Parameters of a whole score.
+    pub const PARAMETERS: u8 = 7;
+
+    /// The score of what was found.
+    pub fn of(findings: &Findings) -> Self {
+        let mut score = Self::default();
+        for (measure, bands) in BANDS {
+            score.add(findings.measured(measure).map(|value| points(bands, value)));
+        }
+        let scale = match (findings.hypercapnia, findings.supplemental_oxygen) {
+            (false, _) => 0,
+            (true, Some(true)) => 2,
+            (true, _) => 1,
+        };
+        score.add(findings.oxygen_saturation.map(|value| points(SATURATION[scale], value)));
+        score.add(findings.supplemental_oxygen.map(|given| u8::from(given) * OXYGEN_POINTS));
+        let is_alert = findings.consciousness.map(|found| found == Consciousness::Alert);
+        score.add(is_alert.map(|is_alert| u8::from(!is_alert) * NOT_ALERT_POINTS));
+        score
+    }
+
+    /// Whether every parameter was found.
+    pub const fn is_whole(self) -> bool {
+        self.found == Self::PARAMETERS
+    }
+
+    fn add(&mut self, points: Option<u8>) {
+        if let Some(points) = points {
+            // Seven parameters of at most three points.
+            self.total += points;
+            self.highest = self.highest.max(points);
+            self.found += 1;
+        }
+    }
+}
+
+/// The points of a value: those of the first band that reaches it; the last reaches all.
+fn points(bands: &[Band], value: i16) -> u8 {
+    bands.iter().find(|(to, _)| value <= *to).map_or(0, |(_, points)| *points)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,271 @@
+//! Obstetric triage and ETAT, cell by cell, beside what the table suggests.
+//!
+//! Every cell and every page here is second-hand: none was checked against the source itself. Each
+//! place says which copy shows it. A row marked `Below` or `NoFinding` is a known gap, not a wish:
+//! check it against the source before changing a rule.
+
+use crate::findings::Consciousness::{self, Alert, Unresponsive, Voice};
+use crate::findings::Measure::{
+    self, AgeMonths, Diastolic, HeartRate, RespiratoryRate, Systolic, TemperatureTenths,
+};
+use crate::findings::{Findings, Pregnancy, Sign};
+use crate::rule::Source;
+use crate::rules::RULES;
+use crate::suggestion::{reasons, suggest};
+use Case::{Below, Meets, NoFinding};
+use Found::{Awake, Has, Is};
+use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
+
+// "Triage Obstétrico, Código Mater y Equipo de Respuesta Inmediata Obstétrica. Lineamiento
+// Técnico" (CNEGSR 2016). Its page is not verified. A course of the INSP puts the signs of code red
+// in "Anexos 1 y 4" (inspvirtual.mx/iapa/clases/oa_csi1/14_15_16_tema3/tema3.html).
+//
+// The next three are parts of the table "Sistema de evaluación del Triage obstétrico" on slides
+// (es.scribd.com/presentation/580970473), seen as plain text and only down to the shock index. That
+// text does not name the Lineamiento, and its columns are read from the order of its words.
+const OBSERVED: &str = "Triage obstétrico, Observación (second-hand: slides)";
+const ASKED: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
+const VITAL: &str = "Triage obstétrico, Signos vitales (second-hand: slides)";
+/// Where the slides end or show no column: a clinic program's form with the same rows. It is weak
+/// evidence, for it adapts the table: its yellow pressure starts at 121/81, not at 131/91.
+const FORM: &str = "Triage obstétrico (second-hand: an adapted form)";
+
+/// WHO, "Emergency Triage Assessment and Treatment (ETAT). Manual for participants" (2005), as
+/// cited by the notes "Taxonomy scope" of KinyaMed and by the Sudan ETAT course.
+const MANUAL_67: &str = "ETAT manual 2005, Chart 2, p. 67 (second-hand)";
+/// WHO, "Pocket book of hospital care for children" (2nd edition, 2013), as copied in
+/// github.com/fhir-fli/orbweaver, `assets/topics/who_triage_chart2.yaml`.
+const BOOK_6: &str = "Pocket book 2013, Chart 2, p. 6 (second-hand)";
+/// The same book, as cited in github.com/clay-good/sophiewell.com, `docs/spec-v1547.md`.
+const BOOK_2_TO_6: &str = "Pocket book 2013, pp. 2-6 (second-hand)";
+
+/// The source and the place in it, the cell, the colour of its column, and what the table does.
+type Row = (&'static str, &'static str, Triage, Case);
+
+#[derive(Clone, Copy)]
+enum Case {
+    /// With this found, the table suggests this, which is of the cell's colour.
+    Meets(&'static [Found], Option<Triage>),
+    /// With this found, the table suggests this, which is less urgent than the cell.
+    Below(&'static [Found], Option<Triage>),
+    /// Findings cannot say it.
+    NoFinding,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Found {
+    Has(Sign),
+    Is(Measure, i16),
+    Awake(Consciousness),
+}
+
+/// Findings have no way to deny a sign, so a cell that says "absent" is tried with this.
+const NO_SIGN: Case = Meets(&[Awake(Alert)], None);
+/// One sign stands for several cells.
+const PREECLAMPSIA: Case = Meets(&[Has(Sign::PreeclampsiaSymptoms)], Some(Red));
+
+/// A normal finding that stands under both yellow and green has one row, as green.
+#[rustfmt::skip]
+const OBSTETRIC: &[Row] = &[
+    (OBSERVED, "drowsy", Red, Meets(&[Awake(Voice)], Some(Red))),
+    (OBSERVED, "stuporous", Red, Meets(&[Awake(Consciousness::Pain)], Some(Red))),
+    (OBSERVED, "unconscious", Red, Meets(&[Awake(Unresponsive)], Some(Red))),
+    (OBSERVED, "conscious", Green, Meets(&[Awake(Alert)], None)),
+    (OBSERVED, "bleeding seen or heavy", Red, Meets(&[Has(Sign::MajorBleeding)], Some(Red))),
+    (OBSERVED, "bleeding unseen or moderate", Yellow, NoFinding),
+    (OBSERVED, "bleeding unseen or scant", Green, NO_SIGN),
+    (OBSERVED, "convulsions", Red, Meets(&[Has(Sign::Convulsing)], Some(Red))),
+    (OBSERVED, "no convulsions", Green, NO_SIGN),
+    // The sign is narrower than the cell: it says severe distress.
+    (OBSERVED, "altered breathing", Red, Meets(&[Has(Sign::RespiratoryDistress)], Some(Red))),
+    (OBSERVED, "normal breathing", Green, NO_SIGN),
+    (OBSERVED, "cyanotic skin", Red, Meets(&[Has(Sign::Cyanosis)], Some(Red))),
+    (OBSERVED, "pale skin", Yellow, NoFinding),
+    (OBSERVED, "normal skin", Green, NO_SIGN),
+
+    (ASKED, "heavy vaginal bleeding", Red, Meets(&[Has(Sign::HeavyVaginalBleeding)], Some(Red))),
+    (ASKED, "scant or moderate", Yellow, Meets(&[Has(Sign::VaginalBleeding)], Some(Yellow))),
+    (ASKED, "no vaginal bleeding", Green, NO_SIGN),
+    // The nearest sign is meant for children.
+    (ASKED, "has convulsed", Red, Below(&[Has(Sign::Convulsed)], Some(Orange))),
+    (ASKED, "has not convulsed", Green, NO_SIGN),
+    // The sign is narrower than the cell: it says severe headache.
+    (ASKED, "headache", Red, PREECLAMPSIA),
+    (ASKED, "headache that does not throb", Yellow, NoFinding),
+    (ASKED, "no headache", Green, NO_SIGN),
+    (ASKED, "ringing ears or lights", Red, PREECLAMPSIA),
+    (ASKED, "no ringing ears or lights", Green, NO_SIGN),
+    (ASKED, "epigastric pain", Red, PREECLAMPSIA),
+    (ASKED, "loss of sight", Red, Below(&[Has(Sign::SightLoss)], Some(Orange))),
+    (ASKED, "no epigastric pain or loss of sight", Green, NO_SIGN),
+    (FORM, "tells of fever", Yellow, NoFinding),
+    (FORM, "tells of no fever", Green, NO_SIGN),
+    // Copies differ: another program has green waters and no movements as yellow.
+    (FORM, "waters with meconium", Red, Below(&[Has(Sign::WatersBroken)], Some(Yellow))),
+    (FORM, "clear waters", Yellow, Meets(&[Has(Sign::WatersBroken)], Some(Yellow))),
+    (FORM, "no waters", Green, NO_SIGN),
+    (FORM, "no fetal movements", Red, Below(&[Has(Sign::FewerMovements)], Some(Orange))),
+    (FORM, "fewer fetal movements", Yellow, Meets(&[Has(Sign::FewerMovements)], Some(Orange))),
+    (FORM, "normal fetal movements", Green, NO_SIGN),
+    (FORM, "a chronic illness", Yellow, NoFinding),
+    (FORM, "no chronic illness", Green, NO_SIGN),
+
+    // The slides write ranges with < and >. Their ends are read as inside, or they fit no cell.
+    (VITAL, "160/110 or more", Red, Meets(&[Is(Systolic, 160)], Some(Red))),
+    (VITAL, "160/110 or more", Red, Meets(&[Is(Diastolic, 110)], Some(Red))),
+    (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Systolic, 159)], Some(Yellow))),
+    (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Systolic, 131)], Some(Yellow))),
+    (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Diastolic, 109)], Some(Yellow))),
+    (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Diastolic, 91)], Some(Yellow))),
+    (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Systolic, 130)], None)),
+    (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Systolic, 100)], None)),
+    (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 90)], None)),
+    (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 60)], None)),
+    // Written "<90/51 mmHg y >99/59", and read as what lies between red and green.
+    (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 99)], Some(Yellow))),
+    (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 90)], Some(Yellow))),
+    (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Diastolic, 59)], Some(Yellow))),
+    (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Diastolic, 51)], Some(Yellow))),
+    (VITAL, "89/50 or less", Red, Meets(&[Is(Systolic, 89)], Some(Red))),
+    (VITAL, "89/50 or less", Red, Meets(&[Is(Diastolic, 50)], Some(Red))),
+    // Yellow is written "<80/100 lpm y >50/60"; 60 and 80 are read as green. No cell has 45 to 49
+    // beats, or 101 to 125.
+    (VITAL, "under 45 beats", Red, Meets(&[Is(HeartRate, 44)], Some(Red))),
+    (VITAL, "50 to 60 beats", Yellow, Below(&[Is(HeartRate, 50)], None)),
+    (VITAL, "50 to 60 beats", Yellow, Below(&[Is(HeartRate, 59)], None)),
+    (VITAL, "60 to 80 beats", Green, Meets(&[Is(HeartRate, 60)], None)),
+    (VITAL, "60 to 80 beats", Green, Meets(&[Is(HeartRate, 80)], None)),
+    (VITAL, "80 to 100 beats", Yellow, Below(&[Is(HeartRate, 81)], None)),
+    (VITAL, "80 to 100 beats", Yellow, Below(&[Is(HeartRate, 100)], None)),
+    (VITAL, "over 125 beats", Red, Meets(&[Is(HeartRate, 126)], Some(Red))),
+    (VITAL, "shock index over 0.8", Red,
+        Meets(&[Is(HeartRate, 120), Is(Systolic, 95)], Some(Red))),
+    (VITAL, "shock index over 0.8", Red,
+        Meets(&[Is(HeartRate, 81), Is(Systolic, 101)], Some(Red))),
+    (FORM, "shock index 0.7 to 0.8", Yellow,
+        Meets(&[Is(HeartRate, 80), Is(Systolic, 100)], Some(Yellow))),
+    (FORM, "shock index 0.7 to 0.8", Yellow,
+        Meets(&[Is(HeartRate, 70), Is(Systolic, 100)], Some(Yellow))),
+    (VITAL, "shock index under 0.7", Green, Meets(&[Is(HeartRate, 72), Is(Systolic, 103)], None)),
+    // Copies differ: another program has red from 21 breaths on.
+    (FORM, "under 16 breaths", Red, Below(&[Is(RespiratoryRate, 15)], None)),
+    (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 16)], None)),
+    (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 20)], None)),
+    (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 21)], None)),
+    (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 25)], None)),
+    (FORM, "over 25 breaths", Red, Meets(&[Is(RespiratoryRate, 26)], Some(Red))),
+    // Copies differ: another program has red under 36 °C. No cell has 35.0 °C or 39.0 °C.
+    (FORM, "under 35 °C", Red, Meets(&[Is(TemperatureTenths, 349)], Some(Red))),
+    (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 351)], None)),
+    (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 374)], None)),
+    (FORM, "37.5 to 38.9 °C", Yellow, Meets(&[Is(TemperatureTenths, 375)], Some(Yellow))),
+    (FORM, "37.5 to 38.9 °C", Yellow, Meets(&[Is(TemperatureTenths, 389)], Some(Yellow))),
+    (FORM, "over 39 °C", Red, Meets(&[Is(TemperatureTenths, 391)], Some(Red))),
+
+    (FORM, "fetal beats under 110 or over 170", Red, NoFinding),
+    (FORM, "fetal beats between 111 and 120, or 161 and 169", Yellow, NoFinding),
+    (FORM, "fetal beats 120 to 160", Green, NoFinding),
+    (FORM, "6 or more contractions in 10 minutes", Red, NoFinding),
+    (FORM, "3 to 5 contractions in 10 minutes", Yellow, NoFinding),
+    (FORM, "under 2 contractions in 10 minutes", Green, NoFinding),
+];
+
+/// Emergency is red, priority yellow and the queue green (ETAT manual 2005, p. 5, second-hand).
+#[rustfmt::skip]
+const ETAT: &[Row] = &[
+    (BOOK_2_TO_6, "absent breathing", Red, Meets(&[Has(Sign::Arrest)], Some(Red))),
+    (MANUAL_67, "obstructed breathing", Red, Meets(&[Has(Sign::AirwayObstructed)], Some(Red))),
+    (MANUAL_67, "central cyanosis", Red, Meets(&[Has(Sign::Cyanosis)], Some(Red))),
+    (MANUAL_67, "severe respiratory distress", Red,
+        Meets(&[Has(Sign::RespiratoryDistress)], Some(Red))),
+    (MANUAL_67, "cold hands, refill over 3 s, and a weak, fast pulse", Red,
+        Meets(&[Has(Sign::Shock)], Some(Red))),
+    (BOOK_6, "coma", Red, Meets(&[Awake(Consciousness::Pain)], Some(Red))),
+    (BOOK_6, "coma", Red, Meets(&[Awake(Unresponsive)], Some(Red))),
+    (BOOK_6, "convulsing now", Red, Meets(&[Has(Sign::Convulsing)], Some(Red))),
+    (BOOK_6, "diarrhoea with two signs of severe dehydration", Red,
+        Meets(&[Has(Sign::SevereDehydration)], Some(Red))),
+
+    (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 0), Awake(Alert)], Some(Orange))),
+    (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 1), Awake(Alert)], Some(Orange))),
+    // The rule waits for one finding besides the age.
+    (BOOK_6, "under 2 months", Yellow, Below(&[Is(AgeMonths, 1)], None)),
+    // The chart has no number for fever or for pain: these are examples.
+    (BOOK_6, "very high temperature", Yellow,
+        Meets(&[Is(AgeMonths, 59), Is(TemperatureTenths, 400)], Some(Yellow))),
+    (BOOK_6, "very high temperature", Yellow,
+        Below(&[Is(AgeMonths, 60), Is(TemperatureTenths, 400)], None)),
+    (BOOK_6, "severe pain", Yellow, Meets(&[Is(Measure::Pain, 8)], Some(Yellow))),
+    (BOOK_6, "trauma", Yellow, Meets(&[Has(Sign::MajorTrauma)], Some(Orange))),
+    (BOOK_6, "another urgent surgical condition", Yellow, NoFinding),
+    (BOOK_6, "severe pallor", Yellow, Meets(&[Has(Sign::SeverePallor)], Some(Orange))),
+    (BOOK_6, "poisoning", Yellow, Meets(&[Has(Sign::Poisoning)], Some(Orange))),
+    (BOOK_6, "respiratory distress", Yellow, Meets(&[Has(Sign::ChestIndrawing)], Some(Yellow))),
+    (BOOK_6, "restless or always irritable", Yellow, Meets(&[Has(Sign::Irritable)], Some(Orange))),
+    (BOOK_6, "lethargic", Yellow, Meets(&[Has(Sign::Lethargic)], Some(Orange))),
+    (BOOK_6, "lethargic", Yellow, Meets(&[Awake(Voice)], Some(Orange))),
+    (BOOK_6, "an urgent referral", Yellow, NoFinding),
+    (BOOK_6, "severe wasting", Yellow, Meets(&[Has(Sign::SevereMalnutrition)], Some(Orange))),
+    (BOOK_6, "oedema of both feet", Yellow, Meets(&[Has(Sign::SevereMalnutrition)], Some(Orange))),
+    (BOOK_6, "oedema of the face", Yellow, NoFinding),
+    (BOOK_6, "major burns", Yellow, Meets(&[Has(Sign::MajorBurn)], Some(Orange))),
+
+    (BOOK_6, "none of these", Green, Meets(&[Is(AgeMonths, 2), Awake(Alert)], None)),
+];
+
+#[test]
+fn obstetric_triage_cell_by_cell() {
+    let woman = Findings { pregnancy: Some(Pregnancy::Pregnant), ..Findings::default() };
+    let without_cell = check(OBSTETRIC, &woman, Source::ObstetricTriage);
+    assert_eq!(without_cell, ["cord or limb prolapse", "birth imminent"]);
+}
+
+#[test]
+fn etat_cell_by_cell() {
+    let child = Findings { age_months: Some(30), ..Findings::default() };
+    let without_cell = check(ETAT, &child, Source::ChildhoodTriage);
+    assert_eq!(without_cell, ["child with a saturation below 90 %"]);
+}
+
+/// Holds the table to each row, and gives the rules that cite the source though no row has them.
+fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> {
+    let mut silent: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
+    for &(place, cell, colour, case) in rows {
+        let (Meets(found, wanted) | Below(found, wanted)) = case else { continue };
+        let suggestion = suggest(&found.iter().fold(patient.clone(), with));
+        let level = suggestion.map(|one| one.triage);
+        assert_eq!(level, wanted, "{place}: {cell}: {found:?}");
+        let ours = colour_of(level);
+        let is_marked_right = if let Meets(..) = case { ours == colour } else { ours > colour };
+        assert!(is_marked_right, "{place}: {cell}: {ours:?} for {colour:?}");
+        for (_, spoken) in suggestion.into_iter().flat_map(reasons) {
+            silent.retain(|rule| *rule != spoken);
+        }
+    }
+    silent.iter().map(|rule| rule.words.en).collect()
+}
+
+/// Both sources have three colours: orange is not yet their red, and green needs no suggestion.
+fn colour_of(level: Option<Triage>) -> Triage {
+    match level {
+        Some(Red) => Red,
+        Some(Orange | Yellow) => Yellow,
+        _ => Green,
+    }
+}
+
+fn with(mut findings: Findings, found: &Found) -> Findings {
+    match *found {
+        Has(sign) => findings.signs.push(sign),
+        Awake(how) => findings.consciousness = Some(how),
+        Is(AgeMonths, months) => findings.age_months = Some(months),
+        Is(RespiratoryRate, rate) => findings.respiratory_rate = Some(rate),
+        Is(Measure::OxygenSaturation, percent) => findings.oxygen_saturation = Some(percent),
+        Is(Systolic, mmhg) => findings.systolic = Some(mmhg),
+        Is(Diastolic, mmhg) => findings.diastolic = Some(mmhg),
+        Is(HeartRate, rate) => findings.heart_rate = Some(rate),
+        Is(TemperatureTenths, tenths) => findings.temperature_tenths = Some(tenths),
+        Is(Measure::Pain, pain) => findings.pain = Some(pain),
+    }
+    findings
+}

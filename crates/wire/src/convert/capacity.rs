@@ -1,0 +1,198 @@
+//! What wards say of their beds, and what that leaves.
+
+use crate::convert::service;
+use crate::input::{FieldError, InputError, Problem};
+use crate::{names, time, v1};
+use ledger::limits::{AGED_AFTER_SECONDS, EXCEPTIONS_MAX, SILENT_AFTER_SECONDS};
+use ledger::model::{Added, BedCount, Moment, Registered, Service, ServiceId, Ward};
+use ledger::operations::{Acknowledge, CountBeds, Report};
+use ledger::{Refusal, View};
+use prost_types::Timestamp;
+
+/// A ward's statement.
+///
+/// # Errors
+/// When a field is wrong or names what does not exist.
+pub fn report(view: &View, given: &v1::Report) -> Result<Report, InputError> {
+    use v1::report::Service as By;
+    let service = match &given.service {
+        None => return Err(FieldError::new("service_name", Problem::Missing).into()),
+        Some(By::ServiceName(name)) => names::service(view, "service_name", name)?,
+        Some(By::ServiceNumber(number)) => ServiceId(*number),
+    };
+    if given.exceptions.len() > EXCEPTIONS_MAX {
+        let problem = Problem::Count { given: given.exceptions.len(), max: EXCEPTIONS_MAX };
+        return Err(FieldError::new("exceptions", problem).into());
+    }
+    let beds = given.beds.as_ref();
+    Ok(Report {
+        service,
+        sequence: given.sequence,
+        incarnation: given.incarnation,
+        beds: bed_count(beds.ok_or_else(|| FieldError::new("beds", Problem::Missing))?),
+        available: given.available,
+        accounted_through: given.accounted_through,
+        exceptions: given.exceptions.clone(),
+        counted: Added(counted_time(given.counted_time.as_ref())?),
+    })
+}
+
+fn counted_time(given: Option<&Timestamp>) -> Result<Option<Moment>, FieldError> {
+    given.map(|given| time::moment("counted_time", given)).transpose()
+}
+
+/// The wards that a count is about, each with what is said of it: one, or where all is as before
+/// all of a facility that have reported.
+#[must_use]
+pub fn counts(view: &View, given: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
+    let wards = match given.as_before && !given.name.contains("/services/") {
+        true => reporting(view, &given.name),
+        false => names::service(view, "name", &given.name).map(|service| vec![service]),
+    };
+    let said = |service| {
+        let counted = counted(given)?;
+        Ok(CountBeds {
+            service,
+            beds: counted.map(|(beds, _)| beds),
+            available: counted.map_or(0, |(_, available)| available),
+            counted: counted_time(given.counted_time.as_ref())?,
+        })
+    };
+    match wards {
+        Err(error) => vec![(given.name.clone(), Err(error))],
+        Ok(wards) => {
+            wards.into_iter().map(|ward| (names::service_name(view, ward), said(ward))).collect()
+        }
+    }
+}
+
+/// The wards of a facility that have reported.
+fn reporting(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
+    let facility = view.facility(names::facility(view, "name", name)?);
+    let services = facility.into_iter().flat_map(|facility| facility.services.iter());
+    let has_reported = |id: &ServiceId| {
+        let ward = view.service(*id).and_then(|service| service.ward.as_ref());
+        ward.is_some_and(|ward| ward.word().is_some())
+    };
+    let wards: Vec<_> = services.map(|(_, id)| *id).filter(has_reported).collect();
+    match wards.is_empty() {
+        true => Err(InputError::unknown("name", name, Refusal::NeverReported)),
+        false => Ok(wards),
+    }
+}
+
+/// What somebody counted, with what may be left out, and how many of the beds are available;
+/// nothing where all is as before.
+///
+/// # Errors
+/// When something is missing, or given beside what rules it out.
+pub fn counted(given: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldError> {
+    if given.as_before {
+        let beside = given.beds.map(|_| "beds").or(given.available.map(|_| "available"));
+        let problem = Problem::Beside { other: "as_before" };
+        return beside.map_or(Ok(None), |field| Err(FieldError::new(field, problem)));
+    }
+    let missing = |field| FieldError::new(field, Problem::Missing);
+    let mut beds = bed_count(given.beds.as_ref().ok_or_else(|| missing("beds"))?);
+    let unusable = beds.usable_total() - u64::from(beds.open);
+    if beds.open == 0 {
+        let open = beds.physical_total().saturating_sub(unusable);
+        beds.open = u32::try_from(open).unwrap_or(u32::MAX);
+    }
+    let all = (unusable == 0).then_some(beds.free);
+    let available = given.available.or(all).ok_or_else(|| missing("available"))?;
+    Ok(Some((beds, available)))
+}
+
+/// A ward's word that a bed is free again.
+///
+/// # Errors
+/// When a field is wrong or names what does not exist.
+pub fn acknowledge(view: &View, given: &v1::Acknowledgement) -> Result<Acknowledge, InputError> {
+    use v1::acknowledgement::Service as By;
+    let service = match &given.service {
+        None => return Err(FieldError::new("service_name", Problem::Missing).into()),
+        Some(By::ServiceName(name)) => names::service(view, "service_name", name)?,
+        Some(By::ServiceNumber(number)) => ServiceId(*number),
+    };
+    Ok(Acknowledge { service, incarnation: given.incarnation, number: given.number })
+}
+
+const fn bed_count(given: &v1::BedCount) -> BedCount {
+    BedCount {
+        free: given.free,
+        occupied: given.occupied,
+        dirty: given.dirty,
+        cleaning: given.cleaning,
+        out_of_order: given.out_of_order,
+        open: given.open,
+        blocked: given.blocked,
+        surge: given.surge,
+        closed: given.closed,
+    }
+}
+
+/// A count of beds as a message.
+#[must_use]
+pub const fn bed_count_message(beds: &BedCount) -> v1::BedCount {
+    v1::BedCount {
+        free: beds.free,
+        occupied: beds.occupied,
+        dirty: beds.dirty,
+        cleaning: beds.cleaning,
+        out_of_order: beds.out_of_order,
+        open: beds.open,
+        blocked: beds.blocked,
+        surge: beds.surge,
+        closed: beds.closed,
+    }
+}
+
+/// How a facility's word has aged at this moment.
+#[must_use]
+pub fn freshness(ward: &Ward, now: Moment) -> v1::Freshness {
+    if ward.word().is_none() {
+        return v1::Freshness::Unspecified;
+    }
+    let age = now.seconds_since(ward.heard);
+    if age > SILENT_AFTER_SECONDS {
+        v1::Freshness::Silent
+    } else if age > AGED_AFTER_SECONDS {
+        v1::Freshness::Aged
+    } else {
+        v1::Freshness::Fresh
+    }
+}
+
+/// The beds of a service as they stand at this moment; `None` when it has none.
+#[must_use]
+pub fn message(view: &View, id: ServiceId, found: &Service, now: Moment) -> Option<v1::Capacity> {
+    let ward = found.ward.as_ref()?;
+    let said = ward.statement.as_ref();
+    let (registered, registration) = match ward.registered {
+        Registered::Unknown => (0, v1::RegistrationStatus::Unspecified),
+        Registered::Proposed(beds) => (beds, v1::RegistrationStatus::Proposed),
+        Registered::Confirmed(beds) => (beds, v1::RegistrationStatus::Confirmed),
+    };
+    Some(v1::Capacity {
+        name: names::service_name(view, id),
+        number: id.0,
+        kind: Some(service::kind_message(found.profile.kind)),
+        registered,
+        registration: registration.into(),
+        beds: said.map(|said| bed_count_message(&said.beds)),
+        available: ward.available(),
+        overcommitted: ward.overcommitted(),
+        heard_time: time::timestamp(ward.heard),
+        freshness: freshness(ward, now).into(),
+        sequence: said.map_or(0, |said| said.sequence),
+        accounted_through: said.map_or(0, |said| said.accounted_through),
+        exceptions: said.map_or_else(Vec::new, |said| said.exceptions.iter().copied().collect()),
+        last_number: ward.last_number,
+        committed: u32::try_from(ward.live.len()).unwrap_or(u32::MAX),
+        awaiting_return: ward.awaiting_return.iter().copied().collect(),
+        claimed_beds: ward.claim.map(|claim| claim.beds),
+        reported_available: said.map(|said| said.available),
+        counted_time: ward.counted.0.and_then(time::timestamp),
+    })
+}

@@ -1,0 +1,139 @@
+//! Holds and bookings as messages.
+
+use crate::convert::request;
+use crate::input::{FieldError, Problem};
+use crate::{names, time, v1};
+use ledger::View;
+use ledger::model::{
+    Commitment, CommitmentId, Contact, Ending, FacilityId, Modality, Moment, Place, Status,
+};
+
+/// Where a commitment stands.
+#[must_use]
+pub const fn status_message(status: Status) -> v1::CommitmentStatus {
+    match status {
+        Status::Held => v1::CommitmentStatus::Held,
+        Status::Booked => v1::CommitmentStatus::Booked,
+        Status::Arrived => v1::CommitmentStatus::Arrived,
+        Status::Ended(ending) => ending_message(ending),
+    }
+}
+
+/// How a commitment ended.
+#[must_use]
+pub const fn ending_message(ending: Ending) -> v1::CommitmentStatus {
+    match ending {
+        Ending::Released => v1::CommitmentStatus::Released,
+        Ending::Expired => v1::CommitmentStatus::Expired,
+        Ending::Cancelled => v1::CommitmentStatus::Cancelled,
+        Ending::Fulfilled => v1::CommitmentStatus::Fulfilled,
+        Ending::NoShow => v1::CommitmentStatus::NoShow,
+        Ending::Transferred => v1::CommitmentStatus::Transferred,
+        Ending::Unreported => v1::CommitmentStatus::Unreported,
+        Ending::Withdrawn => v1::CommitmentStatus::Withdrawn,
+    }
+}
+
+/// How a booking ended that stood so; none where its patient had arrived.
+///
+/// # Errors
+/// When it is nothing that can be recorded by mistake and taken back.
+pub fn recorded(field: &str, given: i32) -> Result<Option<Ending>, FieldError> {
+    match v1::CommitmentStatus::try_from(given) {
+        Ok(v1::CommitmentStatus::Arrived) => Ok(None),
+        Ok(v1::CommitmentStatus::Fulfilled) => Ok(Some(Ending::Fulfilled)),
+        Ok(v1::CommitmentStatus::NoShow) => Ok(Some(Ending::NoShow)),
+        Ok(v1::CommitmentStatus::Cancelled) => Ok(Some(Ending::Cancelled)),
+        _ => Err(FieldError::new(field, Problem::Choice { given })),
+    }
+}
+
+/// A hold or booking as a message.
+#[must_use]
+pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitment {
+    let rare = found.rare.as_deref();
+    let (service, slot) = (view.service_of(found.place), slot_times(view, found.place));
+    let live = found.status.is_live();
+    let from = rare.and_then(|rare| rare.transferred_from);
+    let successor = rare.and_then(|rare| rare.successor.0);
+    let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
+    v1::Commitment {
+        name: names::commitment_name(found.status, id),
+        id: id.0,
+        place: names::place_name(view, found.place),
+        service: service.map_or_else(String::new, |(id, _)| names::service_name(view, id)),
+        number: found.number,
+        status: status_message(found.status).into(),
+        joint_index: found.joint.index.into(),
+        joint_count: found.joint.count.into(),
+        overdue: found.overdue,
+        referral: found.referral().map(names::referral_name).unwrap_or_default(),
+        fencing: found.fencing.0,
+        // An ended one keeps in its deadline when it ended.
+        deadline_time: live.then(|| time::timestamp(found.deadline)).flatten(),
+        end_time: (!live).then(|| time::timestamp(found.deadline)).flatten(),
+        grant_time: time::timestamp(found.granted),
+        slot_start_time: slot.and_then(|(start, _)| time::timestamp(start)),
+        slot_end_time: slot.and_then(|(_, end)| time::timestamp(end)),
+        person: request::person_bytes(found.person),
+        author: found.author.map(request::author_message),
+        basis: found.basis().map(request::basis_message),
+        overcapacity_reason: text(rare.and_then(|rare| rare.overcapacity.as_deref())),
+        dispute_reason: text(rare.and_then(|rare| rare.dispute.as_deref())),
+        transferred_from: from.map_or_else(String::new, names::booking_name),
+        undecided_time: rare.and_then(|rare| rare.undecided).and_then(time::timestamp),
+        attending_time: rare.and_then(|rare| rare.attending.0).and_then(time::timestamp),
+        modality: remote(view, id).map_or(0, |(modality, _)| modality as i32),
+        practitioner: view.practitioner(found.place).unwrap_or(0),
+        series: found.series().map_or_else(String::new, names::booking_name),
+        transferred_to: successor.map_or_else(String::new, names::booking_name),
+        replaces: replaced(view, id, found).map_or_else(String::new, names::booking_name),
+        stranded: view.is_stranded(id),
+        time_zone: zone(view, service.map(|(_, service)| service.facility)),
+    }
+}
+
+/// The booking that a waiting-list offer would replace.
+fn replaced(view: &View, id: CommitmentId, found: &Commitment) -> Option<CommitmentId> {
+    let (service, known) = view.service_of(found.place).filter(|_| found.status == Status::Held)?;
+    let waiter = known.waiters().iter().find(|waiter| waiter.hold == Some(id))?;
+    view.replaceable(service, waiter, view.start_of(found.place))
+}
+
+/// How the teleconsultation of a commitment is held, and how its specialist is reached. A service
+/// that has only a number holds it by telephone.
+#[must_use]
+pub fn remote(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
+    let specialist = view.commitment(view.specialist(id)?)?;
+    remote_at(view, view.service_of(specialist.place)?.0, specialist.modality())
+}
+
+/// Like [`remote`], from the specialist's service and the modality set on the booking, if any.
+#[must_use]
+pub fn remote_at(
+    view: &View,
+    service: ledger::model::ServiceId,
+    set: Option<Modality>,
+) -> Option<(Modality, Option<&Contact>)> {
+    let hours = view.service(service)?.timetable.0.as_ref();
+    let contact = hours.and_then(|hours| hours.schedule.contact.0.as_ref());
+    let usual = contact.filter(|contact| contact.link.is_empty()).map(|_| Modality::Telephone);
+    Some((set.or(usual).unwrap_or(Modality::Video), contact))
+}
+
+/// The time zone of a facility; empty where there is none.
+pub(crate) fn zone(view: &View, facility: Option<FacilityId>) -> String {
+    let found = facility.and_then(|id| view.facility(id));
+    found.map_or_else(String::new, |found| found.profile.zone.to_string())
+}
+
+fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
+    match place {
+        Place::Bed(_) => None,
+        Place::Slot(slot) => {
+            // Of a slot that is forgotten the zone is not known either.
+            let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has(slot))?.shape;
+            Some((shape.slot_start(slot.index), shape.slot_end(slot.index)))
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! What was found at triage, and what the rules make of it.
+
+use crate::input::{FieldError, Problem};
+use crate::v1;
+use ledger::model::Suggestion;
+use triage::findings::bounds;
+use triage::limits::SIGNS_MAX;
+use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
+
+/// What was found, as the rules read it.
+///
+/// # Errors
+/// When a number is out of its bounds, or an answer is none of the published ones.
+pub fn read(given: &v1::Findings) -> Result<Findings, FieldError> {
+    if given.signs.len() > SIGNS_MAX {
+        let problem = Problem::Count { given: given.signs.len(), max: SIGNS_MAX };
+        return Err(FieldError::new("signs", problem));
+    }
+    let signs = given.signs.iter().map(|sign| {
+        let known = u8::try_from(*sign).ok().and_then(Sign::from_number);
+        known.ok_or_else(|| FieldError::new("signs", Problem::Choice { given: *sign }))
+    });
+    Ok(Findings {
+        age_months: number("age_months", Measure::AgeMonths, given.age_months)?,
+        respiratory_rate: number(
+            "respiratory_rate",
+            Measure::RespiratoryRate,
+            given.respiratory_rate,
+        )?,
+        oxygen_saturation: number(
+            "oxygen_saturation",
+            Measure::OxygenSaturation,
+            given.oxygen_saturation,
+        )?,
+        supplemental_oxygen: given.supplemental_oxygen,
+        hypercapnia: given.hypercapnia,
+        systolic: number("systolic", Measure::Systolic, given.systolic)?,
+        diastolic: number("diastolic", Measure::Diastolic, given.diastolic)?,
+        heart_rate: number("heart_rate", Measure::HeartRate, given.heart_rate)?,
+        consciousness: consciousness(given.consciousness)?,
+        temperature_tenths: number(
+            "temperature_tenths",
+            Measure::TemperatureTenths,
+            given.temperature_tenths,
+        )?,
+        pain: number("pain", Measure::Pain, given.pain)?,
+        pregnancy: pregnancy(given.pregnancy)?,
+        signs: signs.collect::<Result<_, _>>()?,
+    })
+}
+
+/// What the rules make of findings, where there are any and a rule speaks.
+///
+/// # Errors
+/// When the findings are wrong.
+pub fn suggest(given: Option<&v1::Findings>) -> Result<Option<Suggestion>, FieldError> {
+    let read = given.map(read).transpose().map_err(|error| error.within("findings"))?;
+    Ok(read.and_then(|found| triage::suggest(&found)))
+}
+
+/// A suggestion with what its rules say, where they are of this rule set.
+#[must_use]
+pub fn explained(given: Suggestion) -> v1::Suggestion {
+    let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {
+        number,
+        triage: rule.level as i32,
+        spanish: rule.words.es.into(),
+        english: rule.words.en.into(),
+        source: rule.source.citation().into(),
+        reference: rule.is_reference,
+    };
+    v1::Suggestion { reasons: triage::reasons(given).map(rule).collect(), ..brief(given) }
+}
+
+/// A suggestion by the numbers of its rules alone.
+pub(crate) fn brief(given: Suggestion) -> v1::Suggestion {
+    v1::Suggestion {
+        triage: given.triage as i32,
+        rules_version: given.rules,
+        rules: (0..u64::BITS).filter(|rule| given.reasons >> rule & 1 == 1).collect(),
+        reasons: Vec::new(),
+    }
+}
+
+/// The version of the rules here.
+#[must_use]
+pub const fn rules_version() -> u32 {
+    triage::VERSION
+}
+
+fn number(field: &str, measure: Measure, given: Option<u32>) -> Result<Option<i16>, FieldError> {
+    let (min, max) = bounds(measure);
+    let read = |given: u32| {
+        let inside = i16::try_from(given).ok().filter(|value| (min..=max).contains(value));
+        let (given, min, max) = (given.into(), min.into(), max.into());
+        inside.ok_or_else(|| FieldError::new(field, Problem::Range { given, min, max }))
+    };
+    given.map(read).transpose()
+}
+
+fn consciousness(given: i32) -> Result<Option<Consciousness>, FieldError> {
+    Ok(Some(match v1::Consciousness::try_from(given) {
+        Ok(v1::Consciousness::Unspecified) => return Ok(None),
+        Ok(v1::Consciousness::Alert) => Consciousness::Alert,
+        Ok(v1::Consciousness::Confused) => Consciousness::Confused,
+        Ok(v1::Consciousness::Voice) => Consciousness::Voice,
+        Ok(v1::Consciousness::Pain) => Consciousness::Pain,
+        Ok(v1::Consciousness::Unresponsive) => Consciousness::Unresponsive,
+        Err(_) => return Err(FieldError::new("consciousness", Problem::Choice { given })),
+    }))
+}
+
+fn pregnancy(given: i32) -> Result<Option<Pregnancy>, FieldError> {
+    Ok(Some(match v1::Pregnancy::try_from(given) {
+        Ok(v1::Pregnancy::Unspecified) => return Ok(None),
+        Ok(v1::Pregnancy::No) => Pregnancy::No,
+        Ok(v1::Pregnancy::Pregnant) => Pregnancy::Pregnant,
+        Ok(v1::Pregnancy::Postpartum) => Pregnancy::Postpartum,
+        Err(_) => return Err(FieldError::new("pregnancy", Problem::Choice { given })),
+    }))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,90 @@
+//! Needs as messages, both ways.
+
+use crate::convert::{catalogue, place, service};
+use crate::input::{FieldError, Problem};
+use crate::{time, v1};
+use ledger::model::{Moment, Need, NeedKind, Sex};
+
+/// How far ahead slots are looked for when nobody says, in seconds: thirty days.
+pub const SLOT_WINDOW_SECONDS_DEFAULT: u64 = 30 * 86_400;
+
+/// What is needed, at this moment.
+///
+/// # Errors
+/// When a field is wrong.
+pub fn read(given: &v1::Need, now: Moment) -> Result<Need, FieldError> {
+    let near = given.near.as_ref();
+    Ok(Need {
+        kind: kind(given, now)?,
+        near: near.map(|near| place::position("near", near)).transpose()?,
+        level: catalogue::level(given.level)?,
+        sex: sex("sex", given.sex)?,
+    })
+}
+
+/// A sex; anybody's when left out.
+///
+/// # Errors
+/// When it is none of the published ones.
+pub fn sex(field: &str, given: i32) -> Result<Sex, FieldError> {
+    let sex = u8::try_from(given).ok().and_then(Sex::from_number);
+    sex.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+}
+
+fn kind(given: &v1::Need, now: Moment) -> Result<NeedKind, FieldError> {
+    use v1::need::Kind as Asked;
+    match &given.kind {
+        None => Err(FieldError::new("kind", Problem::Missing)),
+        Some(Asked::Bed(bed)) => Ok(NeedKind::Bed {
+            area: service::area("bed.area", bed.area)?,
+            age: service::age_group("bed.age_group", bed.age_group)?,
+            isolation: bed.isolation,
+            ventilator: bed.ventilator,
+        }),
+        Some(Asked::Outpatient(slot)) => {
+            slot_kind(slot, false, now).map_err(|error| error.within("outpatient"))
+        }
+        Some(Asked::Teleconsultation(slot)) => {
+            slot_kind(slot, true, now).map_err(|error| error.within("teleconsultation"))
+        }
+    }
+}
+
+fn slot_kind(given: &v1::SlotNeed, remote: bool, now: Moment) -> Result<NeedKind, FieldError> {
+    let earliest = given.earliest_time.as_ref();
+    let earliest = earliest.map_or(Ok(now), |from| time::moment("earliest_time", from))?;
+    let latest = given.latest_time.as_ref();
+    let default = earliest.plus_seconds(SLOT_WINDOW_SECONDS_DEFAULT);
+    let latest = latest.map_or(Ok(default), |to| time::moment("latest_time", to))?;
+    let specialty = service::specialty("specialty", given.specialty)?;
+    Ok(NeedKind::Slot { specialty, remote, earliest, latest })
+}
+
+/// A need as a message.
+#[must_use]
+pub fn message(need: &Need) -> v1::Need {
+    use v1::need::Kind as Asked;
+    let kind = match need.kind {
+        NeedKind::Bed { area, age, isolation, ventilator } => Asked::Bed(v1::BedNeed {
+            area: area as i32,
+            age_group: age as i32,
+            isolation,
+            ventilator,
+        }),
+        NeedKind::Slot { specialty, remote, earliest, latest } => {
+            let slot = v1::SlotNeed {
+                specialty: specialty.0.into(),
+                earliest_time: time::timestamp(earliest),
+                latest_time: time::timestamp(latest),
+            };
+            if remote { Asked::Teleconsultation(slot) } else { Asked::Outpatient(slot) }
+        }
+    };
+    v1::Need {
+        kind: Some(kind),
+        near: need.near.map(place::position_message),
+        level: need.level as i32,
+        sex: need.sex as i32,
+        ..v1::Need::default()
+    }
+}

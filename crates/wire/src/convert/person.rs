@@ -1,0 +1,324 @@
+//! People, what they permit and what is asked of them, as messages.
+
+use crate::convert::{commitment, request};
+use crate::input::{FieldError, Problem};
+use crate::{names, time, v1};
+use ledger::View;
+use ledger::limits::SCOPE_INSTITUTIONS_MAX;
+use ledger::model::{
+    Affiliation, BasisKind, Channel, CommitmentId, Consent, ConsentId, ConsentRequest,
+    ConsentRequestId, Coverage, Credential, CredentialStatus, Disposal, InstitutionCode,
+    Justification, JustificationId, JustificationReason, Moment, Order, OrderId, PersonId, Purpose,
+    Purposes, Representation, Scope, Standing,
+};
+use v1::person_reference::Person as Named;
+
+/// Somebody, as a request names them. The identifier is not turned into a token here: only the
+/// edge has the key.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reference<'a> {
+    /// By number.
+    Number(PersonId),
+    /// By CURP, unread.
+    Curp(&'a str),
+    /// By what a facility calls them.
+    Temporary(&'a v1::TemporaryIdentifier),
+}
+
+/// Somebody a request must name.
+///
+/// # Errors
+/// When nobody is named, the number is none, or biometric data come along.
+pub fn reference<'a>(
+    field: &str,
+    given: Option<&'a v1::PersonReference>,
+) -> Result<Reference<'a>, FieldError> {
+    let missing = || FieldError::new(field, Problem::Missing);
+    let given = given.ok_or_else(missing)?;
+    let biometrics = [
+        ("fingerprint", &given.fingerprint),
+        ("face", &given.face),
+        ("iris", &given.iris),
+        ("voice", &given.voice),
+    ];
+    if let Some((name, _)) = biometrics.into_iter().find(|(_, bytes)| !bytes.is_empty()) {
+        return Err(FieldError::new(name, Problem::Biometric).within(field));
+    }
+    match given.person.as_ref().ok_or_else(missing)? {
+        Named::Number(bytes) => {
+            let number = request::person("number", bytes).map_err(|error| error.within(field))?;
+            number.map(Reference::Number).ok_or_else(missing)
+        }
+        Named::Curp(text) => Ok(Reference::Curp(text)),
+        Named::Temporary(temporary) => Ok(Reference::Temporary(temporary)),
+    }
+}
+
+macro_rules! choices {
+    ($($(#[$doc:meta])* $read:ident($type:ty);)*) => {$(
+        $(#[$doc])*
+        ///
+        /// # Errors
+        /// When it is none of the published numbers.
+        pub fn $read(field: &str, given: i32) -> Result<$type, FieldError> {
+            let number = u8::try_from(given).ok().and_then(<$type>::from_number);
+            number.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+        }
+    )*};
+}
+
+choices! {
+    /// How somebody stands in the register.
+    standing(Standing);
+    /// Whether an institution answers for somebody.
+    coverage(Coverage);
+    /// What something is done for.
+    purpose(Purpose);
+    /// How somebody says what they want.
+    channel(Channel);
+    /// Why an emergency left no time to ask.
+    justification_reason(JustificationReason);
+    /// What kind of right it is.
+    basis_kind(BasisKind);
+}
+
+/// What becomes of bookings; nothing said when left out.
+///
+/// # Errors
+/// When it is none of the published numbers.
+pub fn disposal(field: &str, given: i32) -> Result<Option<Disposal>, FieldError> {
+    if given == 0 {
+        return Ok(None);
+    }
+    let number = u8::try_from(given).ok().and_then(Disposal::from_number);
+    number.map(Some).ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
+}
+
+/// How somebody said it, and who was there.
+///
+/// # Errors
+/// When it is left out, or the channel is none.
+pub fn utterance(given: Option<&v1::Utterance>) -> Result<(Channel, Option<u64>), FieldError> {
+    let given = given.ok_or_else(|| FieldError::new("given", Problem::Missing))?;
+    let channel = channel("channel", given.channel).map_err(|error| error.within("given"))?;
+    Ok((channel, given.witness))
+}
+
+/// What a permission covers; where it does not say since when, since it is given.
+///
+/// # Errors
+/// When a purpose, an institution or a time is none.
+pub fn scope(given: Option<&v1::Scope>) -> Result<Scope, FieldError> {
+    let given = given.ok_or_else(|| FieldError::new("scope", Problem::Missing))?;
+    read_scope(given).map_err(|error| error.within("scope"))
+}
+
+fn read_scope(given: &v1::Scope) -> Result<Scope, FieldError> {
+    let codes = &given.institution_codes;
+    if codes.len() > SCOPE_INSTITUTIONS_MAX {
+        let problem = Problem::Count { given: codes.len(), max: SCOPE_INSTITUTIONS_MAX };
+        return Err(FieldError::new("institution_codes", problem));
+    }
+    let institutions = codes.iter().map(|code| institution("institution_codes", code));
+    let (from, until) = (given.from_time.as_ref(), given.until_time.as_ref());
+    let until = until.ok_or_else(|| FieldError::new("until_time", Problem::Missing))?;
+    Ok(Scope {
+        purposes: purposes("purposes", &given.purposes)?,
+        institutions: institutions.collect::<Result<_, _>>()?,
+        from: from.map_or(Ok(Moment::ZERO), |from| time::moment("from_time", from))?,
+        until: time::moment("until_time", until)?,
+    })
+}
+
+/// Several purposes.
+///
+/// # Errors
+/// When one of them is none.
+pub fn purposes(field: &str, given: &[i32]) -> Result<Purposes, FieldError> {
+    given.iter().try_fold(Purposes::default(), |sum, number| {
+        purpose(field, *number).map(|purpose| Purposes(sum.0 | purpose as u8))
+    })
+}
+
+/// An institution's three letters.
+///
+/// # Errors
+/// When they are none.
+pub fn institution(field: &str, code: &str) -> Result<InstitutionCode, FieldError> {
+    InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::Institution))
+}
+
+/// An affiliation as a message.
+#[must_use]
+pub fn affiliation_message(affiliation: &Affiliation) -> v1::Affiliation {
+    v1::Affiliation {
+        institution_code: affiliation.institution.to_string(),
+        coverage: affiliation.coverage as i32,
+        from_date: time::day_text(affiliation.from),
+        until_date: time::day_text(affiliation.until),
+    }
+}
+
+/// A credential as a message.
+#[must_use]
+pub fn credential_message(credential: &Credential) -> v1::Credential {
+    v1::Credential {
+        generation: credential.generation.into(),
+        until_date: time::day_text(credential.until),
+        status: credential.status as i32,
+    }
+}
+
+/// A credential's status as a message.
+#[must_use]
+pub const fn credential_status(status: CredentialStatus) -> v1::CredentialStatus {
+    match status {
+        CredentialStatus::Active => v1::CredentialStatus::Active,
+        CredentialStatus::Suspended => v1::CredentialStatus::Suspended,
+        CredentialStatus::Revoked => v1::CredentialStatus::Revoked,
+    }
+}
+
+/// A purpose as a message.
+#[must_use]
+pub const fn purpose_message(purpose: Purpose) -> v1::Purpose {
+    match purpose {
+        Purpose::Availability => v1::Purpose::Availability,
+        Purpose::Booking => v1::Purpose::Booking,
+        Purpose::Teleconsultation => v1::Purpose::Teleconsultation,
+        Purpose::ReferralDocuments => v1::Purpose::ReferralDocuments,
+        Purpose::Prescription => v1::Purpose::Prescription,
+    }
+}
+
+/// Several purposes as messages.
+#[must_use]
+pub fn purposes_message(purposes: Purposes) -> Vec<i32> {
+    let among = Purpose::ALL.into_iter().filter(|purpose| purposes.has(*purpose));
+    among.map(|purpose| purpose as i32).collect()
+}
+
+/// A scope as a message.
+#[must_use]
+pub fn scope_message(scope: &Scope) -> v1::Scope {
+    v1::Scope {
+        purposes: purposes_message(scope.purposes),
+        institution_codes: scope.institutions.iter().map(ToString::to_string).collect(),
+        from_time: time::timestamp(scope.from),
+        until_time: time::timestamp(scope.until),
+    }
+}
+
+/// Somebody as the register has them.
+///
+/// # Errors
+/// What the ledger says of a number it does not have.
+pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, ledger::Refusal> {
+    let (id, person) = view.person(id)?;
+    let answering = view.answering(id, now)?;
+    Ok(v1::Person {
+        number: request::person_bytes(Some(id)),
+        standing: person.standing as i32,
+        affiliations: person.affiliations().map(affiliation_message).collect(),
+        institution_codes: answering.iter().map(|(code, _)| code.to_string()).collect(),
+        credential: person.credential.as_ref().map(credential_message),
+        links: u32::try_from(person.links().count()).unwrap_or(u32::MAX),
+        representatives: view.representatives(id, now).iter().map(representation).collect(),
+        merged_from: person
+            .merged_from()
+            .iter()
+            .map(|id| request::person_bytes(Some(*id)))
+            .collect(),
+    })
+}
+
+/// A representation as a message.
+#[must_use]
+pub fn representation(known: &Representation) -> v1::Representation {
+    v1::Representation {
+        person: request::person_bytes(Some(known.person)),
+        representative: request::person_bytes(Some(known.representative)),
+        kind: known.kind as i32,
+        until_date: time::day_text(known.until),
+    }
+}
+
+/// A consent as a message.
+#[must_use]
+pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Consent {
+    let given = v1::Utterance { channel: consent.channel as i32, witness: consent.witness };
+    let (attestation, dispute) = (consent.attestation.0, consent.dispute.0);
+    let facility = attestation.and_then(|attestation| attestation.facility);
+    let countersigner = attestation.and_then(|attestation| attestation.countersigned_by);
+    v1::Consent {
+        id: id.0,
+        person: request::person_bytes(Some(consent.person)),
+        scope: Some(scope_message(&consent.scope)),
+        given: Some(given),
+        grant_time: time::timestamp(consent.granted),
+        revoke_time: time::timestamp(consent.revoked),
+        commitments: resting(view, BasisKind::Consent, id.0),
+        evidence: attestation.map_or(0, |attestation| attestation.evidence as i32),
+        recorded_by: attestation.map(|found| request::author_message(found.recorded_by)),
+        recorded_at: facility.map_or_else(String::new, |id| names::facility_name(view, id)),
+        countersigned_by: countersigner.map(request::author_message),
+        used: consent.is_used_up(),
+        dispute_time: dispute.and_then(|dispute| time::timestamp(dispute.opened)),
+        dispute_close_time: dispute.and_then(|dispute| time::timestamp(dispute.closed?)),
+    }
+}
+
+/// A consent request as a message.
+#[must_use]
+pub fn consent_request_message(
+    view: &View,
+    id: ConsentRequestId,
+    asked: &ConsentRequest,
+) -> v1::ConsentRequest {
+    let held = view.resting_on(BasisKind::ConsentRequest, id.0).next();
+    let held = held.and_then(|id| view.service_of(view.commitment(id)?.place));
+    let facility = held.map(|(_, service)| service.facility);
+    v1::ConsentRequest {
+        id: id.0,
+        person: request::person_bytes(Some(asked.person)),
+        purposes: purposes_message(asked.purposes),
+        institution_codes: asked.institutions.iter().map(ToString::to_string).collect(),
+        through_time: time::timestamp(asked.through),
+        deadline_time: time::timestamp(asked.deadline),
+        holds: resting(view, BasisKind::ConsentRequest, id.0),
+        time_zone: commitment::zone(view, facility),
+    }
+}
+
+fn resting(view: &View, kind: BasisKind, reference: u64) -> Vec<String> {
+    let name = |id: CommitmentId| Some(names::commitment_name(view.commitment(id)?.status, id));
+    view.resting_on(kind, reference).filter_map(name).collect()
+}
+
+/// A judicial order as a message.
+#[must_use]
+pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
+    v1::Order {
+        id: id.0,
+        person: request::person_bytes(Some(order.person)),
+        scope: Some(scope_message(&order.scope)),
+        issuer: order.issuer.to_string(),
+        case_number: order.case.to_string(),
+        entered_by: Some(request::author_message(order.entered)),
+        countersigned_by: order.countersigned.map(request::author_message),
+        end_time: time::timestamp(order.ended),
+    }
+}
+
+/// A justification that is owed, as a message.
+#[must_use]
+pub fn justification_message(id: JustificationId, owed: &Justification) -> v1::Justification {
+    v1::Justification {
+        id: id.0,
+        person: request::person_bytes(Some(owed.person)),
+        commitment_id: owed.commitment.0,
+        author: Some(request::author_message(owed.author)),
+        due_time: time::timestamp(owed.due),
+        overdue: owed.overdue,
+    }
+}

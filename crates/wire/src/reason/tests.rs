@@ -1,0 +1,130 @@
+//! Every refusal has its own published reason under its own number, and a row that says what it is.
+
+use crate::reason::{self, of};
+use crate::v1::ErrorReason;
+use ledger::model::{
+    AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
+    InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
+    ServiceId, Stage,
+};
+use ledger::{Bound, Refusal};
+use reasons::{Language, Reason};
+use std::collections::BTreeSet;
+
+/// A value of a field, another one for each field of a refusal.
+trait Sample {
+    fn sample(number: u8) -> Self;
+}
+
+macro_rules! samples {
+    ($($type:ty: $number:ident => $value:expr;)*) => {
+        $(impl Sample for $type {
+            fn sample($number: u8) -> Self { $value }
+        })*
+    };
+}
+
+samples! {
+    u32: number => number.into();
+    u64: number => number.into();
+    AgendaId: number => Self(number.into());
+    Bound: _number => Self::Beds;
+    CloseReason: _number => Self::TakenElsewhere;
+    Clues: number => Self::parse(&format!("OCIMB00000{number}")).expect("five letters, six digits");
+    CommitmentId: number => Self(number.into());
+    ConsentRequestId: number => Self(number.into());
+    CredentialStatus: _number => Self::Revoked;
+    FeatureLevel: number => Self(number.into());
+    InstitutionCode: _number => Self::parse("IST").expect("three letters");
+    Moment: _number => Self::from_seconds(1_798_761_600);
+    OfferAnswer: _number => Self::Unanswered;
+    OrderId: number => Self(number.into());
+    PolicyVersion: number => Self(number.into());
+    Purpose: _number => Self::ReferralDocuments;
+    ReferralId: number => Self(number.into());
+    Revision: number => Self(number.into());
+    ServiceId: number => Self(number.into());
+    Stage: _number => Self::TransportArranged;
+}
+
+const fn one<T>(value: T) -> T {
+    value
+}
+
+const fn maybe<T>(value: T) -> Option<T> {
+    Some(value)
+}
+
+fn many<T: Clone>(value: T) -> Vec<T> {
+    vec![value; 2]
+}
+
+macro_rules! every {
+    (pub enum Refusal { $($(#[$_about:meta])* $_number:literal $name:ident
+        $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $type:ty,)* })?,
+    )* }) => {
+        fn refusals() -> Vec<Refusal> {
+            vec![$(Refusal::$name $({ $($field: $mode(<$type>::sample($key)),)* })?),*]
+        }
+    };
+}
+ledger::refusals!(every);
+
+#[test]
+fn refusals_reasons_and_rows_are_one_to_one() {
+    let published = |numbers: std::ops::Range<i32>| -> BTreeSet<i32> {
+        numbers.filter(|number| ErrorReason::try_from(*number).is_ok()).collect()
+    };
+    let given: BTreeSet<i32> = refusals().iter().map(|refusal| of(refusal) as i32).collect();
+    assert_eq!(given, published(1..200));
+    assert_eq!(given.len(), refusals().len());
+    let rows: BTreeSet<i32> = Reason::all().map(|row| row.number).collect();
+    assert_eq!(rows, published(0..1_000));
+    for row in Reason::all() {
+        let reason = reason::from_name(row.name).expect("it is published");
+        assert_eq!((reason as i32, reason::name(reason)), (row.number, row.name));
+    }
+    assert_eq!(reason::from_name("NO_SUCH_REASON"), None);
+}
+
+/// What callers of an earlier release saw stays: numbers, names, status codes and exit statuses.
+#[test]
+fn what_was_released_stays() {
+    let rows = Reason::all()
+        .map(|row| format!("{} {} {:?} {}", row.number, row.name, row.code, row.exit as u8));
+    insta::assert_snapshot!(rows.collect::<Vec<_>>().join("\n"));
+}
+
+/// What each reason's description promises beside it is there.
+#[test]
+fn metadata_is_what_the_description_says() {
+    let with: Vec<_> = refusals()
+        .iter()
+        .map(|refusal| (reason::name(of(refusal)), reason::metadata(refusal)))
+        .filter(|(_, metadata)| !metadata.is_empty())
+        .collect();
+    insta::assert_debug_snapshot!(with);
+}
+
+#[test]
+fn texts_name_nothing_that_is_not_told() {
+    for refusal in refusals() {
+        let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
+        for text in [row.what.es, row.what.en, row.remedy.es, row.remedy.en] {
+            let keys = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
+            for (key, _) in keys {
+                assert!(facts.contains_key(key), "{}: {key} is not told", row.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_bound_has_its_words() {
+    for bound in &Bound::ALL {
+        let refusal = Refusal::OutOfBounds { bound: *bound };
+        let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
+        let told = row.told(&facts, Language::En);
+        assert!(!told.contains(&format!("give {}.", facts["bound"])), "{told}");
+    }
+}

@@ -1,0 +1,209 @@
+//! Rows of the sheets of a workbook.
+
+use super::Line;
+use super::archive::{self, Layout};
+use super::error::TableError;
+use super::limits::{LINE_BYTES_MAX, LOADED_CELLS_MAX};
+use super::sheet_value::shown;
+use calamine::{
+    DataType, Dimensions, Reader, SheetVisible, Sheets, Xls, XlsError, XlsOptions,
+    open_workbook_auto_from_rs,
+};
+use std::collections::BTreeMap;
+use std::io::Cursor;
+use std::ops::ControlFlow;
+
+/// Columns of a sheet that are read; the widest table has some 70. A blank somewhere far to the
+/// right makes no row wider.
+const COLUMNS_MAX: u32 = 1_024;
+
+/// How a workbook begins: those of today are archives, older and locked ones containers.
+const BEGINNINGS: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
+
+/// Bytes at the end of an archive in which its files are named.
+const NAMES_BYTES: usize = 64 << 10;
+
+/// Whether these bytes are a workbook, or an archive of something else.
+pub(super) fn is_workbook(bytes: &[u8]) -> bool {
+    BEGINNINGS.iter().any(|start| bytes.starts_with(start))
+}
+
+/// An open workbook that is within the size limits.
+pub(super) struct Workbook<'a> {
+    book: Sheets<Cursor<&'a [u8]>>,
+    layout: Layout,
+}
+
+impl<'a> Workbook<'a> {
+    pub fn open(bytes: &'a [u8]) -> Result<Self, TableError> {
+        if bytes.starts_with(BEGINNINGS[0]) {
+            let layout = archive::inspect(bytes)?;
+            let book =
+                open_workbook_auto_from_rs(Cursor::new(bytes)).map_err(|_| unknown(bytes))?;
+            return Ok(Self { book, layout });
+        }
+        let mut options = XlsOptions::default();
+        options.max_cells = LOADED_CELLS_MAX;
+        match Xls::new_with_options(Cursor::new(bytes), options) {
+            Ok(book) => Ok(Self { book: Sheets::Xls(book), layout: Layout::default() }),
+            Err(XlsError::CellLimitExceeded { .. }) => {
+                Err(TableError::TooManyCells { cells_max: LOADED_CELLS_MAX })
+            }
+            Err(_) => Err(unknown(bytes)),
+        }
+    }
+
+    /// The name of each sheet, and whether it is visible.
+    pub fn sheets(&self) -> Vec<(String, bool)> {
+        let sheets = self.book.sheets_metadata().iter();
+        sheets.map(|sheet| (sheet.name.clone(), sheet.visible == SheetVisible::Visible)).collect()
+    }
+
+    /// Whether any sheet of an `.xlsx` or `.ods` workbook has a hidden row.
+    pub fn has_hidden_rows(&self) -> bool {
+        self.layout.has_hidden_rows
+    }
+
+    /// Passes the non-empty rows of a sheet to `take`, until it breaks.
+    pub fn each_row(
+        &mut self,
+        name: &str,
+        take: impl FnMut(&Line<'_>) -> ControlFlow<()>,
+    ) -> Result<(), TableError> {
+        let mut rows = Rows::new(self.merges(name), take);
+        match &mut self.book {
+            Sheets::Xlsx(book) => {
+                // A chart has no cells.
+                let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
+                while let Some(cell) = cells.next_cell().map_err(TableError::workbook)? {
+                    if rows.add(cell.get_position(), cell.get_value())?.is_break() {
+                        return Ok(());
+                    }
+                }
+            }
+            Sheets::Xlsb(book) => {
+                let Ok(mut cells) = book.worksheet_cells_reader(name) else { return Ok(()) };
+                while let Some(cell) = cells.next_cell().map_err(TableError::workbook)? {
+                    if rows.add(cell.get_position(), cell.get_value())?.is_break() {
+                        return Ok(());
+                    }
+                }
+            }
+            book => {
+                let range = book.worksheet_range(name).map_err(TableError::workbook)?;
+                let (top, left) = range.start().unwrap_or_default();
+                for (down, right, value) in range.used_cells() {
+                    let [down, right] =
+                        [down, right].map(|at| u32::try_from(at).unwrap_or(u32::MAX));
+                    let place = (top.saturating_add(down), left.saturating_add(right));
+                    if rows.add(place, value)?.is_break() {
+                        return Ok(());
+                    }
+                }
+            }
+        }
+        rows.end().map(drop)
+    }
+
+    /// The merged ranges of a sheet. A chart has none, and reading a damaged sheet fails anyway.
+    fn merges(&mut self, name: &str) -> Vec<Dimensions> {
+        let index = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
+        let merges = match &mut self.book {
+            Sheets::Xlsx(_) if !self.layout.has_merged_cells => None,
+            Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(name).ok(),
+            Sheets::Xlsb(book) => book.merge_cells_by_sheet_name(name).ok(),
+            Sheets::Xls(book) => book.merge_cells_by_sheet_name(name).ok(),
+            Sheets::Ods(_) => index.and_then(|index| self.layout.ods_merges.get(index).cloned()),
+        };
+        merges.unwrap_or_default()
+    }
+}
+
+/// Why an archive or a container cannot be opened.
+fn unknown(bytes: &[u8]) -> TableError {
+    let names = &bytes[bytes.len().saturating_sub(NAMES_BYTES)..];
+    let has = |name: &[u8]| names.windows(name.len()).any(|part| part == name);
+    if bytes.starts_with(BEGINNINGS[0]) && !has(b"[Content_Types].xml") && !has(b"content.xml") {
+        return TableError::Packed { with: "unzip -p" };
+    }
+    TableError::workbook("it is damaged, or locked with a password")
+}
+
+/// Puts cells, which come one by one, into rows. A merged cell counts in each of its rows, in its
+/// first column.
+struct Rows<F> {
+    cells: Vec<String>,
+    /// The length of the text in `cells`.
+    bytes: usize,
+    /// Its number, from 0.
+    row: u32,
+    /// The last row of each merged cell, by its first row and column.
+    merges: BTreeMap<(u32, u32), u32>,
+    /// The last row and the value of the merged cell that continues in each column.
+    continued: BTreeMap<usize, (u32, String)>,
+    take: F,
+}
+
+impl<F: FnMut(&Line<'_>) -> ControlFlow<()>> Rows<F> {
+    fn new(merges: Vec<Dimensions>, take: F) -> Self {
+        let vertical = merges.into_iter().filter(|merge| merge.end.0 > merge.start.0);
+        let merges = vertical.map(|merge| (merge.start, merge.end.0)).collect();
+        Self { cells: Vec::new(), bytes: 0, row: 0, merges, continued: BTreeMap::new(), take }
+    }
+
+    fn add(
+        &mut self,
+        (row, column): (u32, u32),
+        value: &impl DataType,
+    ) -> Result<ControlFlow<()>, TableError> {
+        if row != self.row {
+            if self.end()?.is_break() {
+                return Ok(ControlFlow::Break(()));
+            }
+            self.row = row;
+        }
+        if column < COLUMNS_MAX && !value.is_empty() {
+            let text = shown(value);
+            if let Some(last) = self.merges.get(&(row, column)) {
+                self.continued.insert(column as usize, (*last, text.clone()));
+            }
+            self.set(column as usize, text)?;
+        }
+        Ok(ControlFlow::Continue(()))
+    }
+
+    fn set(&mut self, column: usize, text: String) -> Result<(), TableError> {
+        self.bytes += text.len();
+        if self.bytes > LINE_BYTES_MAX {
+            let line = self.row as usize + 1;
+            return Err(TableError::LineTooLong { line, bytes_max: LINE_BYTES_MAX });
+        }
+        self.cells.resize(self.cells.len().max(column + 1), String::new());
+        self.cells[column] = text;
+        Ok(())
+    }
+
+    /// Completes the current row and passes it on, unless it has no value of its own.
+    fn end(&mut self) -> Result<ControlFlow<()>, TableError> {
+        if self.cells.is_empty() {
+            return Ok(ControlFlow::Continue(()));
+        }
+        let (row, mut merged) = (self.row, Vec::new());
+        self.continued.retain(|_, (last, _)| *last >= row);
+        for (column, (_, text)) in self.continued.clone() {
+            let begins_here =
+                u32::try_from(column).is_ok_and(|at| self.merges.contains_key(&(row, at)));
+            if !begins_here {
+                self.set(column, text)?;
+                merged.push(column);
+            }
+        }
+        let cells = self.cells.drain(..).collect();
+        self.bytes = 0;
+        let number = u64::from(row) + 1;
+        Ok((self.take)(&Line { number, cells: &cells, raw: "", separator: b'\t', merged: &merged }))
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests;

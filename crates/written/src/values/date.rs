@@ -1,0 +1,263 @@
+//! Days as people write them.
+
+use crate::plain::plain;
+use crate::values::error::{ValueError, wrong};
+use crate::values::weekdays;
+use calendar::LocalDate;
+use ledger::model::Day;
+use std::borrow::Cow;
+use terminal::language::Texts;
+
+/// What is said of a text that is no day.
+pub const NO_DAY: ValueError =
+    wrong("un día del calendario se escribe 2026-11-22", "a calendar day is written 2026-11-22");
+
+/// What is said of a text that may be either of two days.
+#[must_use]
+pub fn either([day_first, month_first]: [LocalDate; 2]) -> ValueError {
+    let said =
+        |or: &str, write: &str| Cow::Owned(format!("{day_first} {or} {month_first}: {write}"));
+    ValueError(Texts {
+        es: said("o", "puede ser cualquiera de los dos; escríbelo así"),
+        en: said("or", "it may be either; write it like this"),
+    })
+}
+
+/// How a table writes its days: whether some can only be read with the day first, and some only
+/// with the month first.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Order([bool; 2]);
+
+impl Order {
+    /// Takes in the [`readings`] of one more day.
+    pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
+        self.0[0] |= month_first.is_none() && day_first.is_some();
+        self.0[1] |= day_first.is_none() && month_first.is_some();
+    }
+
+    /// Which of two readings is like the others.
+    pub fn settle(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
+        match self.0 {
+            [true, false] => Ok(days[0]),
+            [false, true] => Ok(days[1]),
+            _ => Err(either(days)),
+        }
+    }
+
+    /// The day of a text.
+    pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
+        match readings(text) {
+            [Some(day), Some(other)] if day != other => self.settle([day, other]),
+            [day, other] => day.or(other).ok_or_else(|| no_day(text)),
+        }
+    }
+}
+
+/// A day as it is said from today on; none where it is said otherwise.
+#[must_use]
+pub fn said_from(text: &str, today: LocalDate) -> Option<LocalDate> {
+    let said = plain(text);
+    let ahead = match said.as_str() {
+        "HOY" | "TODAY" => 0,
+        "MANANA" | "TOMORROW" => 1,
+        "PASADO MANANA" => 2,
+        _ => {
+            let wanted = u16::try_from(crate::values::hours::weekday(text).ok()?).ok()?;
+            // Monday is the first day of both.
+            (wanted + 6 - today.weekday() as u16) % 7
+        }
+    };
+    today.plus_days(ahead)
+}
+
+/// The names of the months, in Spanish and English.
+pub(crate) const MONTHS: [&[&str]; 12] = [
+    &["ENERO", "JANUARY"],
+    &["FEBRERO", "FEBRUARY"],
+    &["MARZO", "MARCH"],
+    &["ABRIL", "APRIL"],
+    &["MAYO"],
+    &["JUNIO", "JUNE"],
+    &["JULIO", "JULY"],
+    &["AGOSTO", "AUGUST"],
+    &["SEPTIEMBRE", "SETIEMBRE", "SEPTEMBER"],
+    &["OCTUBRE", "OCTOBER"],
+    &["NOVIEMBRE", "NOVEMBER"],
+    &["DICIEMBRE", "DECEMBER"],
+];
+
+const SERIAL: ValueError = wrong(
+    "parece el número de serie de una fecha; da a la celda formato de fecha, o escribe 2026-11-22",
+    "looks like the serial number of a date; format the cell as a date, or write 2026-11-22",
+);
+
+const WRONG_WEEKDAY: ValueError = wrong(
+    "esa fecha no cae en ese día de la semana; corrige uno de los dos",
+    "that date does not fall on that weekday; correct one of them",
+);
+
+/// The two readings of a day: with the day first, as Mexico writes it, and with the month first.
+/// Both are the same where the text leaves no doubt: `2027-01-05`, `2027/1/5`, `05-ene-2027`,
+/// `5 de enero de 2027`. `05/01/2027` has two, `31/01/2027` only the first, and what is no day
+/// neither. A weekday beside the date rules out a reading that falls on another one.
+#[must_use]
+pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
+    let (readings, weekday) = readings_and_weekday(text).unwrap_or_default();
+    let fits = |day: &LocalDate| weekday.is_none_or(|weekday| day.weekday() as i32 + 1 == weekday);
+    readings.map(|day| day.filter(fits))
+}
+
+/// The error for a text without [`readings`].
+pub(crate) fn no_day(text: &str) -> ValueError {
+    match readings_and_weekday(text) {
+        Some((readings, Some(_))) if readings != [None; 2] => WRONG_WEEKDAY,
+        _ if text.len() == 5 && text.parse::<u32>().is_ok() => SERIAL,
+        _ => NO_DAY,
+    }
+}
+
+/// Whether the end of a period means "no end": it is empty, says so in words, or is a placeholder
+/// beyond the last date that cupo stores, such as `9999-12-31`.
+pub(crate) fn is_no_end(text: &str) -> bool {
+    const WORDS: [&str; 6] =
+        ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
+    let is_beyond = |day: LocalDate| day.day() == Day::MAX;
+    ["", "-"].contains(&text)
+        || WORDS.contains(&plain(text).as_str())
+        || readings(split_time(text).0).into_iter().flatten().any(is_beyond)
+}
+
+/// The date and the time of day of a text; the time may be empty.
+fn split_time(text: &str) -> (&str, &str) {
+    let begins = text.find(':').map(|colon| text[..colon].rfind([' ', 'T']).unwrap_or(0));
+    text.split_at(begins.unwrap_or(text.len()))
+}
+
+fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
+    let (date, time) = split_time(text);
+    // Databases write midnight beside a day.
+    if !["", "T", "Z", "TZ", "12AM"].contains(&plain(time).replace(['0', ' '], "").as_str()) {
+        return None;
+    }
+    let date = plain(date);
+    let is_filler = |word: &&str| ["DE", "DEL", "EL", "OF", "THE"].contains(word);
+    let words: Vec<&str> = date.split(' ').filter(|word| !is_filler(word)).map(cardinal).collect();
+    Some(match words[..] {
+        [all] if all.len() == 8 => (both([&all[..4], &all[4..6], &all[6..]]), None),
+        [first, second, third] => (both([first, second, third]), None),
+        [first, second, third, last] => match weekdays::day(first) {
+            Some(weekday) => (both([second, third, last]), Some(weekday)),
+            None => (both([first, second, third]), Some(weekdays::day(last)?)),
+        },
+        _ => return None,
+    })
+}
+
+/// The number of an ordinal such as `1RO` or `5TH`; any other word unchanged.
+fn cardinal(word: &str) -> &str {
+    let number = word.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
+    match &word[number.len()..] {
+        "PRIMERO" if number.is_empty() => "1",
+        "O" | "RO" | "ERO" | "ST" | "ND" | "RD" | "TH" if !number.is_empty() => number,
+        _ => word,
+    }
+}
+
+/// The day-first and the month-first reading of three words.
+fn both([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
+    let day = |[year, month, day]: [&str; 3]| {
+        let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
+        let is_year = year.len() == 4;
+        let year = number(year).filter(|_| is_year)?;
+        LocalDate::new(i32::try_from(year).ok()?, month_of(month)?, number(day)?).ok()
+    };
+    let is_number = |part: &str| part.parse::<u16>().is_ok();
+    if first.len() == 4 && is_number(first) {
+        return [day([first, second, third]); 2];
+    }
+    let both = [day([third, second, first]), day([third, first, second])];
+    match is_number(first) && is_number(second) {
+        true => both,
+        // A month in letters leaves no doubt.
+        false => [both[0].or(both[1]); 2],
+    }
+}
+
+/// A month by its number, its name, or at least three letters of its name.
+fn month_of(word: &str) -> Option<u32> {
+    if let Ok(number) = word.parse::<u8>() {
+        return Some(number.into());
+    }
+    let fits = |name: &&str| word.len() >= 3 && name.starts_with(word);
+    u32::try_from(MONTHS.iter().position(|names| names.iter().any(fits))? + 1).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_day_is_said_from_today_on() {
+        // A Tuesday.
+        let today = LocalDate::parse("2027-01-05").expect("a day");
+        let said = |text| said_from(text, today).map_or(String::new(), |day| day.to_string());
+        for (text, expected) in [
+            ("hoy", "2027-01-05"),
+            ("Mañana", "2027-01-06"),
+            ("pasado mañana", "2027-01-07"),
+            ("martes", "2027-01-05"),
+            ("jueves", "2027-01-07"),
+            ("Thursday", "2027-01-07"),
+            ("lunes", "2027-01-11"),
+            ("ayer", ""),
+            ("2027-01-05", ""),
+        ] {
+            assert_eq!(said(text), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_day_has_the_readings_that_people_may_mean() {
+        #[track_caller]
+        fn check(text: &str, expected: [&str; 2]) {
+            let found = readings(text).map(|day| day.map_or(String::new(), |day| day.to_string()));
+            assert_eq!(found, expected, "{text}");
+        }
+        for text in [
+            "2027-01-05",
+            "2027/1/5",
+            "5 de enero de 2027",
+            "05-ene-2027",
+            "5 Jan 2027",
+            "January 5, 2027",
+            "January 5th, 2027",
+            "5 DE ENERO DEL 2027",
+            "martes, 5 de enero de 2027",
+            "2027-01-05 (mar)",
+            "20270105",
+            "2027-01-05T00:00:00.000",
+            "5-ene-2027 12:00:00 a. m.",
+        ] {
+            check(text, ["2027-01-05"; 2]);
+        }
+        check("05/01/2027", ["2027-01-05", "2027-05-01"]);
+        for text in ["1° de mayo de 2027", "1ro. de mayo de 2027", "primero de mayo de 2027"] {
+            check(text, ["2027-05-01"; 2]);
+        }
+        check("Martes 05/01/2027", ["2027-01-05", ""]);
+        let wrong_weekday = Order::default().day("lunes 5 de enero de 2027");
+        assert_eq!(wrong_weekday, Err(WRONG_WEEKDAY));
+        assert_eq!(Order::default().day("46392"), Err(SERIAL));
+        check("5.1.2027", ["2027-01-05", "2027-05-01"]);
+        check("31/01/2027", ["2027-01-31", ""]);
+        check("1/31/2027", ["", "2027-01-31"]);
+        check("07/07/2027", ["2027-07-07"; 2]);
+        for text in ["martes 5 2027", "lunes 05/01/2027", "5 de enero", "2027-01-05 8:00"] {
+            check(text, ["", ""]);
+        }
+        for text in ["", "soon", "2027-02-30", "05/01/27", "40/40/2027", "1 2 3 2027", "12027-1-1"]
+        {
+            check(text, ["", ""]);
+        }
+    }
+}

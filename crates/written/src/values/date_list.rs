@@ -1,0 +1,120 @@
+//! Several dates in one cell: `25 y 26 de marzo de 2027`, `25/03/2027 al 26/03/2027`.
+
+use crate::values::date::{MONTHS, Order, readings};
+use crate::values::error::{ValueError, wrong};
+use calendar::LocalDate;
+
+/// What separates the two ends of a range.
+const RANGES: [&str; 6] = [" al ", " a ", " hasta ", " to ", " - ", "–"];
+
+/// What separates the items of a list.
+const LISTS: [&str; 3] = [" y ", " and ", ";"];
+
+/// The items of a list, each with one date or the two ends of a range.
+fn items(text: &str) -> Vec<Vec<String>> {
+    let marked = |text: String, separators: &[&str], mark| {
+        separators.iter().fold(text, |text, separator| text.replace(separator, mark))
+    };
+    let text = marked(marked(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
+    // A comma also follows a weekday, and precedes an English year.
+    let is_separator = |before: &str, after: &str| {
+        let after = after.trim().split('\t').next().unwrap_or_default().trim();
+        let is_year = after.len() == 4 && after.parse::<u16>().is_ok();
+        before.contains(|letter: char| letter.is_ascii_digit()) && !is_year
+    };
+    let mut items = Vec::new();
+    for line in text.lines() {
+        let parts: Vec<_> = line.split(',').collect();
+        let joined = parts.chunk_by(|before, after| {
+            !is_separator(before.rsplit('\t').next().unwrap_or_default(), after)
+        });
+        items.extend(joined.map(|item| item.join(" ").split('\t').map(String::from).collect()));
+    }
+    items
+}
+
+/// Learns from a cell whether its table writes the day or the month first.
+pub(crate) fn learn(order: &mut Order, text: &str, year: Option<&str>) {
+    for date in items(text).iter().flatten() {
+        order.learn(readings(&completed(date, None, year)));
+    }
+}
+
+/// The first and last date of each item of a cell. A date without month or year takes them from
+/// the date after it; the last one takes `year`.
+pub(crate) fn ranges(
+    text: &str,
+    order: Order,
+    year: Option<&str>,
+) -> Result<Vec<[LocalDate; 2]>, ValueError> {
+    const REVERSED: ValueError = wrong(
+        "un periodo se escribe «25/03/2027 al 26/03/2027», del primer día al último",
+        "a period is written \"2027-03-25 to 2027-03-26\", from the first day to the last",
+    );
+    let (mut ranges, mut next) = (Vec::new(), None);
+    for item in items(text).iter().rev() {
+        let mut ends = Vec::new();
+        for date in item.iter().rev() {
+            next = Some(order.day(&completed(date, next, year))?);
+            ends.extend(next);
+        }
+        ranges.push(match ends[..] {
+            [day] => [day, day],
+            [last, first] if first <= last => [first, last],
+            _ => return Err(REVERSED),
+        });
+    }
+    ranges.reverse();
+    if ranges.is_empty() { Err(crate::values::date::NO_DAY) } else { Ok(ranges) }
+}
+
+/// A date with the month and year that it omits; unchanged if they do not make it a date.
+fn completed(date: &str, next: Option<LocalDate>, year: Option<&str>) -> String {
+    let next = next.map(|next| next.to_string());
+    let year = next.as_deref().map(|next| &next[..4]).or(year).unwrap_or_default();
+    let month = next.as_deref().and_then(|next| MONTHS.get(next[5..7].parse::<usize>().ok()? - 1));
+    let month = month.map_or("", |names| names[0]);
+    let forms = [date.to_owned(), format!("{date} {month} {year}"), format!("{date} {year}")];
+    forms.into_iter().find(|form| readings(form) != [None; 2]).unwrap_or_else(|| date.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str, year: Option<&str>) -> Result<String, ValueError> {
+        let mut order = Order::default();
+        learn(&mut order, text, year);
+        let ranges = ranges(text, order, year)?.into_iter();
+        Ok(ranges.map(|[first, last]| format!("{first}..{last}")).collect::<Vec<_>>().join(" "))
+    }
+
+    #[test]
+    fn ranges_and_lists_share_their_month_and_year() {
+        for text in [
+            "Miércoles 24/03/2027 al Viernes 26/03/2027",
+            "Del 24 al 26 de marzo de 2027",
+            "miércoles, 24 de marzo al viernes, 26 de marzo de 2027",
+            "2027-03-24 - 2027-03-26",
+            "March 24, 2027 to March 26, 2027",
+        ] {
+            assert_eq!(read(text, None).as_deref(), Ok("2027-03-24..2027-03-26"), "{text}");
+        }
+        let list = "2027-10-29..2027-10-29 2027-11-01..2027-11-01 2027-11-02..2027-11-02";
+        assert_eq!(read("29 de octubre, 1 y 2 de noviembre", Some("2027")).as_deref(), Ok(list));
+    }
+
+    #[test]
+    fn incomplete_or_reversed_periods_are_rejected() {
+        for text in [
+            "",
+            "10 de mayo",
+            "20 de diciembre al 3 de enero de 2028",
+            "24 al",
+            "1 al 2 al 3 de mayo de 2027",
+        ] {
+            assert!(read(text, None).is_err(), "{text}");
+        }
+        assert!(read("10/05/27", Some("2027")).is_err());
+    }
+}

@@ -1,0 +1,204 @@
+//! The start and end of a shift, as people type them.
+//!
+//! Many people write 12-hour times without a.m. or p.m.: "de 8 a 2" ends after lunch. Such a time
+//! is rejected wherever both readings make a plausible shift.
+
+use crate::values::error::{ValueError, wrong};
+
+const NOON: u32 = 12 * 60;
+const DAY: u32 = 2 * NOON;
+
+/// A shift that starts at this minute or later is a night shift and ends in the morning.
+const NIGHT: u32 = 18 * 60;
+
+/// The dates that spreadsheets export with a time that has no date.
+const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
+
+const NO_HOUR: ValueError = wrong(
+    "una hora se escribe 9:00, 14:30 o 2:30 p.m.",
+    "an hour is written 9:00, 14:30 or 2:30 pm",
+);
+
+const NO_RANGE: ValueError = wrong(
+    "un horario se escribe «8:00 a 14:00», uno por fila",
+    "hours are written \"8:00 to 14:00\", one range in each row",
+);
+
+const AMBIGUOUS: ValueError = wrong(
+    "puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00 (en un libro, como texto: \
+     '02:00)",
+    "may be in the afternoon or at night; write it like 14:00 or 02:00 (in a workbook, as text: \
+     '02:00)",
+);
+
+/// A time of day as it was typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hour {
+    /// Minutes since midnight, on the 24-hour clock.
+    minute: u32,
+    form: Form,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Form {
+    /// 1 to 11 o'clock, with no leading zero and no a.m. or p.m.
+    Bare,
+    /// With p.m., which shows that the writer uses the 12-hour clock.
+    Afternoon,
+    /// Any other unambiguous form.
+    Explicit,
+}
+
+impl Hour {
+    /// Whether it is more likely to mean the afternoon than the night.
+    fn is_small(self) -> bool {
+        self.form == Form::Bare && self.minute < 6 * 60
+    }
+}
+
+/// An hour as the minute of its day: `8`, `8:30`, `8:30 hrs.`, `2:30 p.m.`, `24:00`.
+///
+/// # Errors
+/// When it is none, or may be in the afternoon or at night.
+pub fn minute(text: &str) -> Result<u32, ValueError> {
+    let hour = hour(text)?;
+    if hour.is_small() { Err(AMBIGUOUS) } else { Ok(hour.minute) }
+}
+
+/// One time of day.
+///
+/// # Errors
+/// When it is none.
+pub fn hour(text: &str) -> Result<Hour, ValueError> {
+    let text = match EPOCHS.iter().find_map(|day| text.strip_prefix(day)) {
+        Some("") => "0:00",
+        Some(time) => time.trim_start_matches('T'),
+        None => text,
+    };
+    parse(&tokens(text)).ok_or(NO_HOUR)
+}
+
+/// The two ends of a range such as `07:30 a 14:00 hrs.` or `8-14`.
+pub(crate) fn range(text: &str) -> Result<[Hour; 2], ValueError> {
+    let tokens = tokens(text);
+    let is_between = |token: &String| ["-", "–", "—", "a", "hasta", "to"].contains(&token.as_str());
+    let ends: Option<Vec<_>> = tokens.split(is_between).map(parse).collect();
+    ends.and_then(|ends| ends.try_into().ok()).ok_or(NO_RANGE)
+}
+
+/// The minutes at which a shift starts and ends.
+///
+/// # Errors
+/// Which end is ambiguous, 0 or 1.
+pub fn span([from, to]: [Hour; 2]) -> Result<[u32; 2], (usize, ValueError)> {
+    let could_start_later = from.form == Form::Bare && from.minute + NOON < to.minute;
+    let is_from_ambiguous = (from.is_small() && (could_start_later || to.minute < NOON))
+        || (could_start_later && to.form == Form::Afternoon);
+    if is_from_ambiguous {
+        return Err((0, AMBIGUOUS));
+    }
+    let could_end_later = to.form == Form::Bare && from.minute < to.minute + NOON;
+    if could_end_later && from.minute < NIGHT && (to.is_small() || to.minute < from.minute) {
+        return Err((1, AMBIGUOUS));
+    }
+    Ok([from.minute, to.minute])
+}
+
+/// Numbers, lower-case words and signs, without filler words. `a. m.` is the one token `am`.
+fn tokens(text: &str) -> Vec<String> {
+    let letters: Vec<char> = text.to_lowercase().replace('í', "i").chars().collect();
+    let is_same_token = |one: &char, next: &char| {
+        (one.is_ascii_digit() && next.is_ascii_digit())
+            || (one.is_alphabetic() && next.is_alphabetic())
+    };
+    let mut tokens: Vec<String> = Vec::new();
+    for token in letters.chunk_by(is_same_token).map(String::from_iter) {
+        match (token.trim(), tokens.last_mut()) {
+            ("m", Some(last)) if last == "a" || last == "p" => last.push('m'),
+            ("" | "." | ":" | "de" | "del" | "desde" | "from" | "la" | "las", _) => {}
+            ("h" | "hr" | "hs" | "hrs" | "hora" | "horas", _) => {}
+            _ => tokens.push(token),
+        }
+    }
+    tokens
+}
+
+fn parse(tokens: &[String]) -> Option<Hour> {
+    let tokens: Vec<&str> = tokens.iter().map(String::as_str).collect();
+    let is_number = |token: &&&str| token.starts_with(|letter: char| letter.is_ascii_digit());
+    let (numbers, words) = tokens.split_at(tokens.iter().take_while(is_number).count());
+    let (hour, minute) = match (numbers, words) {
+        ([], ["mediodia" | "noon"]) => return Some(Hour { minute: NOON, form: Form::Explicit }),
+        ([], ["medianoche" | "midnight"]) => return Some(Hour { minute: 0, form: Form::Explicit }),
+        ([both], _) if both.len() == 4 => both.split_at(2),
+        ([hour], _) => (*hour, "00"),
+        ([hour, minute], _) => (*hour, *minute),
+        ([hour, minute, second], _) if second.len() == 2 && *second < "60" => (*hour, *minute),
+        _ => return None,
+    };
+    let is_padded = hour.starts_with('0');
+    let is_well_formed = hour.len() <= 2 && minute.len() == 2 && minute < "60";
+    let hour: u32 = hour.parse().ok().filter(|_| is_well_formed)?;
+    let (hour, form) = match (words, hour) {
+        ([], 1..12) if !is_padded => (hour, Form::Bare),
+        ([], _) | (["mañana" | "madrugada"], 1..12) | (["dia"], 12) => (hour, Form::Explicit),
+        (["am"], 1..=12) | (["noche"], 12) => (hour % 12, Form::Explicit),
+        (["pm" | "tarde"], 1..=12) | (["noche"], 6..12) => (hour % 12 + 12, Form::Afternoon),
+        // Redundant, but common: `14:00 p.m.`
+        (["pm"], 13..24) => (hour, Form::Explicit),
+        _ => return None,
+    };
+    let minute = hour * 60 + minute.parse::<u32>().ok()?;
+    (minute <= DAY).then_some(Hour { minute: minute % DAY, form })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hours_are_read_with_their_units() {
+        for text in ["14", "14:00", "2:00 p.m.", "2 PM", "14:00:00", "1899-12-31 14:00:00"] {
+            assert_eq!(minute(text), Ok(840), "{text}");
+        }
+        for text in ["14 hrs.", "14.00 h", "14h00", "1400", "2 de la tarde", "2:00 p. m."] {
+            assert_eq!(minute(text), Ok(840), "{text}");
+        }
+        assert_eq!(["24:00", "12 a.m.", "02:30", "mediodía"].map(minute), [0, 0, 150, 720].map(Ok));
+        for text in ["", "25", "24:30", "8.5", "8:60", "13 am", "-8", "8 y media", "0.3333", "800"]
+        {
+            assert_eq!(minute(text), Err(NO_HOUR), "{text}");
+        }
+        for text in ["2", "2:30", "2:30 hrs", "2:30:00"] {
+            assert_eq!(minute(text), Err(AMBIGUOUS), "{text}");
+        }
+    }
+
+    #[test]
+    fn range_is_rejected_only_if_both_readings_are_plausible() {
+        let read = |text| span(range(text).expect("a range")).map_err(|(end, _)| end);
+        for (text, expected) in [
+            ("07:30 a 14:00 hrs.", Ok([450, 840])),
+            ("de las 8 a las 14", Ok([480, 840])),
+            ("8 a. m. a 2 p. m.", Ok([480, 840])),
+            ("8-2pm", Ok([480, 840])),
+            ("5:00 – 13:00", Ok([300, 780])),
+            ("20:00 a 2:00", Ok([1_200, 120])),
+            ("19:00 a 8:00", Ok([1_140, 480])),
+            ("8:00 a 8:00", Ok([480, 480])),
+            ("08:00 a 02:00", Ok([480, 120])),
+            ("8 a 2", Err(1)),
+            ("8:00 a 2:00 hrs", Err(1)),
+            ("9 a 6", Err(1)),
+            ("14:00 a 8:00", Err(1)),
+            ("2 a 8", Err(0)),
+            ("2:00 a 20:00", Err(0)),
+            ("6 a 9 pm", Err(0)),
+        ] {
+            assert_eq!(read(text), expected, "{text}");
+        }
+        for text in ["matutino", "8", "8 a", "8 a 12 y 16 a 19"] {
+            assert_eq!(range(text), Err(NO_RANGE), "{text}");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! The ways of exchange that are compared.
+
+use ledger::model::{
+    Added, BasisKind, Deed, Deeds, Disposal, JournalDays, Moment, Policy, Purposes, ReferralTimes,
+    Role, Roles, Routing, Rule, Text, Triage,
+};
+use std::fmt;
+
+/// How many permit that institutions exchange them. Emergencies cross in every one of them, as the
+/// law says (LGS art. 55): what permission buys is what differs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Exchange {
+    /// Nobody: each institution is alone with its own.
+    Alone,
+    /// So many in a thousand.
+    Consent(u16),
+    /// Everybody.
+    All,
+}
+
+/// What is compared, in this order.
+pub const EXCHANGES: [Exchange; 5] = [
+    Exchange::Alone,
+    Exchange::Consent(300),
+    Exchange::Consent(600),
+    Exchange::Consent(900),
+    Exchange::All,
+];
+
+impl Exchange {
+    /// How many in a thousand permit.
+    #[must_use]
+    pub const fn permille(self) -> u16 {
+        match self {
+            Self::Alone => 0,
+            Self::Consent(permille) => permille,
+            Self::All => 1_000,
+        }
+    }
+
+    /// A short name for columns of data.
+    #[must_use]
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Alone => "alone",
+            Self::Consent(300) => "consent-30",
+            Self::Consent(600) => "consent-60",
+            Self::Consent(_) => "consent-90",
+            Self::All => "all",
+        }
+    }
+
+    /// The policy under which it is lived: consent and emergency suffice for everything, and nobody
+    /// is asked on the spot, so that who has not permitted has not.
+    #[must_use]
+    pub fn policy() -> Policy {
+        let rule = |basis, deeds| Rule {
+            basis,
+            deeds,
+            purposes: Purposes::ALL,
+            from: Moment::ZERO,
+            until: Moment::MAX,
+        };
+        let urgent = Deeds(Deed::Hold as u8 | Deed::Book as u8 | Deed::Receive as u8);
+        Policy {
+            source: Text::new("Simulacro").expect("a short text"),
+            rules: vec![rule(BasisKind::Consent, Deeds::ALL), rule(BasisKind::Emergency, urgent)],
+            unaffiliated: None,
+            person_required: Moment::ZERO,
+            emergency: Triage::Orange,
+            answer_seconds: 900,
+            decide_seconds: 86_400,
+            undecided: Disposal::Keep,
+            justify_seconds: 72 * 3_600,
+            order_roles: Roles(1 << Role::Operator as u8),
+            credential_days: 1_826,
+            cohorts: Vec::new(),
+            routing: Routing::usual(),
+            referral: ReferralTimes::usual().into(),
+            journal_days: JournalDays(0),
+            overdue_seconds: Added(None),
+            evidence: Added(None),
+            feeders: Added(None),
+        }
+    }
+}
+
+impl fmt::Display for Exchange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Alone => f.write_str("each alone"),
+            Self::Consent(permille) => write!(f, "{} % consent", permille / 10),
+            Self::All => f.write_str("all consent"),
+        }
+    }
+}

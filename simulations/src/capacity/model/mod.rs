@@ -1,0 +1,187 @@
+//! A scenario of the synthetic nation: how many ask for what, when and where, from the volumes that
+//! were published and the shapes that are assumed.
+
+mod demand;
+mod shapes;
+
+use super::scenario::{Assumption, Closure, Former, Scenario, Surge, belongs_to, services};
+use calendar::{LocalDate, LocalTime, Zone};
+use demand::Volumes;
+use ledger::model::{Moment, ServiceKind, Specialty};
+use nation::{Chance, Establishment, Nation, STATES};
+use std::collections::BTreeSet;
+
+/// What is drilled.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// What everything is drawn from.
+    pub seed: u64,
+    /// Establishments of the nation, those of institutions that do not exchange included.
+    pub facilities: u32,
+    /// Days that are counted.
+    pub days: u32,
+    /// How much is asked for, in thousandths of what is usual.
+    pub scale_permille: u32,
+    /// More patients than usual; days count from the first that is counted.
+    pub surges: Vec<Surge>,
+    /// Facilities that close, by CLUES, with the day.
+    pub closures: Vec<(String, u32)>,
+}
+
+/// Days that are lived through before any is counted: until it shows no more how beds were filled.
+const WARM_UP_DAYS: u32 = 3;
+
+/// Of a thousand beds so many are taken when it begins.
+const FORMER_PERMILLE: u32 = 520;
+
+/// The stream of chance that fills beds; those of days count from 0.
+const FORMER_STREAM: u64 = u64::MAX;
+
+/// Monday, 1 March 2027: booking and exchange between institutions begin in that year.
+fn first_day() -> LocalDate {
+    LocalDate::new(2027, 3, 1).expect("a date")
+}
+
+/// The scenario of these options.
+///
+/// # Errors
+/// What is wrong with them: a state or a code that there is not.
+pub fn scenario(options: &Options) -> Result<Scenario, String> {
+    let nation = Nation { seed: options.seed, facilities: options.facilities };
+    let establishments: Vec<Establishment> = nation.establishments().filter_map(within).collect();
+    let closures = options.closures.iter().map(|(clues, day)| {
+        let found = establishments.iter().position(|one| one.record.clues.to_string() == *clues);
+        let establishment = found.ok_or_else(|| {
+            format!("no facility {clues} of the three services is in this nation")
+        })?;
+        Ok(Closure { establishment, day: day + WARM_UP_DAYS })
+    });
+    let closures: Result<Vec<_>, String> = closures.collect();
+    let surges = options.surges.iter().map(|surge| Surge {
+        first: surge.first.saturating_add(WARM_UP_DAYS),
+        last: surge.last.saturating_add(WARM_UP_DAYS),
+        ..*surge
+    });
+    let midnight = LocalTime::new(0, 0, 0).expect("midnight");
+    let start = Zone::UTC.moment(first_day(), midnight).expect("UTC has every time once");
+    let volumes = Volumes::of(options, &establishments, surges.collect(), start);
+    Ok(Scenario {
+        title: format!(
+            "A drill of {} days in a synthetic nation of {} facilities",
+            options.days,
+            establishments.len()
+        ),
+        start,
+        days: options.days + WARM_UP_DAYS,
+        warm_up: WARM_UP_DAYS,
+        institutions: services(),
+        former: former(options.seed, &establishments),
+        assumptions: assumptions(options, &volumes),
+        establishments,
+        closures: closures?,
+        silent: Box::new(|_, _| false),
+        demand: Box::new(volumes),
+    })
+}
+
+/// The state with these two letters, by INEGI's number.
+#[must_use]
+pub fn state_of_letters(letters: &str) -> Option<u8> {
+    let found = STATES.iter().position(|state| state.letters == letters);
+    found.and_then(|found| u8::try_from(found + 1).ok())
+}
+
+/// An establishment under the service that it belongs to, if it is one of the three's.
+fn within(mut one: Establishment) -> Option<Establishment> {
+    let institution = belongs_to(one.record.profile.institution.as_str())?;
+    one.record.profile.institution = institution;
+    Some(one)
+}
+
+fn former(seed: u64, establishments: &[Establishment]) -> Vec<Former> {
+    let mut chance = Chance::new(seed, FORMER_STREAM);
+    let mut former = Vec::new();
+    for (establishment, one) in establishments.iter().enumerate() {
+        for (service, put) in one.record.services.iter().enumerate() {
+            let (ServiceKind::Bed(kind), Some(beds)) = (put.profile.kind, put.beds) else {
+                continue;
+            };
+            let stay = shapes::stay_seconds(kind.area);
+            let taken = (0..beds).filter(|_| chance.below(1_000) < FORMER_PERMILLE).count();
+            former.extend((0..taken).map(|_| Former {
+                establishment,
+                service,
+                seconds: chance.below(stay),
+            }));
+        }
+    }
+    former
+}
+
+/// The specialties that hospitals of this nation see patients for.
+fn specialties(establishments: &[Establishment]) -> Vec<Specialty> {
+    let hospitals = establishments
+        .iter()
+        .filter(|one| one.record.services.iter().any(|put| put.profile.kind.is_bed()));
+    let kinds = hospitals.flat_map(|one| one.record.services.iter().map(|put| put.profile.kind));
+    let specialties = kinds.filter_map(|kind| match kind {
+        ServiceKind::Outpatient(specialty) => Some(specialty),
+        _ => None,
+    });
+    specialties.collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
+    let told = |about, value: String, source| Assumption { about, value, source };
+    let mut all = vec![
+        told(
+            "Admissions",
+            format!(
+                "16,000 a day in the sector for 120,000 beds: {} a day here, for {} beds",
+                volumes.admissions_a_day(),
+                volumes.beds
+            ),
+            "press note of the Ssa (16,000 a day); 120,000 beds assumed",
+        ),
+        told(
+            "Visits to specialists",
+            format!(
+                "96,000 a day, IMSS 29.2 million and IMSS-Bienestar 6 million a year: {} here, by \
+                 the share of beds",
+                volumes.visits_a_day()
+            ),
+            "IMSS and IMSS-Bienestar, 2025; ISSSTE's are not in it",
+        ),
+        told("Scale", format!("{} ‰ of both", options.scale_permille), "chosen"),
+        told("Seed", options.seed.to_string(), "chosen"),
+        told(
+            "Whose patients",
+            "a facility's own institution's; as many as it has beds, and for visits every \
+             facility alike"
+                .into(),
+            "assumed",
+        ),
+        told(
+            "Beds taken when it begins",
+            format!("{FORMER_PERMILLE} ‰; {WARM_UP_DAYS} days are lived through uncounted"),
+            "assumed",
+        ),
+    ];
+    all.extend(options.surges.iter().map(|Surge { state, permille, first, last }| {
+        let state = STATES.get(usize::from(*state).wrapping_sub(1)).map_or("?", |state| state.name);
+        let days = format!("from day {} to day {}", first + 1, last + 1);
+        told("A surge", format!("{permille} ‰ of what is usual in {state}, {days}"), "chosen")
+    }));
+    all.extend(options.closures.iter().map(|(clues, day)| {
+        told("A facility closes", format!("{clues}, on day {}", day + 1), "chosen")
+    }));
+    all.extend(shapes::assumptions());
+    all.extend(super::scenario::habits());
+    all
+}
+
+/// Seconds since midnight UTC of a local second of the day at a zone, on the day of `now`.
+fn utc_second(zone: Zone, now: Moment, local: u32) -> u64 {
+    let ahead = i64::from(zone.local(now).offset_seconds);
+    (i64::from(local) - ahead).rem_euclid(86_400).unsigned_abs()
+}

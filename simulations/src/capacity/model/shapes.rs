@@ -1,0 +1,136 @@
+//! The shapes of demand: hours, days of the week, urgency, kinds of beds and stays. Each table says
+//! where it is from.
+
+use crate::capacity::scenario::Assumption;
+use ledger::model::{AgeGroup, BedArea, Triage};
+
+/// By hour of the local day, how many in a thousand are admitted: emergencies all day, planned
+/// admissions in the morning. Assumed.
+pub const ADMISSION_HOURS: [u32; 24] = [
+    25, 20, 18, 16, 16, 18, 26, 40, 56, 62, 64, 62, 60, 57, 54, 52, 51, 50, 49, 48, 46, 42, 37, 31,
+];
+
+/// By hour of the local day, how many in a thousand ask for a visit: 57 % in the morning shift and
+/// 36 % in the afternoon's, as visits to IMSS's specialists are (2025).
+pub const VISIT_HOURS: [u32; 24] =
+    [0, 0, 0, 0, 0, 5, 15, 40, 110, 120, 110, 90, 75, 65, 75, 75, 65, 60, 45, 40, 10, 0, 0, 0];
+
+/// By day of the week from Monday, admissions in thousandths of the mean. Assumed.
+pub const ADMISSION_DAYS: [u32; 7] = [1_120, 1_060, 1_040, 1_030, 1_020, 880, 850];
+
+/// By day of the week from Monday, requests for visits in thousandths of the mean. Assumed: on
+/// Monday most, at weekends by application only.
+pub const VISIT_DAYS: [u32; 7] = [1_600, 1_450, 1_350, 1_250, 1_100, 150, 100];
+
+/// How urgent admissions are, in thousandths, red to green. Assumed.
+pub const ADMISSION_TRIAGE: [(Triage, u32); 4] =
+    [(Triage::Red, 50), (Triage::Orange, 200), (Triage::Yellow, 450), (Triage::Green, 300)];
+
+/// A kind of admission.
+#[derive(Clone, Copy, Debug)]
+pub struct Admission {
+    /// Where.
+    pub area: BedArea,
+    /// Whom.
+    pub age: AgeGroup,
+    /// With a ventilator.
+    pub ventilator: bool,
+    /// How many in a thousand.
+    pub permille: u32,
+}
+
+const fn admission(area: BedArea, age: AgeGroup, ventilator: bool, permille: u32) -> Admission {
+    Admission { area, age, ventilator, permille }
+}
+
+/// Admissions by kind. Assumed.
+pub const ADMISSIONS: [Admission; 7] = [
+    admission(BedArea::General, AgeGroup::Adult, false, 590),
+    admission(BedArea::General, AgeGroup::Paediatric, false, 150),
+    admission(BedArea::Labour, AgeGroup::Adult, false, 180),
+    admission(BedArea::Intensive, AgeGroup::Adult, true, 45),
+    admission(BedArea::NeonatalIntensive, AgeGroup::Paediatric, true, 18),
+    admission(BedArea::Burns, AgeGroup::Any, false, 7),
+    admission(BedArea::Psychiatric, AgeGroup::Adult, false, 10),
+];
+
+/// The mean stay in a bed of an area, in seconds. Assumed.
+pub const fn stay_seconds(area: BedArea) -> u32 {
+    const HOUR: u32 = 3_600;
+    match area {
+        BedArea::Labour | BedArea::Recovery => 36 * HOUR,
+        BedArea::Emergency => 12 * HOUR,
+        BedArea::Intensive => 168 * HOUR,
+        BedArea::NeonatalIntensive | BedArea::Burns => 240 * HOUR,
+        BedArea::Psychiatric => 400 * HOUR,
+        BedArea::General | BedArea::Intermediate | BedArea::Newborn => 100 * HOUR,
+    }
+}
+
+/// How long somebody waits for a bed before the search is given up, in seconds: nobody is more than
+/// 12 hours in emergency for causes of the service (NOM-027-SSA3-2013, 5.6); planned admissions
+/// three days, assumed.
+pub const fn patience_seconds(triage: Triage) -> u32 {
+    match triage {
+        Triage::Red | Triage::Orange | Triage::Yellow => 12 * 3_600,
+        Triage::Green | Triage::Blue => 72 * 3_600,
+    }
+}
+
+/// How long somebody waits for an offer of a visit before they ask elsewhere, in seconds. Assumed.
+pub const VISIT_PATIENCE_SECONDS: u32 = 72 * 3_600;
+
+/// What these tables assume, for a report.
+pub fn assumptions() -> Vec<Assumption> {
+    let told = |about, value: &str, source| Assumption { about, value: value.into(), source };
+    vec![
+        told("Hours of admissions", "most from 8 to 20 h, fewest from 2 to 5 h", "assumed"),
+        told(
+            "Hours of requests for visits",
+            "57 % in the morning shift, 36 % in the afternoon's",
+            "IMSS, shifts of specialists' visits, 2025",
+        ),
+        told(
+            "Days of the week",
+            "admissions 1.12 on Monday, 0.85 on Sunday; visits 1.6, 0.1",
+            "assumed",
+        ),
+        told("Urgency of admissions", "5 % red, 20 % orange, 45 % yellow, 30 % green", "assumed"),
+        told(
+            "Kinds of admissions",
+            "59 % general adult, 15 % paediatric, 18 % labour, 4.5 % intensive with ventilator, \
+             1.8 % neonatal intensive, 0.7 % burns, 1 % psychiatric",
+            "assumed",
+        ),
+        told(
+            "Mean stays",
+            "general 100 h, labour 36 h, intensive 168 h, neonatal intensive and burns 240 h, \
+             psychiatric 400 h; each from half to one and a half times that",
+            "assumed",
+        ),
+        told(
+            "Patience",
+            "12 hours for red to yellow; three days for green and for visits",
+            "NOM-027-SSA3-2013, 5.6; three days assumed",
+        ),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tables_add_up() {
+        for hours in [ADMISSION_HOURS, VISIT_HOURS] {
+            assert_eq!(hours.iter().sum::<u32>(), 1_000);
+        }
+        for days in [ADMISSION_DAYS, VISIT_DAYS] {
+            assert_eq!(days.iter().sum::<u32>(), 7_000);
+        }
+        assert_eq!(VISIT_HOURS[8..14].iter().sum::<u32>(), 570, "the morning shift");
+        assert_eq!(VISIT_HOURS[14..20].iter().sum::<u32>(), 360, "the afternoon shift");
+        assert_eq!(ADMISSION_TRIAGE.iter().map(|(_, permille)| permille).sum::<u32>(), 1_000);
+        assert_eq!(ADMISSIONS.iter().map(|one| one.permille).sum::<u32>(), 1_000);
+    }
+}

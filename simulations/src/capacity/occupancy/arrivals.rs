@@ -1,0 +1,177 @@
+//! What a percentage becomes: patients who arrive, and how long they stay.
+
+use super::Options;
+use super::hospitals::Hospital;
+use crate::capacity::patient::{Patient, Wants};
+use crate::capacity::scenario::Former;
+use ledger::model::{InstitutionCode, Moment, Triage};
+use nation::Chance;
+
+/// From this percentage on a hospital takes nobody in, and who arrives is not seen in its numbers.
+pub const FULL_PERCENT: u8 = 95;
+
+/// The days below that from which is told who arrives while it is full.
+pub const UNCENSORED_DAYS: usize = 28;
+
+/// While it is full, at most so many times as many arrive as leave: a small hospital may have
+/// filled in a day, and does not fill in one every day.
+pub const FULL_TIMES_MAX: i64 = 2;
+
+/// How long somebody waits for a bed, in seconds: nobody is more than 12 hours in emergency for
+/// causes of the service (NOM-027-SSA3-2013, 5.6).
+pub const PATIENCE_SECONDS: u32 = 12 * 3_600;
+
+/// The stream of chance that fills beds; those of days count from 0.
+const FORMER_STREAM: u64 = u64::MAX;
+
+/// Who arrives, where and when.
+pub struct Arrivals {
+    seed: u64,
+    start: Moment,
+    wants: Wants,
+    stay_seconds: u32,
+    emergencies_permille: u16,
+    hospitals: Vec<Series>,
+}
+
+/// What is made of one hospital's percentages.
+struct Series {
+    home: InstitutionCode,
+    /// Who lies in its beds when it begins.
+    former: u32,
+    /// How many arrive, day by day.
+    arrivals: Vec<u32>,
+}
+
+impl Arrivals {
+    pub fn of(hospitals: &[Hospital], options: &Options, start: Moment) -> Self {
+        let kind = options.beds.kind();
+        let stay_days = options.beds.stay_days();
+        let series = hospitals.iter().map(|one| Series {
+            home: one.institution,
+            former: one
+                .percent
+                .first()
+                .copied()
+                .flatten()
+                .map_or(0, |percent| (one.beds * u32::from(percent) + 50) / 100),
+            arrivals: arrivals(&one.percent, one.beds, stay_days),
+        });
+        Self {
+            seed: options.seed,
+            start,
+            wants: Wants::Bed { area: kind.area, age: kind.age, ventilator: kind.ventilator },
+            stay_seconds: stay_days * 86_400,
+            emergencies_permille: options.emergencies_permille,
+            hospitals: series.collect(),
+        }
+    }
+
+    /// Who lies in the beds when it begins: for as long again as the mean stay at most, for those
+    /// who are found in a bed have been there for a while.
+    pub fn former(&self) -> Vec<Former> {
+        let mut chance = Chance::new(self.seed, FORMER_STREAM);
+        let all = self.hospitals.iter().enumerate();
+        let all = all.flat_map(|(at, one)| (0..one.former).map(move |_| at));
+        let former = all.map(|establishment| {
+            let seconds = chance.below(2 * self.stay_seconds);
+            Former { establishment, service: 0, seconds }
+        });
+        former.collect()
+    }
+
+    /// Who arrives on a day.
+    pub fn patients(&self, day: u32) -> Vec<Patient> {
+        let mut chance = Chance::new(self.seed, day.into());
+        let midnight = self.start.plus_seconds(u64::from(day) * 86_400);
+        let mut patients = Vec::new();
+        for (origin, one) in self.hospitals.iter().enumerate() {
+            for _ in 0..one.arrivals.get(day as usize).copied().unwrap_or(0) {
+                let urgent = chance.below(1_000) < self.emergencies_permille.into();
+                patients.push(Patient {
+                    asked: midnight.plus_seconds(chance.below(86_400).into()),
+                    origin: u32::try_from(origin).unwrap_or(0),
+                    home: one.home,
+                    wants: self.wants,
+                    triage: if urgent { Triage::Orange } else { Triage::Yellow },
+                    permits_from: u16::try_from(chance.between(1, 1_000)).unwrap_or(1_000),
+                    // A third to five thirds of the mean.
+                    stay_seconds: self.stay_seconds / 3 + chance.below(self.stay_seconds / 3 * 4),
+                    patience_seconds: PATIENCE_SECONDS,
+                    chance: u64::try_from(chance.bits() >> 64).unwrap_or(0),
+                });
+            }
+        }
+        patients.sort_by_key(|patient| patient.asked);
+        patients
+    }
+}
+
+/// How many arrive each day: what the next day's occupancy needs beside who stays. Fractions are
+/// carried to the next day, and so is what there were too many of where more left than the mean
+/// stay says: numbers that go up and down do not add up to more patients than there were. Where a
+/// hospital is full, not fewer arrive than on the days before it was.
+fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
+    const THOUSANDTHS: i64 = 1_000;
+    let taken = |percent: u8| i64::from(beds) * i64::from(percent) * THOUSANDTHS / 100;
+    let (mut carried, mut seen) = (0, Vec::<i64>::new());
+    let mut arrivals = Vec::with_capacity(percent.len());
+    for (day, today) in percent.iter().enumerate() {
+        let tomorrow = percent.get(day + 1).copied().flatten();
+        let arrive = match (today, tomorrow) {
+            (Some(today), tomorrow) => {
+                let (now, next) = (taken(*today), taken(tomorrow.unwrap_or(*today)));
+                let derived = next - now + now / i64::from(stay_days.max(1));
+                if *today >= FULL_PERCENT {
+                    let last = &seen[seen.len().saturating_sub(UNCENSORED_DAYS)..];
+                    let mean = last.iter().sum::<i64>().checked_div(last.len() as i64);
+                    let most = FULL_TIMES_MAX * now / i64::from(stay_days.max(1));
+                    derived.max(mean.unwrap_or(0).clamp(0, most))
+                } else {
+                    seen.push(derived);
+                    derived
+                }
+            }
+            (None, _) => 0,
+        };
+        carried += arrive;
+        let whole = carried.max(0) / THOUSANDTHS;
+        arrivals.push(u32::try_from(whole).unwrap_or(0));
+        carried -= whole * THOUSANDTHS;
+    }
+    arrivals
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn of(percent: &[i16], beds: u32, stay: u32) -> Vec<u32> {
+        let percent = percent.iter().map(|percent| u8::try_from(*percent).ok());
+        arrivals(&percent.collect::<Vec<_>>(), beds, stay)
+    }
+
+    #[test]
+    fn whoever_is_needed_beside_those_who_stay_arrives() {
+        // As many as leave: a tenth of fifty each day.
+        assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
+        // Ten more on the second day, and nobody until as many are left as would stay.
+        assert_eq!(of(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
+        // Fractions are carried: half a patient a day.
+        assert_eq!(of(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
+        // A silent hospital sees nobody.
+        assert_eq!(of(&[50, -1, -1, 50], 100, 10), [5, 0, 0, 5]);
+        assert_eq!(of(&[], 100, 10), [0; 0]);
+    }
+
+    #[test]
+    fn at_a_full_hospital_as_many_arrive_as_before_it_was() {
+        // Twenty a day until it is full; then its own numbers would say ten.
+        let filling = [40, 54, 68, 80, 92, 100, 100, 100];
+        let arriving = of(&filling, 100, 10);
+        let before: u32 = arriving[..5].iter().sum::<u32>() / 5;
+        assert!(before > 16, "{arriving:?}");
+        assert!(arriving[5..].iter().all(|day| *day >= before), "{arriving:?}");
+        assert_eq!(of(&[100, 100], 100, 10), [10, 10], "it was never seen otherwise");
+    }
+}

@@ -1,0 +1,120 @@
+//! What a hospital of the replay is: its beds and its position, where they were not published.
+
+use super::Options;
+use super::reading::{Read, Reported};
+use calendar::{Zone, zone_of_municipality};
+use ledger::model::{
+    Added, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
+};
+use ledger::operations::{PutFacility, PutService};
+use nation::{Chance, Establishment, STATES};
+use sha2::{Digest, Sha256};
+
+/// The least number of beds of the kind.
+pub const BEDS_MIN: u32 = 2;
+
+/// A hospital of IMSS has so many beds in the mean: 56,753 in 276 hospitals (2022).
+const IMSS_BEDS: u32 = 205;
+
+/// A hospital of ISSSTE has so many beds in the mean. Assumed.
+pub const ISSSTE_BEDS: u32 = 100;
+
+/// A hospital of the states or IMSS-Bienestar where no band is known: the mean of the known bands
+/// stands for it, or this where there is none.
+const OTHER_BEDS: u32 = 60;
+
+/// About 5 km in micro-degrees: how far from the centre of its town a hospital may be.
+const TOWN_REACH: u32 = 45_000;
+
+/// A hospital of the replay.
+pub struct Hospital {
+    pub establishment: Establishment,
+    pub institution: InstitutionCode,
+    pub beds: u32,
+    /// Whether its band is known; otherwise its beds are its institution's mean.
+    pub beds_are_banded: bool,
+    /// Whether the catalogue says where it is; otherwise that is drawn.
+    pub position_is_real: bool,
+    /// Day by day how full it was, in percent; none where it was silent.
+    pub percent: Vec<Option<u8>>,
+}
+
+impl Hospital {
+    /// Day by day whether it says nothing.
+    pub fn silent(&self) -> Vec<bool> {
+        self.percent.iter().map(Option::is_none).collect()
+    }
+}
+
+/// The hospitals of what was read; those whose code is no CLUES cannot be registered.
+pub fn of(read: &Read, options: &Options) -> Vec<Hospital> {
+    let bands = read.hospitals.iter().filter_map(|one| one.band.map(middle));
+    let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
+    let mean = sum.checked_div(count).unwrap_or(OTHER_BEDS);
+    read.hospitals.iter().filter_map(|one| hospital(one, mean, options)).collect()
+}
+
+fn hospital(one: &Reported, mean: u32, options: &Options) -> Option<Hospital> {
+    let all = match (one.band, one.institution.as_str()) {
+        (Some(band), _) => middle(band),
+        (None, "IMS") => IMSS_BEDS,
+        (None, "IST") => ISSSTE_BEDS,
+        (None, _) => mean,
+    };
+    let beds = (all * options.beds.permille() / 1_000).max(BEDS_MIN);
+    let (position, municipality) = place(one, options.seed)?;
+    let profile = FacilityProfile {
+        institution: one.institution,
+        name: Text::new(&one.name).unwrap_or_default(),
+        level: Level::Second,
+        position: one.position.and_then(real).unwrap_or(position),
+        municipality,
+        zone: Text::new(zone_of_municipality(municipality).map_or("UTC", Zone::name)).ok()?,
+        telephone: Added(None),
+        address: Added(None),
+    };
+    let record = PutFacility {
+        clues: Clues::parse(&one.clues).ok()?,
+        aliases: Vec::new(),
+        profile,
+        services: vec![
+            PutService::new("bed", ServiceKind::Bed(options.beds.kind())).with_beds(beds),
+        ],
+    };
+    let zone = zone_of_municipality(municipality)?;
+    Some(Hospital {
+        establishment: Establishment { record, patterns: Vec::new(), zone },
+        institution: one.institution,
+        beds,
+        beds_are_banded: one.band.is_some(),
+        position_is_real: one.position.is_some(),
+        percent: one.series.filled(),
+    })
+}
+
+/// The middle of a band; of one without an end, its beginning.
+fn middle((least, most): (u32, Option<u32>)) -> u32 {
+    most.map_or(least, |most| u32::midpoint(least, most))
+}
+
+fn real((latitude, longitude): (f64, f64)) -> Option<Position> {
+    let micro = |degrees: f64| (degrees * 1e6).round() as i32;
+    let position = Position { latitude_e6: micro(latitude), longitude_e6: micro(longitude) };
+    position.is_on_earth().then_some(position)
+}
+
+/// A place in one of the state's main towns, drawn by population from the code; and the town's
+/// municipality, which also tells the zone.
+fn place(one: &Reported, seed: u64) -> Option<(Position, u16)> {
+    const HUNDREDTH: i32 = 10_000;
+    let state = STATES.get(usize::from(one.state).checked_sub(1)?)?;
+    let digest = Sha256::digest(one.clues.as_bytes());
+    let stream = digest[..8].iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte));
+    let mut chance = Chance::new(seed, stream);
+    let town = &state.towns[chance.weighted(state.towns.iter().map(|town| town.thousands))];
+    let position = Position {
+        latitude_e6: town.north_e2 * HUNDREDTH + chance.around(TOWN_REACH),
+        longitude_e6: -town.west_e2 * HUNDREDTH + chance.around(TOWN_REACH),
+    };
+    Some((position, u16::from(one.state) * 1_000 + town.municipality))
+}

@@ -1,0 +1,146 @@
+//! Reads the files: comma separated, with a header, plain or gzipped.
+
+use super::Beds;
+use super::series::Series;
+use crate::capacity::scenario::belongs_to;
+use calendar::LocalDate;
+use flate2::read::GzDecoder;
+use ledger::model::InstitutionCode;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io;
+use std::path::Path;
+
+/// Where the files are from, for whoever does not have them.
+const WHERE: &str = "the daily files of Red IRAG as RodrigoZepeda/CapacidadHospitalariaMX on \
+                     GitHub keeps them, joined to the catalogue of IMSS-Bienestar";
+
+/// What the files say.
+pub struct Read {
+    /// Hospitals of the three services that reported.
+    pub hospitals: Vec<Reported>,
+    /// How many others there were, and why they are left out.
+    pub left_out: Vec<(&'static str, usize)>,
+}
+
+/// A hospital and what it reported.
+pub struct Reported {
+    pub clues: String,
+    pub name: String,
+    pub institution: InstitutionCode,
+    pub state: u8,
+    /// Latitude and longitude in degrees, where the catalogue has them.
+    pub position: Option<(f64, f64)>,
+    /// The least and the greatest number of beds of its band.
+    pub band: Option<(u32, Option<u32>)>,
+    pub series: Series,
+}
+
+#[derive(Deserialize)]
+struct HospitalRow {
+    clues: String,
+    unidad: String,
+    institucion: String,
+    cve_ent: u8,
+    latitud: Option<f64>,
+    longitud: Option<f64>,
+    clues_imb: String,
+}
+
+#[derive(Deserialize)]
+struct OccupancyRow {
+    date: String,
+    clues: String,
+    pct_hosp: Option<i32>,
+    pct_uci: Option<i32>,
+    pct_vent: Option<i32>,
+}
+
+#[derive(Deserialize)]
+struct UnitRow {
+    clues_imb: String,
+    camas_min: Option<u32>,
+    camas_max: Option<u32>,
+}
+
+/// Reads the three files of a directory.
+pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, String> {
+    let units: Vec<UnitRow> = rows(data, "clues_imss_bienestar.csv")?;
+    let bands: BTreeMap<String, (u32, Option<u32>)> = units
+        .into_iter()
+        .filter_map(|unit| Some((unit.clues_imb, (unit.camas_min?, unit.camas_max))))
+        .collect();
+    let mut series: BTreeMap<String, Series> = BTreeMap::new();
+    for row in rows::<OccupancyRow>(data, "red_irag_occupancy_by_hospital.csv")? {
+        let date = LocalDate::parse(&row.date).map_err(|error| format!("{}: {error}", row.date))?;
+        let day =
+            super::day_number(date).checked_sub(first).and_then(|day| u32::try_from(day).ok());
+        let Some(day) = day.filter(|day| *day < days) else { continue };
+        let percent = match beds {
+            Beds::Ventilator => row.pct_vent,
+            Beds::Intensive => row.pct_uci,
+            Beds::General => row.pct_hosp,
+        };
+        if let Some(percent) = percent {
+            series.entry(row.clues).or_insert_with(|| Series::of(days)).put(day, percent);
+        }
+    }
+    let (mut hospitals, mut others, mut quiet) = (Vec::new(), 0, 0);
+    for row in rows::<HospitalRow>(data, "red_irag_hospitals.csv")? {
+        let Some(institution) = service_of(&row.institucion) else {
+            others += 1;
+            continue;
+        };
+        let Some(series) = series.remove(&row.clues).filter(Series::is_told) else {
+            quiet += 1;
+            continue;
+        };
+        hospitals.push(Reported {
+            name: row.unidad,
+            institution,
+            state: row.cve_ent,
+            position: row.latitud.zip(row.longitud),
+            band: bands.get(&row.clues_imb).copied(),
+            series,
+            clues: row.clues,
+        });
+    }
+    hospitals.sort_by(|one, other| one.clues.cmp(&other.clues));
+    let left_out = vec![
+        ("of the armed forces, Pemex, universities and private ones", others),
+        ("that said too little", quiet),
+    ];
+    Ok(Read { hospitals, left_out })
+}
+
+/// To which of the three services a hospital belongs, as Red IRAG names institutions.
+fn service_of(institution: &str) -> Option<InstitutionCode> {
+    belongs_to(match institution {
+        "IMSS" => "IMS",
+        "ISSSTE" => "IST",
+        "IMSS-BIENESTAR" => "IMO",
+        "SSA" | "SSA/CC" => "SSA",
+        other => other,
+    })
+}
+
+/// The rows of a file, be it plain or gzipped.
+fn rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> {
+    let (plain, zipped) = (data.join(name), data.join(format!("{name}.gz")));
+    let file = match (File::open(&zipped), File::open(&plain)) {
+        (Ok(file), _) => Box::new(GzDecoder::new(file)) as Box<dyn io::Read>,
+        (_, Ok(file)) => Box::new(file),
+        (Err(error), _) => {
+            return Err(format!(
+                "{}: {error}. The replay needs {name} or {name}.gz, from {WHERE}: say with --data \
+                 where they are",
+                zipped.display()
+            ));
+        }
+    };
+    let mut reader = csv::ReaderBuilder::new().trim(csv::Trim::All).from_reader(file);
+    let rows = reader.deserialize();
+    rows.map(|row| row.map_err(|error| format!("{name}: {error}"))).collect()
+}

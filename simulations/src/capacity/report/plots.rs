@@ -1,0 +1,210 @@
+//! The plots: one typeface, axes with units, colours that the colour-blind tell apart (Okabe and
+//! Ito, 2008).
+
+use super::state_name;
+use crate::capacity::{Exchange, Lane, Lived, Scenario};
+use plotters::coord::Shift;
+use plotters::prelude::*;
+use std::collections::BTreeSet;
+
+const WIDTH: u32 = 960;
+const HEIGHT: u32 = 480;
+/// The height of a state's bars.
+const STATE_HEIGHT: u32 = 30;
+const FONT: &str = "sans-serif";
+const INK: RGBColor = RGBColor(40, 40, 40);
+const GRID: RGBColor = RGBColor(225, 225, 225);
+
+type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
+
+/// The colour of an exchange.
+const fn colour(exchange: Exchange) -> RGBColor {
+    match exchange {
+        Exchange::Alone => RGBColor(213, 94, 0),
+        Exchange::Consent(300) => RGBColor(230, 159, 0),
+        Exchange::Consent(600) => RGBColor(0, 158, 115),
+        Exchange::Consent(_) => RGBColor(86, 180, 233),
+        Exchange::All => RGBColor(0, 114, 178),
+    }
+}
+
+fn drawn(
+    height: u32,
+    draw: impl FnOnce(&Area<'_>) -> Result<(), String>,
+) -> Result<String, String> {
+    let mut text = String::new();
+    {
+        let area = SVGBackend::with_string(&mut text, (WIDTH, height)).into_drawing_area();
+        area.fill(&WHITE).map_err(failed)?;
+        draw(&area)?;
+        area.present().map_err(failed)?;
+    }
+    Ok(text)
+}
+
+fn failed(error: impl std::fmt::Display) -> String {
+    format!("a plot could not be drawn: {error}")
+}
+
+/// The lane the plots are about: beds, or visits where no bed is asked for.
+fn lane(lived: &[Lived]) -> Lane {
+    let beds = lived.iter().any(|one| one.tally.sum(Lane::Bed, |_| true).asked > 0);
+    if beds { Lane::Bed } else { Lane::Visit }
+}
+
+const fn whom(lane: Lane) -> &'static str {
+    match lane {
+        Lane::Emergency => "emergencies",
+        Lane::Bed => "patients for a bed, no emergency",
+        Lane::Visit => "requests for a visit",
+    }
+}
+
+/// Day by day, how many had no place in time and near.
+pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
+    let lane = lane(lived);
+    let days: Vec<u32> = (scenario.warm_up..scenario.days).collect();
+    let most = lived.iter().flat_map(|one| days.iter().map(|day| one.tally.day(lane, *day)[1]));
+    let most = most.max().unwrap_or(0).max(1);
+    let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
+    // One day alone makes no line.
+    let point = if last == 1 { 4 } else { 0 };
+    drawn(HEIGHT, |area| {
+        let title = format!("Without a place in time and near, by day: {}", whom(lane));
+        let mut chart = ChartBuilder::on(area)
+            .caption(title, (FONT, 20, &INK))
+            .margin(14)
+            .x_label_area_size(44)
+            .y_label_area_size(64)
+            .build_cartesian_2d(1..last.max(2), 0..most + most / 10 + 1)
+            .map_err(failed)?;
+        chart
+            .configure_mesh()
+            .x_desc("day")
+            .y_desc("patients a day")
+            .axis_desc_style((FONT, 15, &INK))
+            .label_style((FONT, 13, &INK))
+            .light_line_style(WHITE)
+            .bold_line_style(GRID)
+            .draw()
+            .map_err(failed)?;
+        for one in lived {
+            let ink = colour(one.exchange);
+            let points =
+                days.iter().zip(1..).map(|(day, shown)| (shown, one.tally.day(lane, *day)[1]));
+            let line = LineSeries::new(points, ink.stroke_width(2));
+            chart
+                .draw_series(line.point_size(point))
+                .map_err(failed)?
+                .label(one.exchange.to_string())
+                .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
+        }
+        chart
+            .configure_series_labels()
+            .position(SeriesLabelPosition::UpperLeft)
+            .background_style(WHITE.mix(0.85))
+            .border_style(GRID)
+            .label_font((FONT, 14, &INK))
+            .draw()
+            .map_err(failed)
+    })
+}
+
+/// State by state, the share that had no place in time and near: alone, and with 60 % consent.
+pub fn states(lived: &[Lived]) -> Result<String, String> {
+    let lane = lane(lived);
+    let shown = [Exchange::Alone, Exchange::Consent(600)];
+    let shown: Vec<&Lived> =
+        shown.iter().filter_map(|it| lived.iter().find(|one| one.exchange == *it)).collect();
+    let groups = lived.iter().flat_map(|one| one.tally.groups().keys());
+    let states: BTreeSet<u8> =
+        groups.filter(|group| group.lane == lane).map(|group| group.state).collect();
+    let share = |one: &Lived, state: u8| {
+        let counts = one.tally.sum(lane, |group| group.state == state);
+        100.0 * counts.wanting() as f64 / counts.asked.max(1) as f64
+    };
+    let mut states: Vec<u8> = states.into_iter().collect();
+    states.sort_by(|one, other| {
+        let of = |state| shown.first().map_or(0.0, |alone| share(alone, state));
+        of(*other).total_cmp(&of(*one))
+    });
+    let count = u32::try_from(states.len()).unwrap_or(u32::MAX);
+    drawn(110 + STATE_HEIGHT * count, |area| {
+        let title = format!("Without a place in time and near, by state: {}", whom(lane));
+        let area = area.titled(&title, (FONT, 20).into_font().color(&INK)).map_err(failed)?;
+        let (legend, area) = area.split_vertically(26);
+        let across = |percent: f64| 200 + (percent * (f64::from(WIDTH) - 290.0) / 100.0) as i32;
+        let text = (FONT, 14, &INK).into_text_style(&area);
+        for (index, one) in shown.iter().enumerate() {
+            let x = 200 + 150 * index as i32;
+            let ink = colour(one.exchange).filled();
+            legend.draw(&Rectangle::new([(x, 6), (x + 14, 18)], ink)).map_err(failed)?;
+            let label = one.exchange.to_string();
+            legend.draw(&Text::new(label, (x + 20, 5), text.clone())).map_err(failed)?;
+        }
+        for (row, state) in states.iter().enumerate() {
+            let y = 4 + row as i32 * STATE_HEIGHT as i32;
+            area.draw(&Text::new(state_name(*state), (14, y + 5), text.clone())).map_err(failed)?;
+            for (index, one) in shown.iter().enumerate() {
+                let (percent, y) = (share(one, *state), y + 12 * index as i32);
+                let ink = colour(one.exchange).filled();
+                let bar = [(200, y), (across(percent), y + 10)];
+                area.draw(&Rectangle::new(bar, ink)).map_err(failed)?;
+                let small = (FONT, 11, &INK).into_text_style(&area);
+                let label = Text::new(format!("{percent:.1} %"), (across(percent) + 5, y), small);
+                area.draw(&label).map_err(failed)?;
+            }
+        }
+        Ok(())
+    })
+}
+
+/// How far those with a place travelled.
+pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
+    const FARTHEST: u32 = 500;
+    let lane = lane(lived);
+    drawn(HEIGHT, |area| {
+        let title = format!("How far the place was, as the crow flies: {}", whom(lane));
+        let mut chart = ChartBuilder::on(area)
+            .caption(title, (FONT, 20, &INK))
+            .margin(14)
+            .x_label_area_size(44)
+            .y_label_area_size(64)
+            .build_cartesian_2d(0..FARTHEST, 0.0..100.0)
+            .map_err(failed)?;
+        chart
+            .configure_mesh()
+            .x_desc("kilometres")
+            .y_desc("% of those who asked, at most so far")
+            .axis_desc_style((FONT, 15, &INK))
+            .label_style((FONT, 13, &INK))
+            .light_line_style(WHITE)
+            .bold_line_style(GRID)
+            .draw()
+            .map_err(failed)?;
+        for one in lived {
+            let ink = colour(one.exchange);
+            let counts = one.tally.sum(lane, |_| true);
+            let asked = counts.asked.max(1) as f64;
+            let points: Vec<(u32, f64)> = counts
+                .kilometres
+                .cumulated()
+                .filter(|(km, _)| *km <= FARTHEST)
+                .map(|(km, seen)| (km, 100.0 * seen as f64 / asked))
+                .collect();
+            chart
+                .draw_series(LineSeries::new(points, ink.stroke_width(2)))
+                .map_err(failed)?
+                .label(one.exchange.to_string())
+                .legend(move |(x, y)| PathElement::new([(x, y), (x + 18, y)], ink.stroke_width(3)));
+        }
+        chart
+            .configure_series_labels()
+            .position(SeriesLabelPosition::LowerRight)
+            .background_style(WHITE.mix(0.85))
+            .border_style(GRID)
+            .label_font((FONT, 14, &INK))
+            .draw()
+            .map_err(failed)
+    })
+}

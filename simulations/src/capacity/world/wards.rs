@@ -1,0 +1,137 @@
+//! What facilities do by themselves: days, hours, reports.
+
+use super::queue::Due;
+use super::{World, by};
+use crate::capacity::patient::VISIT_LATEST_SECONDS;
+use calendar::LocalDate;
+use ledger::Act;
+use ledger::model::{AgendaId, Moment, Place, Role, ServiceId};
+use ledger::operations::{BlockSlots, Heartbeat, PublishAgenda};
+
+/// Agendas are published once a week, and so many days ahead.
+const WEEK: u16 = 7;
+
+/// A freed bed is thought of by the worker at the next of these, in seconds: whoever waits for one
+/// waits for hours.
+pub const FREED_SECONDS: u64 = 600;
+
+impl World<'_> {
+    pub(super) fn day_begins(&mut self, now: Moment, day: u32) {
+        self.day = day;
+        self.close_facilities(now, day);
+        if day.is_multiple_of(WEEK.into()) {
+            self.publish(now);
+        }
+        self.today = self.scenario.demand.day(day);
+        if let Some(first) = self.today.first() {
+            self.queue.plan(first.asked.max(now), Due::Patient(0));
+        }
+        if day + 1 < self.scenario.days {
+            self.queue.plan(now.plus_seconds(86_400), Due::Day(day + 1));
+        }
+    }
+
+    /// A facility that closes takes nobody in any more; who is there stays as long as planned.
+    fn close_facilities(&mut self, now: Moment, day: u32) {
+        let closing = self.scenario.closures.iter().filter(|closure| closure.day == day);
+        for establishment in closing.map(|closure| closure.establishment) {
+            self.closed.insert(establishment);
+            let mut blocked = Vec::new();
+            for service in &self.services[establishment] {
+                if let Some(ward) = self.wards.get_mut(service) {
+                    ward.closed = true;
+                    self.changed.insert(*service);
+                }
+                let agendas = self.ledger.service(*service).map(|service| &service.agendas);
+                let agendas = agendas.into_iter().flat_map(|agendas| agendas.iter());
+                blocked.extend(agendas.filter_map(|agenda| self.blocked(*agenda)));
+            }
+            self.all_done(now, blocked);
+        }
+    }
+
+    fn blocked(&self, agenda: AgendaId) -> Option<Act> {
+        let count = u16::try_from(self.ledger.agenda(agenda)?.shape.slots()).ok()?;
+        Some(Act::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
+    }
+
+    /// Publishes the week behind the last one; on the first day all weeks until then.
+    fn publish(&mut self, now: Moment) {
+        let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
+        let mut acts = Vec::new();
+        let all = self.scenario.establishments.iter().zip(&self.services).enumerate();
+        for (index, (establishment, services)) in all {
+            if self.closed.contains(&index) || establishment.patterns.is_empty() {
+                continue;
+            }
+            let first = establishment.zone.local(now).date.plus_days(1);
+            let (first, days) = match first.filter(|_| self.day > 0) {
+                Some(first) => (first.plus_days(ahead - WEEK), WEEK),
+                None => (first, ahead),
+            };
+            for pattern in &establishment.patterns {
+                let put = establishment.record.services.iter().zip(services);
+                let service = put.filter(|(put, _)| put.code == pattern.service);
+                let service = service.map(|(_, service)| *service).next();
+                acts.extend(published(service, first, days, pattern, establishment.zone));
+            }
+        }
+        self.all_done(now, acts);
+    }
+
+    pub(super) fn hour_begins(&mut self, now: Moment) {
+        let incarnation = self.ledger.incarnation();
+        let all = self.scenario.establishments.iter().enumerate();
+        let speaking = all.filter(|(index, establishment)| {
+            let beds = establishment.record.services.iter().any(|put| put.profile.kind.is_bed());
+            beds && !self.closed.contains(index) && !(self.scenario.silent)(self.day, *index)
+        });
+        let beats = speaking.map(|(index, _)| {
+            let facility = self.facilities[index];
+            by(Role::Facility, Act::Heartbeat(Heartbeat { facility, incarnation }))
+        });
+        let beats: Vec<_> = beats.collect();
+        if !beats.is_empty() {
+            self.apply(now, &beats);
+        }
+        self.queue.plan(now.plus_seconds(3_600), Due::Hour);
+    }
+
+    pub(super) fn former_leaves(&mut self, service: ServiceId) {
+        if let Some(ward) = self.wards.get_mut(&service) {
+            ward.former -= 1;
+            self.changed.insert(service);
+        }
+    }
+
+    pub(super) fn place_ended(&mut self, place: Place) {
+        if let Place::Bed(service) = place {
+            self.changed.insert(service);
+        }
+    }
+
+    /// Wards whose beds changed say so.
+    pub(super) fn wards_speak(&mut self, now: Moment) {
+        while let Some(service) = self.changed.pop_first() {
+            let Some(ward) = self.wards.get_mut(&service) else { continue };
+            let report = ward.report(service, &self.ledger);
+            self.all_done(now, vec![Act::Report(report)]);
+            self.look_by(now, FREED_SECONDS);
+        }
+    }
+}
+
+/// The agendas of one service's hours.
+fn published(
+    service: Option<ServiceId>,
+    first: Option<LocalDate>,
+    days: u16,
+    pattern: &nation::Pattern,
+    zone: calendar::Zone,
+) -> Vec<Act> {
+    let (Some(service), Some(first)) = (service, first) else { return Vec::new() };
+    let shapes = pattern.weekly.agendas(zone, first, days);
+    let shapes = shapes.expect("the hours of an establishment are well formed");
+    let acts = shapes.into_iter().map(|shape| PublishAgenda { service, shape });
+    acts.map(Act::PublishAgenda).collect()
+}

@@ -1,0 +1,81 @@
+//! A place is never given twice: nothing is granted where as many commitments live as the journal
+//! says that there is room for, at that revision. Beds may be registered or taken back meanwhile.
+//! Whoever is in danger may be sent to a full ward: so many as policy says, and no more until the
+//! ward has had room to spare. An hour of a service is one place, in whichever agenda.
+
+use crate::cluster::clients::people::BEYOND;
+use crate::cluster::nation::SLOT_CAPACITY;
+use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceId};
+use ledger::{Event, Happening};
+use std::collections::BTreeMap;
+
+/// A service, and the beginning of a slot there.
+type Spot = (ServiceId, Option<Moment>);
+
+pub fn judge(events: &[Event]) -> Vec<String> {
+    let mut live: BTreeMap<CommitmentId, Spot> = BTreeMap::new();
+    let mut taken: BTreeMap<Spot, u32> = BTreeMap::new();
+    let mut agendas: BTreeMap<AgendaId, (ServiceId, AgendaShape)> = BTreeMap::new();
+    let mut beds: BTreeMap<ServiceId, u32> = BTreeMap::new();
+    let mut beyond: BTreeMap<CommitmentId, Place> = BTreeMap::new();
+    let mut found = Vec::new();
+    for event in events {
+        let revision = event.revision.0;
+        match event.happening {
+            Happening::CapacityConfirmed { service, beds: registered } => {
+                beds.insert(service, registered);
+            }
+            Happening::AgendaPublished { service, agenda, shape, .. } => {
+                agendas.insert(agenda, (service, shape));
+            }
+            Happening::Granted { commitment, place, overcapacity, .. } => {
+                let spot = match place {
+                    Place::Bed(service) => Some((service, None)),
+                    Place::Slot(slot) => agendas.get(&slot.agenda).and_then(|(service, shape)| {
+                        let is_there = u32::from(slot.index) < shape.slots();
+                        is_there.then(|| (*service, Some(shape.slot_start(slot.index))))
+                    }),
+                };
+                let Some(spot) = spot else {
+                    found.push(format!("revision {revision} grants {place:?}, never published"));
+                    continue;
+                };
+                if live.insert(commitment, spot).is_some() {
+                    found.push(format!("revision {revision} grants {commitment:?} again"));
+                }
+                let taken = taken.entry(spot).or_default();
+                *taken += 1;
+                let room = match place {
+                    Place::Bed(service) => beds.get(&service).copied().unwrap_or(0),
+                    Place::Slot(_) => u32::from(SLOT_CAPACITY),
+                };
+                if overcapacity {
+                    beyond.insert(commitment, place);
+                    let sent = beyond.values().filter(|other| **other == place).count();
+                    if sent > BEYOND as usize {
+                        found.push(format!("revision {revision}: {sent} beyond {place:?}"));
+                    }
+                } else if *taken > room {
+                    found.push(format!("revision {revision}: {taken} in {place:?} of {room}"));
+                }
+            }
+            Happening::BedsChanged { service, available: 1.., .. } => {
+                beyond.retain(|_, place| *place != Place::Bed(service));
+            }
+            Happening::Ended { commitment, .. } => {
+                beyond.remove(&commitment);
+                match live.remove(&commitment) {
+                    Some(spot) => *taken.entry(spot).or_default() -= 1,
+                    None => found.push(format!("revision {revision} ends {commitment:?} again")),
+                }
+            }
+            Happening::Booked { commitment, .. } | Happening::Arrived { commitment, .. }
+                if !live.contains_key(&commitment) =>
+            {
+                found.push(format!("revision {revision} changes {commitment:?}, not live"));
+            }
+            _ => {}
+        }
+    }
+    found
+}

@@ -1,0 +1,58 @@
+//! People of whom one after the other does something, each at whatever node there is.
+
+use super::desk::Counter;
+use crate::cluster::tally::Fate;
+use ledger::model::Author;
+use ledger::{Act, Command, View};
+use rand::Rng;
+use rand_chacha::ChaCha8Rng;
+use replica::{Instant, ProposeError};
+use std::time::Duration;
+
+/// How long one waits for an answer.
+const PATIENCE: Duration = Duration::from_millis(800);
+
+/// Who they are, and what they do.
+pub struct Callers {
+    /// Their number among the clients.
+    pub client: u32,
+    /// What the trace calls one of them.
+    pub name: &'static str,
+    /// The longest pause between two, in milliseconds.
+    pub pause_millis_max: u64,
+    /// What somebody does next, and who they are.
+    pub wish: fn(&View, &mut ChaCha8Rng) -> Option<(Author, Act)>,
+}
+
+impl Callers {
+    /// All of them, one after the other, until then.
+    pub async fn call(self, counter: Counter, mut chance: ChaCha8Rng, until: Instant) {
+        while Instant::now() < until {
+            let pause = chance.random_range(20..=self.pause_millis_max);
+            tokio::time::sleep(Duration::from_millis(pause)).await;
+            let Some((_, replica)) = counter.mesh.somebody(&mut chance) else { continue };
+            // What somebody acts upon may be old.
+            let Some((author, act)) = (self.wish)(&replica.view(), &mut chance) else { continue };
+            let Some((node, replica)) = counter.mesh.somebody(&mut chance) else { continue };
+            let Counter { record, trace, mesh, .. } = &counter;
+            let number = record.ask(self.client, author.principal, act.clone(), trace.micros());
+            let command = Command { author: Some(author), ..Command::natural(act.clone()) };
+            let answer = replica.propose(vec![command], Instant::now() + PATIENCE).await;
+            trace.line(format_args!("{} {act:?} at {node}: {answer:?}", self.name));
+            let fate = match answer {
+                Ok(mut applied) => {
+                    let applied = applied.remove(0);
+                    let fate = Fate::of(&applied.outcome);
+                    record.told(number, trace.micros(), applied);
+                    fate
+                }
+                Err(ProposeError::OutcomeUnknown) => Fate::Unknown,
+                Err(_) => {
+                    record.denied(number);
+                    Fate::Unknown
+                }
+            };
+            mesh.tally.wrote(&act, fate);
+        }
+    }
+}

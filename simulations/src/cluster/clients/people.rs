@@ -1,0 +1,151 @@
+//! The people of a run: few, so that everybody's permissions matter; of two institutions, so that
+//! half of all places are another's; and the versions of the policy, which follow from their
+//! numbers alone, so that a judge knows them from the journal.
+
+use crate::cluster::clock::right;
+use crate::cluster::edge::link;
+use crate::cluster::nation::operator;
+use ledger::model::{
+    Added, BasisKind, Coverage, Day, Deed, Deeds, Disposal, InstitutionCode, JournalDays, Moment,
+    Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
+    Routing, Rule, Scope, Text, Triage,
+};
+use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
+use ledger::{Act, Command};
+use rand::Rng;
+use rand_chacha::ChaCha8Rng;
+use std::num::NonZeroU128;
+
+/// People of a run.
+pub const PEOPLE: u32 = 24;
+/// From one version's own moment to the next one's, in microseconds: a version whose rules begin
+/// later is put before they do, or after.
+const STEP_MICROS: u64 = 3_000_000;
+
+/// An institution: one answers for every other person, and owns every other facility.
+pub fn institution(number: u32) -> InstitutionCode {
+    let code = if number.is_multiple_of(2) { "IMB" } else { "IMS" };
+    InstitutionCode::parse(code).expect("three letters")
+}
+
+/// Somebody.
+pub fn somebody(chance: &mut ChaCha8Rng) -> PersonId {
+    person(chance.random_range(0..PEOPLE))
+}
+
+fn person(number: u32) -> PersonId {
+    let number = u128::from(number) + 1;
+    PersonId(NonZeroU128::MIN.saturating_add(number << 64 | number))
+}
+
+/// What registers everybody, and puts the first policy.
+pub fn founding() -> Vec<Command> {
+    let feeds = (0..2).map(|institution| {
+        let theirs = (0..PEOPLE).filter(|number| number % 2 == institution);
+        let lines = theirs.map(|number| line(number, Coverage::Active)).collect();
+        feed(institution, 1, lines)
+    });
+    let mut commands: Vec<_> = feeds.map(Command::natural).collect();
+    let put = PutPolicy { replaces: None, policy: policy(PolicyVersion(1)) };
+    commands.push(Command { author: Some(operator()), ..Command::natural(Act::PutPolicy(put)) });
+    commands
+}
+
+/// A part of an institution's feed: it answers for one of its own, or not for now.
+pub fn changed(chance: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Act {
+    let number = 2 * chance.random_range(0..PEOPLE / 2) + institution;
+    let suspended = chance.random_ratio(1, 3);
+    let coverage = if suspended { Coverage::Suspended } else { Coverage::Active };
+    feed(institution, sequence, vec![line(number, coverage)])
+}
+
+fn feed(institution: u32, sequence: u64, lines: Vec<AffiliationLine>) -> Act {
+    let institution = self::institution(institution);
+    Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
+}
+
+fn line(number: u32, coverage: Coverage) -> AffiliationLine {
+    AffiliationLine {
+        person: person(number),
+        link: Some(link(number)),
+        coverage,
+        from: Day(0),
+        until: Day::MAX,
+    }
+}
+
+/// What somebody permits: everything, or only to be shown; everywhere, or at the first institution
+/// alone.
+pub fn scope(chance: &mut ChaCha8Rng, now: Moment) -> Scope {
+    let shown = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
+    let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
+    Scope {
+        purposes: if chance.random_ratio(1, 6) { shown } else { Purposes::ALL },
+        institutions: if chance.random_ratio(1, 3) { vec![institution(0)] } else { Vec::new() },
+        from: Moment::ZERO,
+        until: now.plus_seconds(seconds[chance.random_range(0..seconds.len())]),
+    }
+}
+
+/// What every court orders: everything, for longer than any run.
+pub fn ordered() -> Scope {
+    Scope {
+        purposes: Purposes::ALL,
+        institutions: Vec::new(),
+        from: Moment::ZERO,
+        until: Moment::MAX,
+    }
+}
+
+/// How many are sent to a full ward at most.
+pub const BEYOND: u32 = 2;
+
+/// A version of the policy. Consents suffice always, or from a moment of the version's own; orders,
+/// emergencies and questions suffice in some versions and in others not.
+pub fn policy(version: PolicyVersion) -> Policy {
+    let number = version.0;
+    let own = right(u64::from(number) * STEP_MICROS);
+    let in_person = Deeds(Deed::Hold as u8 | Deed::Book as u8 | Deed::Receive as u8);
+    let rule = |basis, deeds| Rule {
+        basis,
+        deeds,
+        purposes: Purposes::ALL,
+        from: Moment::ZERO,
+        until: Moment::MAX,
+    };
+    let consent = rule(BasisKind::Consent, Deeds::ALL);
+    let begins = if number % 3 == 2 { own } else { Moment::ZERO };
+    let mut rules = vec![Rule { from: begins, ..consent }];
+    if number % 4 != 3 {
+        rules.push(rule(BasisKind::JudicialOrder, Deeds::ALL));
+    }
+    if number % 2 == 1 {
+        rules.push(rule(BasisKind::Emergency, in_person));
+    }
+    if number % 5 != 4 {
+        rules.push(rule(BasisKind::ConsentRequest, Deeds(Deed::Hold as u8)));
+    }
+    let reason = Text::new("lleno").expect("a short text");
+    let beyond = Overcapacity { way_seconds: 3_600, beds: BEYOND, reason };
+    Policy {
+        journal_days: JournalDays(0),
+        overdue_seconds: Added(None),
+        evidence: Added(None),
+        feeders: Added(None),
+        routing: Routing::usual(),
+        referral: ReferralTimes { overcapacity: Added(Some(beyond)), ..ReferralTimes::usual() }
+            .into(),
+        source: Text::new("Acuerdo").expect("a short text"),
+        rules,
+        unaffiliated: None,
+        person_required: Moment::MAX,
+        emergency: Triage::Orange,
+        answer_seconds: 60,
+        decide_seconds: 60,
+        undecided: if number.is_multiple_of(2) { Disposal::Keep } else { Disposal::Release },
+        justify_seconds: 60,
+        order_roles: Roles(1 << Role::Operator as u8),
+        credential_days: 10,
+        cohorts: Vec::new(),
+    }
+}

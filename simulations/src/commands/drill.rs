@@ -1,0 +1,109 @@
+//! `simulations drill`: days of the synthetic nation under every exchange.
+
+use super::{compared, seed};
+use crate::capacity::Surge;
+use crate::capacity::model::{Options, scenario, state_of_letters};
+use nation::ESTABLISHMENTS_MAX;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// What is drilled.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// Days to simulate
+    #[arg(long, default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=366))]
+    days: u32,
+    /// Facilities in the country
+    #[arg(long, default_value_t = 1_000, value_parser = facilities)]
+    facilities: u32,
+    /// Number of patients, in thousandths of the usual
+    #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    scale: u32,
+    /// The seed
+    #[arg(long, default_value_t = 1, value_parser = seed)]
+    seed: u64,
+    /// More patients in a state: STATE:TIMES:FIRST-LAST, as OC:2.5:3-5 for Oaxaca's third to fifth
+    /// day
+    #[arg(long, value_parser = surge)]
+    surge: Vec<Surge>,
+    /// A facility that closes on a day: CLUES:DAY
+    #[arg(long, value_parser = closure)]
+    close: Vec<(String, u32)>,
+    /// Where the report goes
+    #[arg(long)]
+    to: PathBuf,
+}
+
+/// Lives through it under every exchange, and writes the report.
+pub fn run(arguments: &Arguments) -> ExitCode {
+    let Arguments { days, facilities, scale, seed, surge, close, to } = arguments;
+    let options = Options {
+        seed: *seed,
+        facilities: *facilities,
+        days: *days,
+        scale_permille: *scale,
+        surges: surge.clone(),
+        closures: close.clone(),
+    };
+    compared(scenario(&options), to)
+}
+
+/// Establishments: each town of the nation has one, and CLUES number so many.
+fn facilities(text: &str) -> Result<u32, String> {
+    let within =
+        text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));
+    within.ok_or_else(|| format!("it is a number from 200 to {ESTABLISHMENTS_MAX}"))
+}
+
+/// A surge as it is written.
+fn surge(text: &str) -> Result<Surge, String> {
+    let how = "it is STATE:TIMES:FIRST-LAST, with the state's two letters, at most 20 times, and \
+               days from 1, as OC:2.5:3-5";
+    let parts: Vec<&str> = text.split(':').collect();
+    let [letters, times, days] = parts[..] else { return Err(how.into()) };
+    let state = state_of_letters(letters).ok_or_else(|| format!("no state is {letters}: {how}"))?;
+    let permille = permille(times).filter(|permille| *permille <= 20_000);
+    let (first, last) = days.split_once('-').unwrap_or((days, days));
+    let day = |text: &str| text.parse::<u32>().ok().and_then(|day| day.checked_sub(1));
+    match (permille, day(first), day(last)) {
+        (Some(permille), Some(first), Some(last)) if first <= last => {
+            Ok(Surge { state, permille, first, last })
+        }
+        _ => Err(how.into()),
+    }
+}
+
+/// A number with at most three decimals, in thousandths.
+fn permille(text: &str) -> Option<u32> {
+    let (whole, part) = text.split_once('.').unwrap_or((text, ""));
+    let fits = part.len() <= 3 && part.bytes().all(|byte| byte.is_ascii_digit());
+    let part = fits.then(|| format!("{part:0<3}"))?;
+    whole.parse::<u32>().ok()?.checked_mul(1_000)?.checked_add(part.parse().ok()?)
+}
+
+/// A closure as it is written.
+fn closure(text: &str) -> Result<(String, u32), String> {
+    let how = "it is CLUES:DAY, with days from 1, as MCIMB000123:3";
+    let (clues, day) = text.split_once(':').ok_or(how)?;
+    let day = day.parse::<u32>().ok().and_then(|day| day.checked_sub(1)).ok_or(how)?;
+    Ok((clues.to_ascii_uppercase(), day))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn surges_are_read_as_written() {
+        let read = surge("OC:2.5:3-5").expect("sound");
+        assert_eq!(read, Surge { state: 20, permille: 2_500, first: 2, last: 4 });
+        assert_eq!(surge("AS:2:1").expect("sound").permille, 2_000);
+        for wrong in
+            ["", "OC", "XX:2:1-2", "OC:-1:1-2", "OC:2:0-2", "OC:2:3-2", "OC:99:1-2", "OC:2.5555:1"]
+        {
+            assert!(surge(wrong).is_err(), "{wrong}");
+        }
+        assert_eq!(closure("mcimb000123:3"), Ok((String::from("MCIMB000123"), 2)));
+        assert!(closure("MCIMB000123").is_err() && closure("MCIMB000123:0").is_err());
+    }
+}

@@ -1,0 +1,155 @@
+//! One source with every bug in it, each behind a switch: a single build serves all searches.
+//!
+//! A function that bugs change has one body more for each of them, and asks at every call which one
+//! is to run. A process is told by [`VARIABLE`]. The original source has no switch.
+
+use super::planted::{Edit, Planted, root};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+/// Tells a process of the copy the number of its bug; without it there is none.
+pub const VARIABLE: &str = "SIMULATIONS_BUG";
+
+/// Reads the variable, once a process. It stands in every crate that has a bug, some of which have
+/// no standard library otherwise.
+const ASKED: &str = r#"
+fn planted() -> usize {
+    extern crate std;
+    static NUMBER: std::sync::LazyLock<usize> = std::sync::LazyLock::new(|| {
+        let number = std::env::var("SIMULATIONS_BUG").ok();
+        number.and_then(|number| number.parse().ok()).unwrap_or(0)
+    });
+    *NUMBER
+}
+"#;
+
+/// The files that differ from the original once all bugs are in them, and what they say.
+///
+/// # Errors
+/// When the source does not say, exactly once and in a function, what a bug replaces.
+pub fn with_all(bugs: &[Planted]) -> Result<BTreeMap<PathBuf, String>, String> {
+    let mut changes: BTreeMap<&Path, Vec<(usize, &Edit)>> = BTreeMap::new();
+    for bug in bugs {
+        for edit in &bug.edits {
+            changes.entry(Path::new(&edit.file)).or_default().push((bug.number, edit));
+        }
+    }
+    let mut files = BTreeMap::new();
+    for (file, edits) in changes {
+        let text = switched(read(file)?, &edits);
+        files.insert(file.to_owned(), text.map_err(|why| format!("{}: {why}", file.display()))?);
+    }
+    let libraries: BTreeSet<PathBuf> = files.keys().map(|file| library(file)).collect();
+    for library in libraries {
+        let text = files.remove(&library).map_or_else(|| read(&library), Ok)?;
+        files.insert(library, text + ASKED);
+    }
+    Ok(files)
+}
+
+/// A file with the bodies of all its bugs.
+fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
+    let (always, edits): (Vec<_>, Vec<_>) = edits.iter().partition(|(_, edit)| edit.always);
+    for (_, edit) in always {
+        text = edit.replace(&text)?;
+    }
+    let bodies = bodies(&text);
+    let mut others: BTreeMap<usize, BTreeMap<usize, String>> = BTreeMap::new();
+    for (bug, edit) in edits {
+        let place = edit.place(&text)?;
+        let around = |body: &Range<usize>| body.start <= place.start && place.end <= body.end;
+        let Some(nth) = bodies.iter().position(around) else {
+            return Err(format!("this is in no function, so it must be there always:\n{edit:?}"));
+        };
+        let body = || text[bodies[nth].clone()].to_owned();
+        let other = others.entry(nth).or_default().entry(bug).or_insert_with(body);
+        *other = edit.replace(other)?;
+    }
+    // From the end: what comes before stays where it is.
+    for (nth, others) in others.into_iter().rev() {
+        let body = bodies[nth].clone();
+        let arms = others.iter().map(|(bug, other)| format!("{bug} => {{{other}}}\n"));
+        let arms: String = arms.collect();
+        let all = format!("match crate::planted() {{\n{arms}_ => {{{}}}\n}}", &text[body.clone()]);
+        text.replace_range(body, &all);
+    }
+    Ok(text)
+}
+
+/// Where the bodies of functions are, between their braces, outer ones first. The source is as
+/// rustfmt sets it: a head ends with the first brace at the end of a line, and a body with the
+/// first one that stands alone below the beginning of the head.
+fn bodies(text: &str) -> Vec<Range<usize>> {
+    let mut lines = Vec::new();
+    let mut at = 0;
+    for line in text.split_inclusive('\n') {
+        lines.push((at, line.trim_end()));
+        at += line.len();
+    }
+    let body = |first: usize| {
+        let (_, head) = lines[first];
+        let (indent, head) = head.split_at(head.len() - head.trim_start().len());
+        let marks = ["const", "async"];
+        let mut words = head.split(' ').skip_while(|w| w.starts_with("pub") || marks.contains(w));
+        let is_function = words.next() == Some("fn");
+        let mut below = lines[first..].iter().filter(|_| is_function);
+        let (start, opens) = below.clone().find(|(_, line)| line.ends_with(['{', ';']))?;
+        let (end, _) = below.find(|(_, line)| line.strip_prefix(indent) == Some("}"))?;
+        opens.ends_with('{').then_some(start + opens.len()..*end)
+    };
+    (0..lines.len()).filter_map(body).collect()
+}
+
+/// The first file of the crate that a file belongs to.
+fn library(file: &Path) -> PathBuf {
+    file.iter().take(2).collect::<PathBuf>().join("src/lib.rs")
+}
+
+fn read(file: &Path) -> Result<String, String> {
+    fs::read_to_string(root().join(file)).map_err(|error| format!("{}: {error}", file.display()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ASKED, VARIABLE, switched, with_all};
+    use crate::commands::mutants::planted::{Edit, planted};
+    use std::path::Path;
+
+    #[test]
+    fn every_bug_still_finds_its_place_in_the_source() {
+        let bugs = planted().unwrap();
+        assert!(bugs.len() >= 18, "only {} bugs", bugs.len());
+        let files = with_all(&bugs).unwrap();
+        assert!(files.contains_key(Path::new("crates/ledger/src/lib.rs")));
+        assert!(ASKED.contains(VARIABLE));
+        for bug in bugs {
+            let (name, arm) = (&bug.name, format!("\n{} => {{", bug.number));
+            for Edit { file, always, .. } in &bug.edits {
+                assert!(file.starts_with("crates/"), "{name}");
+                assert!(*always || files[Path::new(file)].contains(&arm), "{name}");
+            }
+            assert!(bug.breaks.ends_with('.'), "{name} says in a sentence what it breaks");
+        }
+    }
+
+    #[test]
+    fn a_function_has_a_body_for_each_bug() {
+        let edit = |before: &str, after: &str, always| {
+            let [file, before, after] = ["", before, after].map(str::to_owned);
+            Edit { file, before, after, always }
+        };
+        let text = "pub(crate) fn one(\n    a: u8,\n) -> u8 {\n    a + 1\n}\n\nconst B: u8 = 2;\n";
+        let (two, three) = (edit("a + 1", "a + 2", false), edit("+ 1", "+ 3", false));
+        let always = edit("const B: u8 = 2;", "const B: u8 = 3;", true);
+        let told = switched(text.to_owned(), &[(7, &two), (9, &three), (9, &always)]).unwrap();
+        let expected = "pub(crate) fn one(\n    a: u8,\n) -> u8 {match crate::planted() {\n\
+                        7 => {\n    a + 2\n}\n9 => {\n    a + 3\n}\n_ => {\n    a + 1\n}\n}}\n\n\
+                        const B: u8 = 3;\n";
+        assert_eq!(told, expected);
+        for wrong in [edit("const B", "const C", false), edit("a", "b", false)] {
+            assert!(switched(text.to_owned(), &[(1, &wrong)]).is_err(), "{wrong:?}");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! `simulations occupancy`: what hospitals reported in 2020 and 2021, lived through again under
+//! every exchange.
+
+use super::{compared, seed};
+use crate::capacity::occupancy::{Beds, Options, scenario};
+use calendar::LocalDate;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// What is replayed.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// Where the hospitals' files are: red_irag_hospitals.csv, red_irag_occupancy_by_hospital.csv
+    /// and clues_imss_bienestar.csv, or the same with .gz
+    #[arg(long)]
+    data: PathBuf,
+    /// The first day
+    #[arg(long, default_value = "2020-04-01", value_parser = date)]
+    from: LocalDate,
+    /// The last day
+    #[arg(long, default_value = "2021-02-05", value_parser = date)]
+    until: LocalDate,
+    /// Which beds
+    #[arg(long, value_enum, default_value = "ventilator")]
+    beds: Beds,
+    /// Emergencies among a thousand patients
+    #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(0..=1_000))]
+    emergencies: u16,
+    /// The seed for positions, stays and answers
+    #[arg(long, default_value_t = 1, value_parser = seed)]
+    seed: u64,
+    /// Where the report goes
+    #[arg(long)]
+    to: PathBuf,
+}
+
+/// Lives through it under every exchange, and writes the report.
+pub fn run(arguments: &Arguments) -> ExitCode {
+    let Arguments { data, from, until, beds, emergencies, seed, to } = arguments;
+    let options = Options {
+        data: data.clone(),
+        from: *from,
+        until: *until,
+        beds: *beds,
+        emergencies_permille: *emergencies,
+        seed: *seed,
+    };
+    compared(scenario(&options), to)
+}
+
+fn date(text: &str) -> Result<LocalDate, String> {
+    LocalDate::parse(text).map_err(|error| error.to_string())
+}

@@ -1,0 +1,103 @@
+//! The evidence behind a consent: what a staff statement permits, countersignatures and disputes.
+
+use super::law::Wish;
+use crate::model::Model;
+use ledger::model::{
+    Added, Attestation, Basis, BasisKind, Consent, ConsentDispute, ConsentId, Deed, Ending,
+    Evidence, Moment, Purpose, Role,
+};
+use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
+use ledger::{Done, Refusal};
+
+/// The attestation of a staff statement that has no countersignature.
+pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
+    let statement = consent.attestation.0.filter(|one| one.evidence == Evidence::StaffStatement);
+    statement.filter(|statement| statement.countersigned_by.is_none())
+}
+
+/// Whether the action is for a commitment that depends on this consent already.
+pub(crate) fn continues(wish: &Wish, id: ConsentId) -> bool {
+    wish.current.map(|basis| (basis.kind, basis.reference)) == Some((BasisKind::Consent, id.0))
+}
+
+impl Model {
+    pub(crate) fn attestation(&self, evidence: Added<Evidence>) -> Added<Attestation> {
+        let (Some(evidence), Some(recorded_by)) = (evidence.0, self.author) else {
+            return Added(None);
+        };
+        let (facility, countersigned_by) = (self.presence.facility.0, None);
+        Added(Some(Attestation { evidence, recorded_by, facility, countersigned_by, used: false }))
+    }
+
+    pub(crate) fn is_evident(&self, id: ConsentId, wish: &Wish) -> bool {
+        let consent = &self.consents[&id];
+        if consent.attestation.0.is_none_or(|one| one.evidence != Evidence::StaffStatement) {
+            return true;
+        }
+        let rules = self.policies.last().and_then(|policy| policy.evidence.0);
+        let books = matches!(wish.purpose, Purpose::Booking | Purpose::Teleconsultation);
+        let alone = rules.map_or(books, |rules| rules.staff_statement.has(wish.purpose));
+        let Some(statement) = lone_statement(consent) else {
+            return alone || rules.is_none_or(|rules| rules.countersigned.has(wish.purpose));
+        };
+        let dependents = self.resting_on(BasisKind::Consent, id.0);
+        let has_booking = dependents.iter().any(|id| self.commitments[id].fencing <= self.finished);
+        let is_second = has_booking && (wish.deed == Deed::Hold || wish.deed == Deed::Book);
+        alone && (continues(wish, id) || !statement.used && !is_second)
+    }
+
+    /// A commitment with this basis has ended.
+    pub(crate) fn use_statement(&mut self, basis: Option<Basis>, ending: Ending) {
+        let is_over = [Ending::Fulfilled, Ending::NoShow, Ending::Unreported].contains(&ending);
+        let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);
+        let consent = basis.and_then(|basis| self.consents.get_mut(&ConsentId(basis.reference)));
+        if let Some(consent) = consent
+            && let Some(statement) = lone_statement(consent)
+        {
+            consent.attestation.0 = Some(Attestation { used: true, ..statement });
+        }
+    }
+
+    pub(crate) fn countersign_consent(
+        &mut self,
+        act: &CountersignConsent,
+    ) -> Result<Done, Refusal> {
+        let signer = self.author.filter(|one| !matches!(one.role, Role::Citizen | Role::Auditor));
+        let signer = signer.ok_or(Refusal::RoleMissing)?;
+        let consent = self.consents.get_mut(&act.consent).ok_or(Refusal::UnknownConsent)?;
+        if consent.revoked != Moment::ZERO || self.moment >= consent.scope.until {
+            return Err(Refusal::ConsentOver);
+        }
+        if let Some(statement) = lone_statement(consent) {
+            if signer.principal == statement.recorded_by.principal {
+                return Err(Refusal::SameOfficer);
+            }
+            consent.attestation.0 =
+                Some(Attestation { countersigned_by: Some(signer), ..statement });
+        }
+        Ok(Done::Plain)
+    }
+
+    pub(crate) fn dispute_consent(&mut self, act: &DisputeConsent) -> Result<Done, Refusal> {
+        self.author.filter(|author| author.role != Role::Auditor).ok_or(Refusal::RoleMissing)?;
+        let mut consent = self.consents.get(&act.consent).ok_or(Refusal::UnknownConsent)?.clone();
+        self.word_of(Some(consent.person), &[])?;
+
+        let was_revoked = consent.revoked != Moment::ZERO;
+        consent.dispute.0.get_or_insert(ConsentDispute { opened: self.moment, closed: None });
+        consent.revoked = if was_revoked { consent.revoked } else { self.moment };
+        self.consents.insert(act.consent, consent);
+        Ok(match was_revoked {
+            true => Done::Withdrawn { kept: 0, released: 0, undecided: 0 },
+            false => self.lose(BasisKind::Consent, act.consent.0, act.bookings),
+        })
+    }
+
+    pub(crate) fn close_dispute(&mut self, act: &CloseConsentDispute) -> Result<Done, Refusal> {
+        self.author.filter(|author| author.role == Role::Auditor).ok_or(Refusal::RoleMissing)?;
+        let consent = self.consents.get_mut(&act.consent);
+        let dispute = consent.and_then(|consent| consent.dispute.0.as_mut());
+        dispute.ok_or(Refusal::UnknownConsent)?.closed.get_or_insert(self.moment);
+        Ok(Done::Plain)
+    }
+}

@@ -1,0 +1,8 @@
+//! The reference model of consent, judicial orders and the policy.
+
+pub(crate) mod consents;
+pub(crate) mod evidence;
+pub(crate) mod law;
+pub(crate) mod orders;
+pub(crate) mod policies;
+pub(crate) mod withdrawals;

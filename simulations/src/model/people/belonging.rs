@@ -1,0 +1,57 @@
+//! Whose something is, and whose word counts.
+
+use crate::model::Model;
+use ledger::Refusal;
+use ledger::model::{CommitmentId, Feature, PersonId, Role};
+
+impl Model {
+    /// The person in whose name it is asked, where it is not this one.
+    fn names_another(&self, person: Option<PersonId>) -> bool {
+        let now = |id| self.who(id).unwrap_or(id);
+        let named = self.presence.person.0.zip(person);
+        named.is_some_and(|(named, person)| now(named) != now(person))
+    }
+
+    /// Whoever names a person asks about nobody else.
+    pub(crate) fn judge_named(&self, person: Option<PersonId>) -> Result<(), Refusal> {
+        if self.names_another(person) { Err(Refusal::OtherPerson) } else { Ok(()) }
+    }
+
+    /// Whether a citizen asks about themself, and says so.
+    pub(crate) fn is_own(&self, person: Option<PersonId>) -> bool {
+        let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
+        let said = self.presence.person.0.is_some() && person.is_some();
+        citizen && said && !self.names_another(person)
+    }
+
+    /// Whether the person is with a desk of an institution that covers them, under a policy.
+    pub(crate) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
+        let desk = self.author.is_some_and(|author| author.role == Role::Desk);
+        let there = self.presence.person.0.is_some() && !self.names_another(person);
+        let office = self.presence.facility.0.and_then(|id| self.facilities.get(&id));
+        let known = office.zip(self.patient(person).ok().flatten());
+        let own =
+            known.is_some_and(|(at, id)| self.answering(id).contains(&at.profile.institution));
+        self.level.supports(Feature::Representatives) && desk && there && own
+    }
+
+    /// Whether somebody brings a person's word about these places.
+    pub(crate) fn word_of(
+        &self,
+        person: Option<PersonId>,
+        about: &[CommitmentId],
+    ) -> Result<(), Refusal> {
+        self.judge_named(person)?;
+        let asker = self.author.ok_or(Refusal::RoleMissing)?;
+        let said = self.presence.person.0.is_some() && person.is_some();
+        let took = about.iter().any(|id| {
+            let owner = self.commitments.get(id).and_then(|taken| taken.author);
+            owner.is_some_and(|owner| owner.principal == asker.principal)
+        });
+        let before = !self.level.supports(Feature::OwnershipChecks);
+        if before || said || took || asker.role == Role::Operator {
+            return Ok(());
+        }
+        Err(Refusal::OtherPerson)
+    }
+}

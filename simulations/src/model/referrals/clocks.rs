@@ -1,0 +1,110 @@
+//! The clocks of referrals: when each runs out, and what happens then.
+
+use crate::model::{Mistake, Model};
+use ledger::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
+use ledger::model::{
+    CloseReason, Moment, NeedKind, Offer, OfferAnswer, OfferKind, Referral, ReferralId,
+    ReferralTimes, Stage, Triage,
+};
+use ledger::model::{Ending, Status};
+
+impl Model {
+    /// The times that hold now.
+    pub(crate) fn times(&self) -> ReferralTimes {
+        let policy = self.policies.last();
+        policy.map_or_else(ReferralTimes::usual, |policy| (*policy.referral).clone())
+    }
+
+    /// Within how long somebody is to have a place: where their origin's institution says nothing
+    /// of its own, as everywhere.
+    fn within(&self, referral: &Referral, triage: Triage) -> u64 {
+        let times = self.times();
+        let origin = referral.origin.map(|id| self.facilities[&id].profile.institution);
+        let own = times.institutions.iter().find(|own| Some(own.institution) == origin);
+        u64::from(own.map_or(times.within, |own| own.within).0[triage as usize - 1])
+    }
+
+    /// When something happens to a referral by itself.
+    pub(crate) fn clock(&self, referral: &Referral) -> Moment {
+        let offers = referral.offers.iter().filter(|offer| offer.answer.is_open());
+        let offers = offers.map(|offer| offer.deadline).min();
+        offers.unwrap_or(Moment::MAX).min(self.stage_clock(referral))
+    }
+
+    fn stage_clock(&self, referral: &Referral) -> Moment {
+        let (times, since) = (self.times(), referral.since);
+        if let (Some(late), true) = (referral.escalated, referral.stage.is_open()) {
+            let given_up = late.plus_seconds(u64::from(times.expire_seconds));
+            return match (referral.stage, referral.need.kind) {
+                (Stage::Offered, _) => Moment::MAX,
+                (Stage::Requested | Stage::Searching, NeedKind::Slot { latest, .. }) => {
+                    given_up.min(latest)
+                }
+                _ => given_up,
+            };
+        }
+        let seconds = match referral.stage {
+            Stage::Requested => {
+                let waits = u64::from(times.triage_seconds);
+                let said = referral.suggested.map(|said| self.within(referral, said.triage));
+                said.map_or(waits, |said| said.min(waits))
+            }
+            Stage::Searching | Stage::Offered => {
+                let triage = self.urgency(referral);
+                let within = triage.map_or(0, |triage| self.within(referral, triage));
+                let late = u64::from(self.errs(Mistake::EscalatedTooLate));
+                within.max(SEARCH_SECONDS_MIN) + late
+            }
+            Stage::Accepted | Stage::TransportArranged | Stage::Departed | Stage::Returned => {
+                return referral.expected;
+            }
+            Stage::Arrived => ARRIVED_SECONDS,
+            Stage::Admitted => u64::from(times.expire_seconds),
+            Stage::ReturnOwed => u64::from(times.return_seconds),
+            Stage::Closed(_) => CLOSED_SECONDS,
+        };
+        since.plus_seconds(seconds)
+    }
+
+    /// A referral's clock has run out.
+    pub(crate) fn referral_due(&mut self, id: ReferralId) {
+        let (now, referral) = (self.moment, self.referrals[&id].clone());
+        let open = referral.offers.iter().filter(|offer| offer.answer.is_open());
+        let late: Vec<Offer> = open.filter(|offer| offer.deadline <= now).copied().collect();
+        match referral.stage {
+            Stage::Closed(_) => {
+                self.referrals.remove(&id);
+            }
+            Stage::Offered if !late.is_empty() => {
+                late.iter().for_each(|offer| self.unanswered(id, offer));
+            }
+            Stage::Arrived | Stage::Admitted => self.escalate(id),
+            _ if referral.escalated.is_none() => self.escalate(id),
+            Stage::ReturnOwed | Stage::Returned => {
+                self.close_referral(id, CloseReason::Unreturned);
+            }
+            _ => self.close_referral(id, CloseReason::Expired),
+        }
+    }
+
+    pub(crate) fn escalate(&mut self, id: ReferralId) {
+        let now = self.moment;
+        self.change_referral(id, |referral| referral.escalated = Some(now));
+    }
+
+    fn unanswered(&mut self, id: ReferralId, offer: &Offer) {
+        match offer.kind {
+            OfferKind::Held(hold) if self.commitments[&hold].status == Status::Held => {
+                self.end(hold, Ending::Expired);
+            }
+            OfferKind::Held(_) => {}
+            _ if offer.answer == OfferAnswer::Agreed => {
+                self.offer_over(id, offer.number, OfferAnswer::Ended);
+            }
+            OfferKind::Invited | OfferKind::Notified(_) => {
+                let room = self.room(offer.place, &[], false).is_ok();
+                self.silent(id, offer, room);
+            }
+        }
+    }
+}

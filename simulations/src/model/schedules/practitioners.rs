@@ -1,0 +1,60 @@
+//! A practitioner has no patients in two services of a facility at once.
+
+use super::agendas::span;
+use crate::model::{Mistake, Model};
+use ledger::Refusal;
+use ledger::model::{Booker, CommitmentId, Place, SlotId};
+
+impl Model {
+    /// The practitioner of a slot; none for a bed.
+    #[must_use]
+    pub fn practitioner(&self, place: Place) -> Option<u32> {
+        let Place::Slot(slot) = place else { return None };
+        self.agendas.get(&slot.agenda)?.practitioners.get(&slot.index).copied()
+    }
+
+    /// Whether a slot's practitioner is with a patient elsewhere, other than the `ignored` ones.
+    #[must_use]
+    pub fn is_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
+        let Place::Slot(slot) = place else { return false };
+        !self.errs(Mistake::PractitionerOverlooked)
+            && self.works_elsewhere(self.practitioner(place), slot, ignored)
+    }
+
+    /// Whether a booking can move to a place. It does not make its own practitioner busy.
+    pub(crate) fn room_for_move(
+        &self,
+        booker: Booker,
+        place: Place,
+        moving: CommitmentId,
+    ) -> Result<(), Refusal> {
+        match self.room_for(booker, place, &[], false) {
+            Err(Refusal::PractitionerBusy) if !self.is_busy(place, &[moving]) => Ok(()),
+            room => room,
+        }
+    }
+
+    /// Whether a practitioner has a patient in another service at the time of a slot.
+    pub(crate) fn works_elsewhere(
+        &self,
+        practitioner: Option<u32>,
+        slot: SlotId,
+        ignored: &[CommitmentId],
+    ) -> bool {
+        let describe = |slot: SlotId| {
+            let agenda = &self.agendas[&slot.agenda];
+            let (from, until) = span(&agenda.shape, slot.index.into());
+            (self.services[&agenda.service].facility, agenda.service, from, until)
+        };
+        let mut live = self.commitments.iter().filter(|(_, one)| one.status.is_live());
+        practitioner.is_some()
+            && live.any(|(id, one)| match one.place {
+                Place::Slot(other) if self.practitioner(one.place) == practitioner => {
+                    let (own, other) = (describe(slot), describe(other));
+                    let overlaps = own.2 < other.3 && other.2 < own.3;
+                    own.0 == other.0 && own.1 != other.1 && overlaps && !ignored.contains(id)
+                }
+                _ => false,
+            })
+    }
+}

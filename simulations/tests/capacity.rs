@@ -1,0 +1,257 @@
+//! Drills and replays: equal scenarios give equal reports; what is counted is what the journal
+//! says; nobody crosses institutions without a right; and what cannot be read is said.
+
+use calendar::LocalDate;
+use ledger::model::{BasisKind, ReferralId};
+use ledger::{Event, Happening, Referred, View};
+use simulations::capacity::model::{self, state_of_letters};
+use simulations::capacity::occupancy::{self, Beds};
+use simulations::capacity::{
+    Counts, Exchange, Lane, Lived, Scenario, Surge, Tally, compare, live, report,
+};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn options() -> model::Options {
+    model::Options {
+        seed: 7,
+        facilities: 300,
+        days: 1,
+        scale_permille: 150,
+        surges: Vec::new(),
+        closures: Vec::new(),
+    }
+}
+
+fn small() -> Scenario {
+    model::scenario(&options()).expect("sound options")
+}
+
+/// A directory of this test, empty.
+fn directory(name: &str) -> PathBuf {
+    let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    drop(fs::remove_dir_all(&directory));
+    fs::create_dir_all(&directory).expect("a directory of our own");
+    directory
+}
+
+fn files(directory: &Path) -> BTreeMap<String, Vec<u8>> {
+    let entries = fs::read_dir(directory).expect("it was written");
+    let entries = entries.map(|entry| entry.expect("it was written").path());
+    let name = |path: &Path| path.file_name().expect("a file").to_string_lossy().into_owned();
+    entries.map(|path| (name(&path), fs::read(&path).expect("it was written"))).collect()
+}
+
+#[test]
+fn equal_scenarios_give_equal_reports() {
+    let written = ["one", "other"].map(|name| {
+        let few = model::Options { facilities: 60, ..options() };
+        let (to, scenario) = (directory(name), model::scenario(&few).expect("sound options"));
+        report::write(&to, &scenario, &compare(&scenario, |_| {})).expect("there is room");
+        files(&to)
+    });
+    assert_eq!(written[0], written[1]);
+    assert_eq!(written[0].len(), 7, "{:?}", written[0].keys());
+    let report = String::from_utf8(written[0]["report.md"].clone()).expect("text");
+    for part in ["# A drill of 1 days", "## Emergencies", "## Assumptions", "art. 55", "assumed"] {
+        assert!(report.contains(part), "{part}: {report}");
+    }
+}
+
+/// Everybody who asked is in one place of every table, and whoever arrived in the balance.
+#[test]
+fn what_is_counted_is_what_the_journal_says() {
+    let scenario = small();
+    let counted_from = scenario.start.plus_seconds(u64::from(scenario.warm_up) * 86_400);
+    let (mut tally, mut asked) = (Tally::new(&scenario), BTreeSet::new());
+    let (mut arrived, mut bookings) = (0, BTreeMap::<_, ReferralId>::new());
+    let (exchange, mut last) = (Exchange::Consent(600), View::default());
+    let ended = live(&scenario, exchange, &mut |event: &Event, view: &View| {
+        tally.hear(event, view);
+        last.clone_from(view);
+        match &event.happening {
+            Happening::Referral { referral, step: Referred::Requested { .. }, .. }
+                if event.moment >= counted_from =>
+            {
+                asked.insert(*referral);
+            }
+            Happening::Referral {
+                referral, step: Referred::Accepted { commitment, .. }, ..
+            } => drop(bookings.insert(*commitment, *referral)),
+            Happening::Arrived { commitment, .. } => {
+                arrived += u64::from(asked.contains(&bookings[commitment]));
+            }
+            _ => {}
+        }
+    });
+    assert_eq!(last.violation(), None, "the ledger keeps its promises");
+    let tally = tally.finished();
+    let lived = Lived { exchange, tally, ended };
+    let mut sum = Counts::default();
+    for lane in Lane::ALL {
+        sum.merge(&lived.tally.sum(lane, |_| true));
+    }
+    assert_eq!(sum.asked, asked.len() as u64);
+    assert_eq!(sum.near + sum.far + sum.late + sum.none, sum.asked);
+    assert_eq!(sum.kilometres.count(), sum.asked - sum.none);
+    assert_eq!(lived.tally.balance().total(), arrived);
+    assert!(sum.asked > 300 && arrived > 100, "{} {arrived}", sum.asked);
+}
+
+/// Under each exchange whoever crosses does so by their own consent or in an emergency; where
+/// nobody consents only emergencies do.
+#[test]
+fn nobody_crosses_without_a_right() {
+    let scenario = small();
+    for (exchange, by_consent) in [(Exchange::Alone, false), (Exchange::Consent(600), true)] {
+        let (mut permitted, mut kinds) = (BTreeSet::new(), BTreeMap::<_, u32>::new());
+        live(&scenario, exchange, &mut |event: &Event, _: &View| match &event.happening {
+            Happening::ConsentGranted { person, .. } => drop(permitted.insert(*person)),
+            Happening::Arrived { crossing: Some(crossing), .. } => {
+                let kind = crossing.basis.kind;
+                *kinds.entry(kind as u8).or_default() += 1;
+                let consents = permitted.contains(&crossing.person);
+                assert!(kind == BasisKind::Emergency || consents, "{crossing:?}");
+            }
+            _ => {}
+        });
+        let of = |kind: BasisKind| kinds.get(&(kind as u8)).copied().unwrap_or(0);
+        assert!(of(BasisKind::Emergency) > 0, "{exchange}: {kinds:?}");
+        assert_eq!(of(BasisKind::Consent) > 0, by_consent, "{exchange}: {kinds:?}");
+    }
+}
+
+#[test]
+fn surges_bring_more_and_closed_facilities_take_nobody() {
+    let usual = small();
+    let oaxaca = state_of_letters("OC").expect("a state");
+    let beds = |one: &nation::Establishment| {
+        one.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
+    };
+    let largest = usual.establishments.iter().max_by_key(|one| beds(one)).expect("there are some");
+    let clues = largest.record.clues;
+    let surge = Surge { state: oaxaca, permille: 5_000, first: 0, last: 0 };
+    let drilled = model::scenario(&model::Options {
+        surges: vec![surge],
+        closures: vec![(clues.to_string(), 0)],
+        ..options()
+    });
+    let drilled = drilled.expect("sound options");
+    let told: Vec<_> = drilled.assumptions.iter().map(|told| told.value.as_str()).collect();
+    assert!(told.contains(&"5000 ‰ of what is usual in Oaxaca, from day 1 to day 1"), "{told:?}");
+    assert!(told.contains(&format!("{clues}, on day 1").as_str()), "{told:?}");
+    let there = |scenario: &Scenario| {
+        let patients = scenario.demand.day(scenario.warm_up);
+        let of = |origin: u32| {
+            scenario.establishments[origin as usize].record.profile.municipality / 1_000
+        };
+        patients.iter().filter(|patient| of(patient.origin) == u16::from(oaxaca)).count()
+    };
+    assert!(there(&drilled) > 3 * there(&usual), "{} {}", there(&drilled), there(&usual));
+    let closes = drilled.start.plus_seconds(u64::from(drilled.warm_up) * 86_400);
+    let (mut before, mut after) = (0, 0);
+    live(&drilled, Exchange::All, &mut |event: &Event, view: &View| {
+        if let Happening::Granted { service, .. } = &event.happening {
+            let service = view.service(*service).expect("it has places");
+            let facility = view.facility(service.facility).expect("it is somewhere");
+            let there = u32::from(facility.clues == clues);
+            if event.moment < closes { before += there } else { after += there }
+        }
+    });
+    assert!(before > 0, "the largest hospital has patients");
+    assert_eq!(after, 0);
+    let unknown = model::Options { closures: vec![("XXIMS000010".into(), 0)], ..options() };
+    let refused = model::scenario(&unknown).err().expect("there is no such facility");
+    assert!(refused.contains("XXIMS000010"), "{refused}");
+}
+
+/// Two hospitals of one town: the one of IMSS is full, the one of the state is not.
+fn written(directory: &Path) {
+    let hospitals = "clues,unidad,institucion,estado,cve_ent,cve_mun,latitud,longitud,clues_imb\n\
+        ASIMS000016,Hospital Uno,IMSS,Aguascalientes,01,,21.88,-102.29,\n\
+        ASSSA000020,\"Hospital, Dos\",SSA,Aguascalientes,01,001,21.90,-102.30,ASIMB000020\n\
+        ASSMP000030,Privado,SMP,Aguascalientes,01,,,,\n\
+        ASIST000045,Hospital Callado,ISSSTE,Aguascalientes,01,,,,\n";
+    let mut occupancy = String::from("date,clues,pct_hosp,pct_uci,pct_vent\n");
+    for day in 1..=28 {
+        let full = [70, 85, 100, 100, 100, 567][(day - 1).min(5)];
+        writeln!(occupancy, "2021-01-{day:02},ASIMS000016,50,,{full}").expect("a string");
+        writeln!(occupancy, "2021-01-{day:02},ASSSA000020,-400,,10").expect("a string");
+        writeln!(occupancy, "2021-01-{day:02},ASIST000045,0,,0").expect("a string");
+    }
+    let units = "clues_imb,camas_min,camas_max\nASIMB000020,500,700\n";
+    for (name, text) in [
+        ("red_irag_hospitals.csv", hospitals),
+        ("red_irag_occupancy_by_hospital.csv", &occupancy),
+        ("clues_imss_bienestar.csv", units),
+    ] {
+        fs::write(directory.join(name), text).expect("a directory of our own");
+    }
+}
+
+fn replayed(data: &Path, from: &str, until: &str) -> occupancy::Options {
+    occupancy::Options {
+        data: data.to_path_buf(),
+        from: LocalDate::parse(from).expect("a date"),
+        until: LocalDate::parse(until).expect("a date"),
+        beds: Beds::Ventilator,
+        emergencies_permille: 0,
+        seed: 1,
+    }
+}
+
+#[test]
+fn consent_opens_the_hospital_next_door() {
+    let data = directory("replay");
+    written(&data);
+    let options = replayed(&data, "2021-01-01", "2021-01-28");
+    let scenario = occupancy::scenario(&options).expect("the files are there");
+    assert_eq!(scenario.establishments.len(), 2, "one is private, one has no such beds");
+    let lived = compare(&scenario, |_| {});
+    let [alone, all] = [0, 4].map(|at: usize| lived[at].tally.sum(Lane::Bed, |_| true));
+    assert_eq!(alone.asked, all.asked);
+    assert!(alone.none + alone.late > 10, "{alone:?}");
+    assert_eq!(alone.crossed, 0, "{alone:?}");
+    // Few are refused by both.
+    assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
+    let headline = report::headline(&lived);
+    assert!(headline.starts_with(&format!("Of {} patients", all.asked)), "{headline}");
+}
+
+#[test]
+fn what_cannot_be_read_is_said() {
+    let empty = directory("empty");
+    let options = replayed(&empty, "2021-01-01", "2021-01-31");
+    let why = occupancy::scenario(&options).err().expect("there is nothing");
+    for part in ["clues_imss_bienestar.csv", "--data", "Red IRAG"] {
+        assert!(why.contains(part), "{part}: {why}");
+    }
+    let data = directory("unread");
+    written(&data);
+    let table =
+        [("2021-02-01", "2021-01-01", "is after"), ("2019-01-01", "2019-01-31", "no hospital")];
+    for (from, until, part) in table {
+        let why = occupancy::scenario(&replayed(&data, from, until)).err().expect("nobody");
+        assert!(why.contains(part), "{why}");
+    }
+    fs::write(data.join("red_irag_hospitals.csv"), "clues,unidad\nX,Y\n").expect("ours");
+    let options = replayed(&data, "2021-01-01", "2021-01-28");
+    let why = occupancy::scenario(&options).err().expect("columns are missing");
+    assert!(why.contains("red_irag_hospitals.csv") && why.contains("institucion"), "{why}");
+}
+
+/// The published files, which the repository does not contain: January 2021 in a few seconds.
+#[test]
+#[ignore = "needs the published data"]
+fn january_2021_is_replayed_from_the_published_files() {
+    let data = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names their folder");
+    let options = replayed(Path::new(&data), "2021-01-01", "2021-01-31");
+    let scenario = occupancy::scenario(&options).expect("the files are read");
+    assert!(scenario.establishments.len() > 500, "{}", scenario.establishments.len());
+    let lived = compare(&scenario, |_| {});
+    let wanting: Vec<u64> =
+        lived.iter().map(|one| one.tally.sum(Lane::Bed, |_| true).wanting()).collect();
+    assert!(wanting.is_sorted_by(|more, fewer| more > fewer), "{wanting:?}");
+}

@@ -1,0 +1,12 @@
+//! Crashes, partitions, full disks and misbehaving clients, against real processes.
+
+mod deaf;
+mod full_disk;
+mod garbage;
+mod hung;
+mod idle;
+mod kill;
+mod links;
+mod lost_disks;
+mod network;
+mod quorum;

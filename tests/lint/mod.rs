@@ -1,0 +1,4 @@
+//! Checks of the source tree and its dependencies.
+
+mod dependencies;
+mod tidy;

@@ -1,0 +1,309 @@
+//! A cluster under bookings moves to TLS, all its certificates are renewed, and some are revoked:
+//! nobody is refused but the revoked.
+
+use crate::faults::network::{among_namespaces, machines};
+use crate::support::client::within;
+use crate::support::desk::{booking, legs};
+use crate::support::nation::somebody;
+use crate::support::node::Node;
+use crate::support::page::{Section, Terminal};
+use crate::support::program::{cupo, root, run};
+use crate::support::{Client, Cluster, Desk, Load, Nation, reason_of, verdict};
+use access::Outgoing;
+use std::fs;
+use std::net::Ipv4Addr;
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+use tonic::{Request, Status};
+use wire::v1::booking_service_client::BookingServiceClient;
+use wire::v1::cluster_service_client::ClusterServiceClient;
+use wire::v1::{ErrorReason, GetStatusRequest};
+
+/// Within this every request has its answer.
+const PATIENCE: Duration = Duration::from_secs(20);
+
+/// How long new files may take until they count, on a busy machine.
+const SEEN_WITHIN: Duration = Duration::from_secs(15);
+
+/// The directory of the cluster's authority.
+struct Certificates(PathBuf);
+
+impl Certificates {
+    fn make(&self, words: &str) {
+        let mut command = cupo(&["certificate"]);
+        run({
+            command.args(words.split(' ')).arg("--in").arg(&self.0);
+            command
+        })
+        .done();
+    }
+
+    fn nodes(&self, days: u16) {
+        for node in 1..=3 {
+            self.make(&format!("node {node} --address {} --days {days}", machine(node - 1)));
+        }
+    }
+
+    /// Names its files in the settings of a node.
+    fn secure(&self, node: &Node) {
+        let (files, config, node) = (self.0.display(), &node.config, node.number);
+        let text = fs::read_to_string(config).expect("it was written");
+        let tls = format!(
+            "{text}\n[tls]\ncertificate = \"{files}/node-{node}.pem\"\n\
+             key = \"{files}/node-{node}.key\"\nauthorities = \"{files}/authority.pem\"\n\
+             revoked = \"{files}/revoked.pem\"\n"
+        );
+        fs::write(config, tls).expect("it can be written");
+    }
+
+    /// How somebody calls who presents the certificate of this name.
+    fn outgoing(&self, name: &str) -> Outgoing {
+        let (own, key) = (self.0.join(format!("{name}.pem")), self.0.join(format!("{name}.key")));
+        let authority = self.0.join("authority.pem");
+        Outgoing::new(Some(&authority), Some((&own, &key))).expect("the files are good")
+    }
+}
+
+/// A node's address among namespaces. Its certificate is good for loopback as well.
+fn machine(nth: usize) -> Ipv4Addr {
+    Ipv4Addr::new(10, 77, 0, nth as u8 + 1)
+}
+
+fn caller(cluster: &Cluster, tls: &Outgoing) -> Client {
+    Client::secured(cluster.nodes.iter().map(|node| node.address.as_str()), tls)
+}
+
+async fn is_answered(client: &Client, at: usize) -> bool {
+    let request = within(Duration::from_secs(1), GetStatusRequest {});
+    ClusterServiceClient::new(client.channel(at)).get_status(request).await.is_ok()
+}
+
+/// How often every node has taken up new files, at least.
+fn changes(cluster: &Cluster) -> usize {
+    let of = |node: &Node| node.words().matches("the files of TLS have changed").count();
+    cluster.nodes.iter().map(of).min().unwrap_or_default()
+}
+
+/// Waits until something is so.
+async fn comes<F: Future<Output = bool>>(what: &str, mut is: impl FnMut() -> F) {
+    let until = Instant::now() + SEEN_WITHIN;
+    while !is().await {
+        assert!(Instant::now() < until, "it does not come: {what}");
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
+    let mut cluster = Cluster::start().await;
+    let nation = Nation::found(&cluster.client(), 12, 4).await;
+    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    let load = Load::start(&desk, 2, 3);
+    let certificates = Certificates(cluster.directory().join("certificates"));
+    certificates.make("authority three");
+    certificates.nodes(30);
+    certificates.make("author operator:1");
+    certificates.make("facility OCIMB000011");
+
+    // Node by node, as it is on one machine: the others still speak plainly.
+    for at in 0..3 {
+        certificates.secure(&cluster.nodes[at]);
+        cluster.nodes[at].stop().await;
+        cluster.nodes[at].start();
+        cluster.ready().await;
+    }
+    let operator = caller(&cluster, &certificates.outgoing("operator-1"));
+    let ward = caller(&cluster, &certificates.outgoing("facility-OCIMB000011"));
+    let secured = Desk { client: operator.into(), ..desk.clone() };
+    let more = Load::start(&secured, 2, 4);
+    assert!(is_answered(&ward, 0).await, "it is certified");
+
+    let given = desk.notes.given();
+    certificates.nodes(90);
+    // Two renewals between two looks at the files would count as one.
+    comes("every node has its new files", async || changes(&cluster) >= 1).await;
+    certificates.make("author operator:1");
+    let follower = (cluster.leader().await + 1) % 3;
+    certificates.make("revoke facility:OCIMB000011");
+    comes("the facility's systems are refused", async || !is_answered(&ward, 0).await).await;
+    certificates.make(&format!("revoke node:{}", follower + 1));
+    let client = cluster.client();
+    let is_ready = async || client.status(follower).await.is_ok_and(|status| status.ready);
+    comes("the node is left alone", async || !is_ready().await).await;
+    certificates.nodes(90);
+    comes("the node is back with a new certificate", is_ready).await;
+    assert!(desk.notes.given() > given, "nothing was booked meanwhile");
+    comes("every node has new files again", async || changes(&cluster) >= 2).await;
+    more.stop().await;
+    verdict(&mut cluster, &desk, load, "certificates renewed and revoked").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn pages_are_served_over_https_and_a_certificate_opens_its_own_workplace() {
+    let mut cluster = Cluster::files().await;
+    let certificates = Certificates(cluster.directory().join("certificates"));
+    certificates.make("authority three");
+    certificates.nodes(30);
+    cluster.nodes.iter().for_each(|node| certificates.secure(node));
+    cluster.begin().await;
+    let nation = Nation::found(&cluster.client(), 0, 1).await;
+    cluster.agreed().await;
+    let clues = nation.facilities[0].trim_start_matches("facilities/");
+    certificates.make(&format!("facility {clues}"));
+    let own = format!("--cert facility-{clues}.pem --key facility-{clues}.key");
+    for version in ["--http1.1", "--http2"] {
+        for (shown, page, expected) in [
+            ("", "", "Hay cupo"),
+            ("", "ward/", "location: /web/ward/sign-in"),
+            (&own, "ward/", "Vienen en camino"),
+            (&own, "auditor/", "location: /web/auditor/sign-in"),
+        ] {
+            let mut curl = std::process::Command::new("curl");
+            curl.args(["-sSi", "--noproxy", "*", "--cacert", "authority.pem", version]);
+            curl.arg(format!("https://{}/web/{page}", cluster.nodes[0].address));
+            curl.args(shown.split_whitespace()).current_dir(&certificates.0);
+            let said = run(curl).done();
+            assert!(said.contains(expected), "{version} {shown} {page}: {said}");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn browsers_get_the_public_certificate_and_other_callers_the_nodes() {
+    const HOST: &str = "citas.example.mx";
+    let mut cluster = Cluster::files().await;
+    let [own, public] = ["own", "public"].map(|name| Certificates(cluster.directory().join(name)));
+    own.make("authority three");
+    own.nodes(30);
+    // A second CA stands in for a public one.
+    public.make("authority public");
+    public.make(&format!("node 1 --address {HOST}"));
+    let (certificate, key) = (public.0.join("node-1.pem"), public.0.join("node-1.key"));
+    fs::set_permissions(&key, fs::Permissions::from_mode(0o440)).expect("the test owns the file");
+    for node in &cluster.nodes {
+        own.secure(node);
+        let text = fs::read_to_string(&node.config).expect("it was written");
+        let text = format!("{text}public_certificate = {certificate:?}\npublic_key = {key:?}\n");
+        fs::write(&node.config, text).expect("it can be written");
+    }
+    cluster.begin().await;
+    let (config, address) = (&cluster.nodes[0].config, &cluster.nodes[0].address);
+    run(cupo(&["config", "check", "--config", &config.display().to_string()])).done();
+    for (host, trusted) in [(HOST, &public), (address, &own)] {
+        let mut curl = std::process::Command::new("curl");
+        curl.args(["-sS", "--noproxy", "*", "--cacert", "authority.pem", "--connect-to"]);
+        curl.args([format!("::{address}"), format!("https://{host}/web/")]).current_dir(&trusted.0);
+        assert!(run(curl).done().contains("Hay cupo"), "{host}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn three_machines_are_set_up_as_the_page_says() {
+    let mut terminal = Terminal::open().await;
+    let page = fs::read_to_string(root().join("cluster/README.md")).expect("it is a page");
+    let keys = page.lines().filter_map(|line| line.strip_prefix("$ "));
+    for line in keys.take_while(|line| !line.starts_with("export CUPO_NODE_IDENTITY_KEYS")) {
+        if line.contains("data") {
+            terminal.types(line).done();
+        }
+    }
+    terminal.follows(&Section::of_cluster_page("## Several machines"));
+    let until = Instant::now() + SEEN_WITHIN;
+    let ask = "cupo --cluster cluster/machines/cluster.toml cluster status -o csv \
+               --authority certificates/authority.pem --certificate certificates/operator-1.pem";
+    while terminal.types(ask).out.lines().count() < 4 {
+        assert!(Instant::now() < until, "{}", terminal.log());
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
+    terminal.follows(&Section::of_cluster_page("### Found it and call it"));
+    terminal.follows(&Section::of_cluster_page("### Renew and revoke certificates"));
+    let shown = terminal.types("cupo certificate show -o csv").done();
+    assert!(shown.contains("facility/OCIMB000011") && shown.contains(",revoked,"), "{shown}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs network namespaces"]
+async fn between_machines_keys_change_under_bookings_and_nobody_is_refused() {
+    let test = "certificates::between_machines_keys_change_under_bookings_and_nobody_is_refused";
+    among_namespaces(test, change_keys()).await;
+}
+
+async fn change_keys() {
+    let mut cluster = machines(machine).await;
+    let folder = cluster.directory().to_owned();
+    let certificates = Certificates(folder.join("certificates"));
+    certificates.make("authority three");
+    certificates.nodes(30);
+    certificates.make("author operator:1");
+    let token = |words: &str| {
+        let mut command = cupo(&["token"]);
+        command.args(words.split(' ')).current_dir(&folder);
+        run(command).done()
+    };
+    let (keys, callers) = (folder.join("keys.json"), folder.join("callers.toml"));
+    let publish_and_issue = || {
+        fs::write(&keys, token("keys publish issuer.toml")).expect("it can be written");
+        token("issue --keys issuer.toml --for desk:17")
+    };
+    token("keys new three --to issuer.toml");
+    let mut tokens = vec![publish_and_issue()];
+    let issuer = format!("[[issuer]]\nissuer = \"cupo://three\"\nkeys = {keys:?}\n");
+    fs::write(&callers, issuer).expect("it can be written");
+    for node in &cluster.nodes {
+        let text = fs::read_to_string(&node.config).expect("it was written");
+        fs::write(&node.config, format!("callers = {callers:?}\n{text}")).expect("it is ours");
+        certificates.secure(node);
+    }
+    let plain = cluster.client();
+    cluster.tls = Some(certificates.outgoing("operator-1"));
+    cluster.begin().await;
+    assert!(!is_answered(&plain, 0).await, "nothing plain is taken from another machine");
+
+    // One ward is kept apart for whoever has a token: there every booking must succeed.
+    let mut nation = Nation::found(&cluster.client(), 12, 4).await;
+    let ward = nation.ward().clone();
+    nation.room.remove(&ward);
+    nation.facilities.retain(|facility| !ward.starts_with(facility));
+    let desk = Desk::new(cluster.client(), nation, PATIENCE);
+    let load = Load::start(&desk, 2, 5);
+    for node in &cluster.nodes {
+        let (number, given) = (node.number, desk.notes.given());
+        fs::remove_file(certificates.0.join(format!("node-{number}.key"))).expect("it had one");
+        certificates.make(&format!("node {number} --address {}", machine(number as usize - 1)));
+        token("keys rotate issuer.toml");
+        tokens.push(publish_and_issue());
+        let has_seen = async || node.words().contains("the files of TLS have changed");
+        comes("the node has its new key", has_seen).await;
+        for token in &tokens {
+            book_at_each(&cluster, &certificates, token, &ward).await;
+            let signature = token.trim().rsplit('.').next().expect("it has three parts");
+            assert!(!cluster.nodes.iter().any(|node| node.words().contains(signature)), "logged");
+        }
+        comes("desks go on booking", async || desk.notes.given() > given).await;
+    }
+    // Nodes that meet anew know each other by their new keys.
+    cluster.nodes[0].stop().await;
+    cluster.nodes[0].start();
+    verdict(&mut cluster, &desk, load, "keys changed between machines").await;
+}
+
+/// Books with a token at each node, over a new connection.
+async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &str, ward: &String) {
+    let tls = Outgoing::new(Some(&certificates.0.join("authority.pem")), None).expect("it is good");
+    let book = |channel, mut request: Request<_>| async move {
+        let bearer = format!("Bearer {}", token.trim()).parse().expect("plain text");
+        request.metadata_mut().insert("authorization", bearer);
+        BookingServiceClient::new(channel).book(request).await
+    };
+    // A slow machine may hold an election meanwhile: that is no refusal of anybody.
+    let passing = |status: &Status| {
+        assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
+        assert_eq!(access::Unsecured::behind(status), None);
+    };
+    for node in &cluster.nodes {
+        let client = Client::secured([node.address.as_str()].into_iter(), &tls);
+        let booked = client.insist(booking(legs([ward]), &somebody()), PATIENCE, passing, book);
+        booked.await.expect("old and new tokens are taken");
+    }
+}

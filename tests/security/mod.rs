@@ -1,0 +1,4 @@
+//! Certificates and the protection of personal data.
+
+mod certificates;
+mod secrecy;
