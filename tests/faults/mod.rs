@@ -8,5 +8,5 @@ mod idle;
 mod kill;
 mod links;
 mod lost_disks;
-mod network;
+pub mod network;
 mod quorum;

@@ -4,6 +4,7 @@ use audit::Jurisdiction;
 use ledger::model::FeatureLevel;
 use std::collections::BTreeSet;
 use std::fmt;
+use std::fmt::Write;
 
 /// A node's number. A node that lost its disk comes back under another one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

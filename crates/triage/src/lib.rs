@@ -19,7 +19,7 @@ mod rule;
 mod rules;
 mod suggestion;
 
-pub use findings::{Consciousness, Findings, Measure, Pregnancy, Sign};
+pub use findings::{Consciousness, Findings, Measure, Pregnancy, Sign, bounds};
 pub use rule::{Rule, Source, When, Who, Words};
 pub use rules::{RULES, VERSION};
 pub use suggestion::{reasons, suggest};

@@ -1,8 +1,8 @@
 //! What `jsonwebtoken` is to compute with: ring.
 
+use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use jsonwebtoken::crypto::{CryptoProvider, JwtSigner, JwtVerifier, KeyUtils};
-use jsonwebtoken::decode;
 use jsonwebtoken::errors::{ErrorKind, Result};
 use jsonwebtoken::jwk::ThumbprintHash;
 use jsonwebtoken::signature::{Error as Refused, Signer, Verifier};

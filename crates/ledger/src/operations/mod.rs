@@ -14,7 +14,6 @@ pub(crate) mod schedules;
 pub(crate) mod table;
 
 pub use crate::model::Representation as Represent;
-pub(crate) use crate::state::bookings::corrections::status_before;
 pub use beds::acknowledge::Acknowledge;
 pub use beds::confirm_capacity::ConfirmCapacity;
 pub use beds::count_beds::CountBeds;

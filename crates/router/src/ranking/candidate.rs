@@ -30,7 +30,7 @@ pub struct Candidate {
 
 impl Candidate {
     /// The sort key of candidates: the cost, then the number, so that the order is always the same.
-    fn key(&self) -> (u32, ServiceId) {
+    pub(crate) fn key(&self) -> (u32, ServiceId) {
         (self.cost.total(), self.service)
     }
 }

@@ -363,4 +363,4 @@ fn free(view: &View, query: &Query, found: &Candidate, now: Moment) -> u32 {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

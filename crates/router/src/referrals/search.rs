@@ -3,13 +3,18 @@
 use crate::geo::atlas::Atlas;
 use crate::geo::way;
 use crate::limits::CONSIDERED;
+use crate::limits::NOTHING_REPEATED_SECONDS;
+use crate::ranking::candidate::Candidate;
+use crate::ranking::cost::Facts;
+use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
 use crate::referrals::overcapacity::Crowding;
-use crate::referrals::plan::{
-    arrival_seconds, decision, horizon, is_known, may_widen, mode, query,
-};
+use crate::referrals::reach::Horizon;
+use ledger::Seeker;
 use ledger::View;
+use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_ROWS_MAX};
+use ledger::model::{Added, Decision, Excluded, Offer, OfferAnswer, Place, Row, Triage};
 use ledger::model::{Moment, NeedKind, Referral, ReferralTimes, Stage};
 use ledger::operations::{OfferMode, Offering};
 use std::sync::Arc;
@@ -83,4 +88,121 @@ pub(crate) fn search(
 
 pub(crate) fn times(view: &View) -> Option<&ReferralTimes> {
     view.policy().map(|(_, policy)| &*policy.referral)
+}
+
+/// How far to search; none for the whole country.
+fn horizon(
+    view: &View,
+    referral: &Referral,
+    triage: Triage,
+    query: &Query,
+    now: Moment,
+) -> Option<Horizon> {
+    let travels = query.need.near.is_some() && !query.is_remote() && !view.is_emergency(triage);
+    let reach = times(view).and_then(|times| times.reach.0).filter(|_| travels)?;
+    Horizon::of(&reach, referral, triage, now)
+}
+
+const fn mode(triage: Triage, emergency: bool) -> OfferMode {
+    match triage {
+        _ if emergency => OfferMode::Notified,
+        Triage::Red | Triage::Orange | Triage::Yellow => OfferMode::Invited,
+        Triage::Green | Triage::Blue => OfferMode::Held,
+    }
+}
+
+/// How long a bed waits for the patient, long enough for each of these places; 0 for the default.
+fn arrival_seconds<'a>(asked: impl Iterator<Item = &'a Candidate>) -> u32 {
+    let beds = asked.filter(|one| matches!(one.place, Place::Bed(_)));
+    let way = beds.map(|one| one.facts.way_seconds).max().unwrap_or(0);
+    let seconds = way::arrival_seconds(way);
+    if seconds == ARRIVAL_SECONDS_DEFAULT { 0 } else { seconds }
+}
+
+fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Query {
+    let mut passed = referral.passed.clone();
+    passed.sort_unstable();
+    let declined = referral.offers.iter().filter(|offer| offer.answer == OfferAnswer::Declined);
+    let institution = |offer: &Offer| {
+        let facility = view.facility(view.service(offer.service)?.facility)?;
+        Some(facility.profile.institution)
+    };
+    let invited = times(view).map_or(0, |times| usize::from(times.invitations));
+    let considered = CONSIDERED.max(invited).min(DECISION_ROWS_MAX);
+    Query {
+        // Who has no time to wait is not made to wait for an answer either.
+        seeker: Seeker { person: referral.person, triage: Some(triage), asks: !emergency },
+        // Among those who are invited their ward decides.
+        turn: (mode(triage, emergency) != OfferMode::Invited).then(|| referral.turn()),
+        passed,
+        declined: declined.filter_map(institution).collect(),
+        known_at: referral.known_at(),
+        ..Query::of(referral.need, considered)
+    }
+}
+
+/// Whether facilities that refused or did not answer may be asked again: there is no other, and
+/// enough time has passed.
+fn may_widen(referral: &Referral, ranking: &Ranking, answer: u64, now: Moment) -> bool {
+    let last = referral.decision.as_ref().map_or(Moment::ZERO, |decision| decision.moment);
+    ranking.excluded.count(Exclusion::Passed) > 0 && now.seconds_since(last) >= answer
+}
+
+/// Whether it was recently recorded that there is no place within this travel time (0 for the whole
+/// country). Facilities that refused are asked again after that time, so until then there is no new
+/// decision.
+fn is_known(referral: &Referral, way: u32, answer: u64, now: Moment) -> bool {
+    let repeated = NOTHING_REPEATED_SECONDS.max(answer);
+    referral.decision.as_ref().is_some_and(|decision| {
+        let searched = decision.within_seconds.0;
+        decision.rows.is_empty()
+            && now.seconds_since(decision.moment) < repeated
+            && searched.is_none_or(|searched| (1..=searched).contains(&way))
+    })
+}
+
+pub(crate) fn decision(
+    view: &View,
+    ranking: &Ranking,
+    emergency: bool,
+    way: u32,
+    now: Moment,
+) -> Decision {
+    let excluded = ranking.excluded.iter();
+    Decision {
+        revision: view.revision(),
+        moment: now,
+        policy: view.policy().map(|(version, _)| version),
+        emergency,
+        rows: ranking.candidates.iter().take(DECISION_ROWS_MAX).map(row).collect(),
+        excluded: excluded.map(|(why, count)| Excluded { reason: why as u16, count }).collect(),
+        within_seconds: Added((way > 0).then_some(way)),
+    }
+}
+
+pub(crate) fn row(candidate: &Candidate) -> Row {
+    let Facts {
+        metres,
+        way_seconds,
+        wait_seconds,
+        load_permille,
+        heard_seconds,
+        broken,
+        divergence,
+        crossing,
+        newcomer,
+    } = candidate.facts;
+    Row {
+        service: candidate.service,
+        metres,
+        way_seconds,
+        wait_seconds,
+        load_permille,
+        heard_seconds,
+        broken,
+        divergence,
+        crossing,
+        known: !newcomer,
+        cost: candidate.cost.total(),
+    }
 }

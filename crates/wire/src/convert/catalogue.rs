@@ -1,7 +1,7 @@
 //! Institutions, facilities and services.
 
 use crate::convert::schedule;
-use crate::convert::{place, referral, service};
+use crate::convert::{place, service};
 use crate::input::{FieldError, Problem};
 use crate::{names, time, v1};
 use ledger::View;
@@ -242,7 +242,7 @@ fn service_message(view: &View, id: ServiceId, found: &Service) -> v1::Service {
             ServiceStatus::Open => v1::ServiceStatus::Open.into(),
             ServiceStatus::Closed => v1::ServiceStatus::Closed.into(),
         },
-        intake: Some(crate::convert::service::intake_message(found.intake)),
+        intake: Some(service::intake_message(found.intake)),
     }
 }
 

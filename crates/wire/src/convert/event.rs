@@ -1,6 +1,6 @@
 //! What happened, as messages.
 
-use crate::convert::{agenda, commitment, person_change, referral, referral_change, request};
+use crate::convert::{agenda, commitment, person_change, referral_change, request};
 use crate::{names, time, v1};
 use ledger::model::{
     AgendaId, CalendarOwner, CommitmentId, Ending, Extract, Moment, Place, ServiceId, Status,

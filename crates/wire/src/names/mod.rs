@@ -214,4 +214,4 @@ pub fn referral_name(id: ReferralId) -> String {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

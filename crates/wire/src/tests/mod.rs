@@ -1,6 +1,6 @@
 //! Unit tests.
 
-pub(crate) mod conversion;
-pub(crate) mod descriptor;
-pub(crate) mod generated;
-pub(crate) mod released;
+mod conversion;
+mod descriptor;
+mod generated;
+mod released;

@@ -300,7 +300,7 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts
     };
     // A time without minutes, such as `7 hrs`.
     let clock = |error| {
-        let minute = crate::values::shift_hours::minute(text).map_err(|_| error)?;
+        let minute = values::shift_hours::minute(text).map_err(|_| error)?;
         time::done(&format!("{}:{:02}", minute / 60, minute % 60))
     };
     match time::done(text).or_else(clock).map_err(|error| at(column, &error))? {

@@ -11,13 +11,13 @@
 mod archive;
 mod cell;
 pub mod encoding;
-mod error;
+pub(crate) mod error;
 mod heading;
 mod limits;
 mod lines;
 mod load;
 mod search;
-mod sheet;
+pub(crate) mod sheet;
 mod sheet_value;
 mod warnings;
 

@@ -9,8 +9,8 @@ pub(crate) mod subscription;
 use super::schedule::calendar::Calendar;
 use super::schedule::hours::Standing;
 use super::{Context, Failure};
+use crate::commands::schedule::calendar::{LocalDate, LocalTime, Zone};
 use crate::messages::{Help, Notice};
-use calendar::{LocalDate, LocalTime, Zone};
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
 use ledger::model::{Clues, Moment};
@@ -81,7 +81,9 @@ pub struct Hours {
 pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let (hours, blocked, preview) = match about {
         Schedule::Standing(about) => return hours::run(context, about).await,
-        Schedule::Calendar(about) => return calendar::run(context, about).await,
+        Schedule::Calendar(about) => {
+            return crate::commands::schedule::calendar::run(context, about).await;
+        }
         Schedule::Close { hours, preview } => (hours, true, *preview),
         Schedule::Open(hours) => (hours, false, false),
     };
@@ -101,7 +103,13 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let answer = asked!(context, ask, CapacityServiceClient::block_slots, request);
     let is_empty = |error: &ClientError| error.reason() == Some(ErrorReason::UnknownSlot);
     if answer.as_ref().map_or_else(is_empty, |_| !blocked) {
-        calendar::tell_of_day(context, hours.clues, &hours.service, hours.day).await;
+        crate::commands::schedule::calendar::tell_of_day(
+            context,
+            hours.clues,
+            &hours.service,
+            hours.day,
+        )
+        .await;
     }
     let answer = answer?;
     let rows: Vec<_> = answer.stranded.iter().map(records::commitment).collect();

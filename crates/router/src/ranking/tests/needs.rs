@@ -2,7 +2,7 @@
 
 use super::country::{Country, DAYS};
 use super::oracle::everything;
-use crate::{Atlas, MeasuredWays, Query, ranking};
+use crate::{Atlas, MeasuredWays, Query, rank};
 use ledger::Seeker;
 use ledger::model::{BedType, FacilityId, Level, Need, NeedKind, Position, Sex, Specialty, Triage};
 use std::sync::Arc;

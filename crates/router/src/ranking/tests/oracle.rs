@@ -6,7 +6,7 @@ use crate::geo::way::Roads;
 use crate::limits::FREE_COUNTED_MAX;
 use crate::ranking::judge::Judge;
 use crate::ranking::query::level_fits;
-use crate::{Atlas, Candidate, MeasuredWays, Query, ranking};
+use crate::{Atlas, Candidate, MeasuredWays, Query, rank};
 use ledger::Act;
 use ledger::model::{NeedKind, Position, Routing, ServiceId};
 use ledger::operations::PutFacility;

@@ -1,6 +1,6 @@
 //! A small world: facilities on a line going east, from no distance to a few kilometres.
 
-use crate::{Atlas, Query, Ranking, ranking};
+use crate::{Atlas, Query, Ranking, rank};
 use ledger::model::{
     Added, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel, Coverage,
     Day, Deed, Deeds, Disposal, Institution, InstitutionCode, JournalDays, Level, Link, Moment,

@@ -1,8 +1,7 @@
 //! What is proposed for a referral, as the ledger takes it.
 
 use crate::ranking::tests::world::{WARD, World, bed, need};
-use crate::referrals::{nearer, plan};
-use crate::{Atlas, Exclusion, advise, is_ordered, recompute};
+use crate::{Atlas, Exclusion, advise, is_ordered, nearer, plan, recompute};
 use ledger::model::{
     Added, AgeGroup, Author, Channel, ConsentRequestId, FacilityId, Feature, PersonId, Place,
     ReferralId, ReferralTimes, RefusalReason, Role, Routing, ServiceKind, Stage, Triage,

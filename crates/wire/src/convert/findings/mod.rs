@@ -3,7 +3,7 @@
 use crate::input::{FieldError, Problem};
 use crate::v1;
 use ledger::model::Suggestion;
-use triage::findings::bounds;
+use triage::bounds;
 use triage::limits::SIGNS_MAX;
 use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
 
