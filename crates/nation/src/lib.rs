@@ -14,10 +14,8 @@ mod establishment;
 mod names;
 mod services;
 mod site;
-mod states;
 mod ward;
 
 pub use chance::Chance;
 pub use establishment::{ESTABLISHMENTS_MAX, Establishment, Nation, Pattern};
-pub use states::{STATES, State, Town};
 pub use ward::{Doing, Habits, Heard, SimulatedWard, Standing, Statement};

@@ -1,7 +1,7 @@
 //! Where an establishment stands.
 
 use super::chance::Chance;
-use super::states::{STATES, State, Town};
+use geography::{STATES, State, Town};
 use ledger::model::Position;
 
 /// A place for an establishment.

@@ -2,8 +2,8 @@
 
 use super::columns::Column;
 use super::remark::{Problem, Refusal, Warning};
+use geography::{STATES, State, Town};
 use ledger::model::Position;
-use nation::{STATES, State, Town};
 
 /// The country in micro-degrees, with its islands: south, north, west, east.
 const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];

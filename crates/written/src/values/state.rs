@@ -2,7 +2,7 @@
 
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
-use nation::STATES;
+use geography::STATES;
 use std::borrow::Cow;
 use terminal::language::Texts;
 

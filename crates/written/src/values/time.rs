@@ -4,9 +4,9 @@ use crate::location::Near;
 use crate::values::error::{ValueError, wrong};
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use client::records::now;
+use geography::STATES;
 use ledger::limits::COUNTED_SKEW_SECONDS;
 use ledger::model::Moment;
-use nation::STATES;
 use std::borrow::Cow;
 use terminal::language::Texts;
 

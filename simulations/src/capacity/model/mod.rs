@@ -7,8 +7,9 @@ mod shapes;
 use super::scenario::{Assumption, Closure, Former, Scenario, Surge, belongs_to, services};
 use calendar::{LocalDate, LocalTime, Zone};
 use demand::Volumes;
+use geography::STATES;
 use ledger::model::{Moment, ServiceKind, Specialty};
-use nation::{Chance, Establishment, Nation, STATES};
+use nation::{Chance, Establishment, Nation};
 use std::collections::BTreeSet;
 
 /// What is drilled.

@@ -3,11 +3,12 @@
 use super::Options;
 use super::reading::{Read, Reported};
 use calendar::{Zone, zone_of_municipality};
+use geography::STATES;
 use ledger::model::{
     Added, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
 };
 use ledger::operations::{PutFacility, PutService};
-use nation::{Chance, Establishment, STATES};
+use nation::{Chance, Establishment};
 use sha2::{Digest, Sha256};
 
 /// The least number of beds of the kind.

@@ -40,5 +40,5 @@ pub fn write(to: &Path, scenario: &Scenario, lived: &[Lived]) -> Result<(), Stri
 /// What a state is called.
 fn state_name(state: u8) -> &'static str {
     let index = usize::from(state).checked_sub(1);
-    index.and_then(|index| nation::STATES.get(index)).map_or("?", |state| state.name)
+    index.and_then(|index| geography::STATES.get(index)).map_or("?", |state| state.name)
 }
