@@ -13,24 +13,19 @@
 //! served.
 
 mod admission;
+mod background;
 mod changes;
-mod clinics;
 mod connections;
 mod disclosure;
-mod dispatch;
 mod errors;
 mod identify;
 mod json;
 mod language;
 mod limits;
 mod live;
-mod map;
 mod ownership;
 mod pagination;
-mod quarantine;
 mod reads;
-mod review;
-mod rounds;
 mod scan;
 mod search;
 mod serve;
@@ -40,7 +35,6 @@ mod site;
 mod standing;
 mod state;
 mod streams;
-mod workers;
 
 pub use changes::Changes;
 pub use connections::{Connection, Visitor, connections};

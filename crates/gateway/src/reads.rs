@@ -3,13 +3,12 @@
 use crate::limits::{
     READ_INTERVAL, READINESS_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX,
 };
-use crate::state::Edge;
-use crate::workers::report_proposal;
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasher, Hash};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use workers::report_proposal;
 
 /// The name of this worker in logs and status.
 pub(crate) const TASK: &str = "read-journal";
@@ -73,28 +72,14 @@ impl Reads {
         });
     }
 
-    fn oldest(&self, failures: &TaskFailures) -> Option<Vec<Command>> {
+    /// Takes the next batch of queued reads, and reports any that overflowed the queue.
+    pub fn oldest(&self, failures: &TaskFailures) -> Option<Vec<Command>> {
         let mut kept = self.kept();
         if let lost @ 1.. = std::mem::take(&mut kept.lost) {
             failures.record(TASK, "", &format!("queue overflow: {lost} reads are not journalled"));
         }
         let count = kept.waiting.len().min(READS_PER_STEP);
         (count > 0).then(|| kept.waiting.drain(..count).collect())
-    }
-}
-
-/// Journals what waits, whenever there is a majority.
-pub(crate) async fn run(edge: Arc<Edge>) {
-    let until = || Instant::now() + edge.settings.deadline_default;
-    loop {
-        tokio::time::sleep(READINESS_INTERVAL).await;
-        while edge.takes_requests()
-            && let Some(looks) = edge.reads.oldest(edge.replica.failures())
-        {
-            if !edge.reads.record(&edge.replica, looks, until()).await {
-                break;
-            }
-        }
     }
 }
 
@@ -111,7 +96,8 @@ mod tests {
         assert_eq!(new, [true, false, true, true, false]);
         reads.keep(vec![Command::natural(Act::Tick); READS_WAITING_MAX + 3]);
         assert_eq!(reads.kept().lost, 3);
-        let failures = crate::workers::fake_failures();
+        let failures =
+            TaskFailures::new(replica::NodeId(1), Arc::new(replica::SystemClock::default()));
         let drained = std::iter::from_fn(|| reads.oldest(&failures));
         assert_eq!(drained.flatten().count(), READS_WAITING_MAX);
         assert_eq!(failures.total(), 1, "the overflow shows in status");

@@ -1,6 +1,7 @@
 //! Serving: the services behind admission, on one listener, until the node stops.
 
 use crate::admission::{Admission, AdmissionLayer};
+use crate::background;
 use crate::changes::Changes;
 use crate::connections::connections;
 use crate::json::Front;
@@ -10,7 +11,6 @@ use crate::limits::{
     PENDING_RESETS_MAX, PEOPLE_BYTES_MAX, PERMISSION_BYTES_MAX, READINESS_INTERVAL,
     REFERRAL_BYTES_MAX, WINDOW_PER_CONNECTION_BYTES, WINDOW_PER_STREAM_BYTES,
 };
-use crate::map::Map;
 use crate::reads::Reads;
 use crate::scan::Scan;
 use crate::services::{
@@ -19,7 +19,6 @@ use crate::services::{
 use crate::settings::Settings;
 use crate::site::Site;
 use crate::state::Edge;
-use crate::workers;
 use prost::Message;
 use prost_types::FileDescriptorSet;
 use replica::{Clock, Replica};
@@ -44,6 +43,7 @@ use wire::v1::consent_service_server::ConsentServiceServer;
 use wire::v1::people_service_server::PeopleServiceServer;
 use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
+use workers::{Executor, Map};
 
 /// Why nothing is served (any more).
 #[derive(Debug, thiserror::Error)]
@@ -86,7 +86,11 @@ impl Gateway {
     #[must_use]
     pub fn new(replica: Replica, clock: Arc<dyn Clock>, settings: Settings) -> Self {
         let closing = watch::Sender::new(false);
-        let map = Map::new(Arc::clone(&settings.measured_ways), replica.failures().clone());
+        let map = Arc::new(Map::new(
+            Arc::clone(&settings.measured_ways),
+            replica.failures().clone(),
+            Executor::BlockingPool,
+        ));
         let edge = Edge {
             replica,
             admission: Arc::new(Admission::new(&settings, Arc::clone(&clock))),
@@ -178,9 +182,9 @@ impl Gateway {
             return Err(ServeError::NotLoopback { address });
         }
         let (routes, reporter) = self.routes()?;
-        let mut workers = workers::start(&self.edge);
+        let mut workers = background::start(&self.edge);
         let health = move |edge| report_health(edge, reporter.clone());
-        workers.spawn(workers::supervised(&self.edge, "health", health));
+        workers.spawn(background::supervised(&self.edge, "health", health));
         let Settings { connections_max, acceptor, .. } = &self.edge.settings;
         let incoming = connections(listener, *connections_max, acceptor.clone());
         let mut closing = self.closing.subscribe();

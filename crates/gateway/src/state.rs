@@ -2,7 +2,6 @@
 
 use crate::admission::{Admission, Call, Shares, Waited, Who};
 use crate::errors::Complaint;
-use crate::map::Map;
 use crate::ownership::relation::Touched;
 use crate::ownership::touched;
 use crate::reads::Reads;
@@ -20,6 +19,7 @@ use wire::Changing;
 use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
+use workers::Map;
 
 /// The edge of one node.
 pub(crate) struct Edge {
@@ -32,7 +32,7 @@ pub(crate) struct Edge {
     /// Budgets and bounds.
     pub admission: Arc<Admission>,
     /// Where services stand.
-    pub map: Map,
+    pub map: Arc<Map>,
     /// The look through everything this node holds.
     pub scan: Scan,
     /// Looks that nobody waits for.

@@ -203,7 +203,7 @@ async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
     if !visit.fields.has("until") {
         return Ok(visit.fields.parsed("last"));
     }
-    let until = written::values::time::time(&visit.fields.text("until").replace('T', " "));
+    let until = values::time::time(&visit.fields.text("until").replace('T', " "));
     let until = until.and_then(|time| time.at(Zone::CAPITAL));
     let until = until.map_err(|error| visit.unread(&error))?;
     let (mut low, mut high) = (0, ask!(visit, Audit.get_head(GetHeadRequest {}))?.revision);

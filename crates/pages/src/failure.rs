@@ -59,12 +59,12 @@ pub enum Failure {
 
 impl Visit<'_> {
     /// That something they wrote cannot be read.
-    pub fn unread(&self, error: &written::values::error::ValueError) -> Failure {
+    pub fn unread(&self, error: &written::values::ValueError) -> Failure {
         Failure::Wrong(error.texts().into_language(self.language))
     }
 
     /// The same of the field with this label, where a form has several.
-    pub fn unread_in(&self, label: &str, error: &written::values::error::ValueError) -> Failure {
+    pub fn unread_in(&self, label: &str, error: &written::values::ValueError) -> Failure {
         Failure::Wrong(format!("{label}: {}", error.texts().into_language(self.language)))
     }
 }

@@ -16,7 +16,7 @@ use ledger::operations::{
     Terms,
 };
 use ledger::{Act, Command, Ledger};
-use router::{Atlas, Query, ranking};
+use router::{Atlas, Query, rank};
 use rustix::time::{ClockId, clock_gettime};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};

@@ -10,7 +10,7 @@ pub mod counts;
 pub mod findings;
 pub mod holidays;
 pub mod import;
-mod location;
+pub mod location;
 mod plain;
 pub mod policy;
 pub mod service;

@@ -1,7 +1,7 @@
 //! One machine: its disk and clock outlive its lives; its house does not.
 
+use super::background::run_workers;
 use super::clock::NodeClock;
-use super::dispatcher::dispatch;
 use super::mesh::{Link, Mesh, Node};
 use super::seed::Seed;
 use super::trace::Trace;
@@ -275,7 +275,7 @@ impl Machine {
                 return Err(error);
             }
         };
-        house.spawn(dispatch(replica.clone(), trace.clone(), mesh.tally.clone()));
+        house.spawn(run_workers(replica.clone(), trace.clone(), mesh.tally.clone()));
         let node = Node { house, replica };
         mesh.attach(id, node.clone());
         self.alive = Some(node);

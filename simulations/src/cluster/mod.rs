@@ -8,10 +8,10 @@
 //! Invariants: the same seed gives the same trace, bit for bit; no task of a node that lost its
 //! power does another step; a client retries under the same request id, at any node.
 
+mod background;
 pub mod checkers;
 pub(crate) mod clients;
 mod clock;
-mod dispatcher;
 mod edge;
 mod failover;
 mod lookout;

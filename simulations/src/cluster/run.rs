@@ -277,8 +277,7 @@ fn still_wait(world: &World) -> BTreeSet<(ReferralId, u32)> {
     let Some(view) = replicas.first().map(Replica::view) else { return BTreeSet::new() };
     let (atlas, now) = (Atlas::draw(&view), view.moment());
     let found = |id| {
-        router::referrals::plan(&atlas, &view, id, now)
-            .filter(|made| !made.offering.candidates.is_empty())
+        router::plan(&atlas, &view, id, now).filter(|made| !made.offering.candidates.is_empty())
     };
     let waiting = view.referrals_at(Stage::Searching).filter(|(id, _)| found(*id).is_some());
     waiting.map(|(id, referral)| (id, referral.round)).collect()

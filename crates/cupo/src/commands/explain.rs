@@ -13,7 +13,7 @@ use wire::v1::event::Happening;
 use wire::v1::list_booking_history_request::By;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use written::values;
-use written::values::error::{ValueError, wrong};
+use written::values::{ValueError, wrong};
 
 /// Of what it is asked why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -26,8 +26,8 @@ use wire::v1::{
 use written::counts::census::Numbers;
 use written::counts::{self, Count, is_as_before};
 use written::values;
-use written::values::error::{ValueError, wrong};
 use written::values::time::{self, Time};
+use written::values::{ValueError, wrong};
 
 /// The beds of wards.
 #[derive(Debug, Subcommand)]

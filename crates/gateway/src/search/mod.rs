@@ -61,7 +61,7 @@ impl Edge {
         let atlas = self.map.of(view).await;
         // The full view counts by the day.
         let counts = detail == CandidateView::Basic;
-        let ranking = router::ranking(&atlas, view, &Query { counts, ..query.clone() }, now);
+        let ranking = router::rank(&atlas, view, &Query { counts, ..query.clone() }, now);
         if detail == CandidateView::Basic {
             return Ok(response(view, &ranking, |found| brief(view, found)));
         }

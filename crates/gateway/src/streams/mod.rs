@@ -14,7 +14,7 @@ use crate::admission::{Call, Payer};
 use crate::errors::Complaint;
 use crate::limits::LOGIN_LOOK_INTERVAL;
 use crate::state::Edge;
-use crate::streams::audit::Jurisdiction;
+use ::audit::Jurisdiction;
 use futures::{Stream, StreamExt};
 use ledger::model::Role;
 use reasons::Language;

@@ -57,7 +57,9 @@ pub(crate) use referrals::referral::Clocks;
 pub use referrals::referral::{Referral, Suggestion};
 pub use referrals::routing::{Detour, Routing};
 pub use referrals::stage::{CloseReason, ReturnReason, Stage};
-pub use referrals::times::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes};
+pub use referrals::times::{
+    ByTriage, InstitutionTimes, Overcapacity, QUEUE_HEAD_START, ReferralTimes,
+};
 pub use referrals::turn::Turn;
 pub use schedules::agenda::{Agenda, AgendaShape, Dropped, SlotList};
 pub use schedules::attendance::Attendance;

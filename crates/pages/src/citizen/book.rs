@@ -141,7 +141,7 @@ fn near(visit: &Visit<'_>) -> Answer {
             label for="near" { (visit.say(Text::Town)) }
             select id="near" name="near" required {
                 option value="" { (visit.say(Text::Choose)) }
-                @for state in &nation::STATES {
+                @for state in &geography::STATES {
                     optgroup label=(state.name) { @for town in state.towns {
                         @let degrees = |hundredths| f64::from(hundredths) / 100.0;
                         @let (north, east) = (degrees(town.north_e2), degrees(-town.west_e2));

@@ -8,8 +8,8 @@ use crate::limits::PLACES_SHOWN;
 use crate::visit::Visit;
 use crate::{booking, forms, frame, places};
 use client::records;
+use geography::STATES;
 use maud::{Markup, html};
-use nation::STATES;
 use terminal::catalogue;
 use wire::v1;
 
@@ -45,7 +45,7 @@ fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
 pub async fn near(visit: &Visit<'_>) -> Answer {
     let need = book::need(visit)?;
     let (wanted, from) = (visit.need(Some(&need)), need.near.unwrap_or_default());
-    let town = |one: &nation::Town| {
+    let town = |one: &geography::Town| {
         apart(from, f64::from(one.north_e2) / 100.0, f64::from(-one.west_e2) / 100.0)
     };
     let state = STATES.iter().min_by_key(|state| state.towns.iter().map(town).min());

@@ -11,7 +11,7 @@ use terminal::output::Cell;
 use wire::v1;
 use written::shifts::{Cells, Column};
 use written::table::Column as _;
-use written::values::error::ValueError;
+use written::values::ValueError;
 
 catalogue! {
     Text {

@@ -6,7 +6,6 @@ use crate::codec::DecodeError;
 use crate::error::StartError;
 use crate::journal::{self, JournalWriter};
 use crate::limits::{JOURNAL_QUEUE_MAX, LOG_QUEUE_MAX};
-use crate::membership::levels;
 use crate::raft::checkpoint_worker::{self, CheckpointWorker};
 use crate::raft::log::check_tail;
 use crate::raft::snapshot::{AboutWord, Meta};

@@ -3,16 +3,13 @@
 
 use crate::core::Core;
 use crate::error::{ProposeError, RaiseError};
-use crate::member::Member;
 use crate::member::MemberLevel;
 use crate::membership::hello;
-use crate::raft::level_check::{check, waited_for};
 use crate::raft::members;
 use futures::future::join_all;
 use ledger::model::{Author, FeatureLevel};
 use ledger::operations::RaiseLevel;
 use ledger::{Act, Command};
-use std::fmt::Write;
 
 /// Asks every member, this node too.
 pub(crate) async fn ask(core: &Core) -> Vec<MemberLevel> {
@@ -55,7 +52,8 @@ pub(crate) fn raise(to: FeatureLevel, author: Option<Author>) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::member::NodeId;
+    use crate::member::{Member, NodeId};
+    use crate::raft::level_check::{check, waited_for};
 
     #[test]
     fn a_level_is_common_once_the_last_member_knows_it() {

@@ -3,7 +3,6 @@
 
 use crate::codec;
 use crate::journal::{self, Page};
-use crate::membership::levels;
 use crate::peers::digests::Digests;
 use crate::raft::checkpoint_worker;
 use crate::raft::config::{Entry, LogId, RaftStorageError, StoredMembership, Types, machine_error};

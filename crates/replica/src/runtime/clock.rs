@@ -1,6 +1,5 @@
 //! The source of time for a replica.
 
-use crate::runtime::Instant;
 use ledger::model::Moment;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 

@@ -13,10 +13,10 @@ pub mod units;
 pub(crate) mod weekdays;
 
 use crate::values::choices::shown;
-use crate::values::error::{ValueError, wrong};
 use audit::Jurisdiction;
 use calendar::{LocalDate, Zone};
 use client::records::{self, words};
+pub use error::{ValueError, wrong};
 use geography::STATES;
 use identity::{Curp, Spanish};
 use ledger::model::Clues;

@@ -3,7 +3,7 @@
 use crate::model::consent::law::Wish;
 use crate::model::{Mistake, Model};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
-use ledger::model::referrals::times::QUEUE_HEAD_START;
+use ledger::model::QUEUE_HEAD_START;
 use ledger::model::{
     Basis, BasisKind, PersonId, Place, ReferralId, Role, ServiceId, Stage, Triage,
 };

@@ -10,7 +10,7 @@ use terminal::{Exit, say};
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 use written::values;
-use written::values::error::ValueError;
+use written::values::ValueError;
 
 /// Which facilities to list.
 #[derive(Clone, Debug, Args)]

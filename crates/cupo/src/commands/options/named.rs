@@ -10,7 +10,7 @@ use uuid::Uuid;
 use wire::v1::person_reference::Person;
 use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
 use written::values;
-use written::values::error::{ValueError, wrong};
+use written::values::{ValueError, wrong};
 
 /// Somebody, in one of three ways. A CURP is never an argument: arguments stand in the list of
 /// processes and in the shell's history.

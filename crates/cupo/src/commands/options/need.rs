@@ -6,7 +6,7 @@ use ledger::model::Moment;
 use terminal::say;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
 use written::location::Near;
-use written::values::error::ValueError;
+use written::values::ValueError;
 use written::values::time::Time;
 use written::values::{self, choices, time};
 

@@ -2,8 +2,8 @@
 
 use calendar::Zone;
 use ledger::model::Moment;
-use written::values::error::{ValueError, wrong};
 use written::values::time;
+use written::values::{ValueError, wrong};
 
 const HOUR: u32 = 3_600;
 const DAY: u32 = 24 * HOUR;

@@ -174,7 +174,7 @@ impl Referrals {
         };
         let view = self.0.replica.view();
         let atlas = self.0.map.of(&view).await;
-        router::referrals::nearer(&atlas, &view, &triage, author, self.0.now(&view))
+        router::nearer(&atlas, &view, &triage, author, self.0.now(&view))
     }
 
     /// A change of a referral, answered with how it stands.

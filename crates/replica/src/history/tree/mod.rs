@@ -317,4 +317,4 @@ impl Nodes for Tree<'_> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

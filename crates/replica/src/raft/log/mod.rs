@@ -8,7 +8,6 @@
 use crate::codec::{self, DecodeError};
 use crate::error::StartError;
 use crate::limits::APPEND_BYTES_MAX;
-use crate::membership::levels;
 use crate::raft::config::{Entry, LogId, RaftStorageError, Types, Vote, read_error, write_error};
 use crate::raft::early_send::EarlySend;
 use crate::raft::waiting::Waiting;

@@ -5,7 +5,6 @@ use crate::ranking::cost::{Cost, Facts};
 use crate::referrals::nearer::only_nearer;
 use crate::referrals::rivals::is_waited_for;
 use crate::referrals::search::search;
-use crate::referrals::search::{decision, row};
 use ledger::View;
 use ledger::model::{Author, Decision, Moment, PolicyVersion, ReferralId, Routing, Row};
 use ledger::operations::{Advice, MakeOffers, RequestReferral};

@@ -59,8 +59,8 @@ impl Quarantine {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clinics::CLINICS;
-    use crate::workers::fake_failures;
+    use crate::schedules::CLINICS;
+    use crate::supervisor::fake_failures;
     use ledger::model::{
         AgendaShape, Author, FeatureLevel, Institution, Moment, Opening, PersonId, Role, ServiceId,
         ServiceKind, Specialty, Text,

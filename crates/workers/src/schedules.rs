@@ -9,8 +9,8 @@ use crate::limits::{
     WAITER_APART_SECONDS, WAITER_SLOTS_TRIED, WAKING_HOURS,
 };
 use crate::quarantine::Quarantine;
-use crate::rounds::Rounds;
-use crate::search::slots::zone_of;
+use crate::scanner::Rounds;
+use calendar::Zone;
 use calendar::schedule::{Calendar, Layout};
 use ledger::model::{Added, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, Waiter};
 use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
@@ -63,7 +63,7 @@ fn roll(
 ) -> Result<Option<Act>, Box<dyn Error>> {
     let due = service.timetable.0.as_ref().filter(|known| known.horizon.next <= now);
     let Some(known) = due else { return Ok(None) };
-    let zone = zone_of(view, service).map_err(|_| "the facility's time zone is unknown")?;
+    let zone = zone_of(view, service).ok_or("the facility's time zone is unknown")?;
     let there = Calendar { zone, holidays: view.holidays_at(service.facility) };
     let is_staffed = view.level().supports(Feature::PractitionerResources);
     let layout = Layout::after(&known.schedule, there, now, &known.horizon, is_staffed)?;
@@ -101,9 +101,13 @@ fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Ac
     acts
 }
 
+fn zone_of(view: &View, service: &Service) -> Option<Zone> {
+    Zone::parse(&view.facility(service.facility)?.profile.zone).ok()
+}
+
 fn is_night(view: &View, service: &Service, now: Moment) -> bool {
     let hour = zone_of(view, service).map(|zone| zone.local(now).time.second_of_day() / 3_600);
-    hour.is_ok_and(|hour| !WAKING_HOURS.contains(&hour))
+    hour.is_some_and(|hour| !WAKING_HOURS.contains(&hour))
 }
 
 /// The free slots to try for somebody. First come those that are not close to one that they let

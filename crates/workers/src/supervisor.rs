@@ -1,18 +1,12 @@
-//! Starts the gateway's background workers and restarts one that panics.
+//! Restarts a background worker that panics.
 //!
 //! A worker skips a single bad item by itself (`quarantine.rs`). One that keeps panicking is
 //! stalled, and the node reports that it is not ready. The process stays up: workers act on
 //! replicated state, so the same panic would stop each new leader in turn and end all booking.
 
-use crate::clinics::CLINICS;
-use crate::review::REVIEW;
-use crate::state::Edge;
-use crate::{dispatch, reads};
 use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;
-use std::sync::Arc;
 use std::time::Duration;
-use tokio::task::JoinSet;
 
 /// The pause before a restart, multiplied by the panics in a row up to [`STALLED_AFTER`].
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
@@ -21,34 +15,8 @@ const STALLED_AFTER: u32 = 3;
 /// How long a restarted worker must run without a panic to count as recovered.
 const RECOVERED_AFTER: Duration = Duration::from_secs(60);
 
-/// Starts the workers. Dropping the set aborts them.
-pub(crate) fn start(edge: &Arc<Edge>) -> JoinSet<()> {
-    let mut workers = JoinSet::new();
-    workers.spawn(supervised(edge, reads::TASK, reads::run));
-    if edge.settings.dispatch {
-        let (clinics, review) = ("clinics", "review");
-        workers.spawn(supervised(edge, dispatch::TASK, dispatch::run));
-        workers.spawn(supervised(edge, clinics, move |edge| CLINICS.run(clinics, edge)));
-        workers.spawn(supervised(edge, review, move |edge| REVIEW.run(review, edge)));
-    }
-    workers
-}
-
 /// Runs a worker until it returns, and restarts it after each panic.
-pub(crate) fn supervised<W, F>(
-    edge: &Arc<Edge>,
-    task: &'static str,
-    worker: W,
-) -> impl Future<Output = ()> + use<W, F>
-where
-    W: Fn(Arc<Edge>) -> F,
-    F: Future<Output = ()>,
-{
-    let edge = Arc::clone(edge);
-    restart_on_panic(edge.replica.failures().clone(), task, move || worker(Arc::clone(&edge)))
-}
-
-async fn restart_on_panic<F: Future<Output = ()>>(
+pub async fn restart_on_panic<F: Future<Output = ()>>(
     failures: TaskFailures,
     task: &'static str,
     worker: impl Fn() -> F,
@@ -73,19 +41,9 @@ async fn restart_on_panic<F: Future<Output = ()>>(
     }
 }
 
-/// Runs `work` on the blocking pool. A panic in it continues in the calling task.
-pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
-    match tokio::task::spawn_blocking(work).await.map_err(|error| error.try_into_panic()) {
-        Ok(result) => result,
-        Err(Ok(panic)) => std::panic::resume_unwind(panic),
-        // The runtime is shutting down, and drops the calling task too.
-        Err(Err(_)) => std::future::pending().await,
-    }
-}
-
 /// Reports a worker's proposal that failed. Most causes, such as an election, pass by themselves or
 /// have their own place in status; the others are failures of the worker.
-pub(crate) fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeError) {
+pub fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeError) {
     if matches!(error, ProposeError::Size { .. } | ProposeError::Level { .. }) {
         replica.failures().record(task, "", error);
     } else {
@@ -96,7 +54,7 @@ pub(crate) fn report_proposal(replica: &Replica, task: &'static str, error: &Pro
 /// An empty record of failures that belongs to no node.
 #[cfg(test)]
 pub(crate) fn fake_failures() -> TaskFailures {
-    TaskFailures::new(replica::NodeId(1), Arc::new(replica::SystemClock::default()))
+    TaskFailures::new(replica::NodeId(1), std::sync::Arc::new(replica::SystemClock::default()))
 }
 
 #[cfg(test)]
@@ -140,7 +98,8 @@ mod tests {
     #[tokio::test]
     async fn panic_on_the_blocking_pool_reaches_the_supervisor() {
         let failures = fake_failures();
-        let result = failures.catch_future("scan", blocking::<()>(|| panic!("injected"))).await;
+        let work = crate::Executor::BlockingPool.run::<()>(|| panic!("injected"));
+        let result = failures.catch_future("scan", work).await;
         assert_eq!((result, failures.total()), (None, 1));
     }
 }

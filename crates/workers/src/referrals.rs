@@ -5,17 +5,15 @@
 //! may forget. Proposals are carried out in the order of turns: a freed place goes to who is next,
 //! and nobody races for it.
 
-use crate::limits::{DISPATCH_INTERVAL, DISPATCH_REST, PROPOSAL_TIMEOUT};
+use crate::limits::{DISPATCH_INTERVAL, DISPATCH_REST};
+use crate::node::Node;
 use crate::quarantine::Quarantine;
-use crate::state::Edge;
-use crate::workers::{blocking, report_proposal};
 use ledger::model::{ReferralId, Stage};
 use ledger::operations::MakeOffers;
 use ledger::{Act, Command, Outcome};
-use replica::Role;
+use replica::Instant;
 use router::{Planned, Turns};
-use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 /// The name of this worker in logs and status.
 pub(crate) const TASK: &str = "dispatch";
@@ -38,11 +36,11 @@ impl Thought {
 
 /// Finds places until the node stops. While some proposals are agreed on, the next are thought out;
 /// they are handed in one group after the other, so that turns stay in order.
-pub(crate) async fn run(edge: Arc<Edge>) {
+pub(crate) async fn run(node: &Node) {
     let began = Instant::now();
-    let mut closing = edge.closing.clone();
+    let mut closing = node.closing.clone();
     let mut turns = Turns::default();
-    let mut quarantine = Quarantine::new(TASK, edge.replica.failures().clone());
+    let mut quarantine = Quarantine::new(TASK, node.replica.failures().clone());
     let mut ready = Vec::new();
     let mut pause = DISPATCH_INTERVAL;
     loop {
@@ -54,15 +52,15 @@ pub(crate) async fn run(edge: Arc<Edge>) {
                 }
             }
         }
-        if edge.replica.status().role != Role::Leader {
+        if !node.is_leader() {
             // Whoever leads next begins afresh.
             (turns, ready) = (Turns::default(), Vec::new());
             pause = DISPATCH_INTERVAL;
             continue;
         }
-        let planning = think(&edge, turns, quarantine, began);
+        let planning = think(node, turns, quarantine, began);
         let (again, thought);
-        (again, (thought, quarantine)) = tokio::join!(propose(&edge, ready), planning);
+        (again, (thought, quarantine)) = tokio::join!(propose(node, ready), planning);
         Thought { planned: Planned { proposals: ready, .. }, turns, rest: pause } = thought;
         turns.try_again(&again, began.elapsed());
     }
@@ -70,49 +68,46 @@ pub(crate) async fn run(edge: Arc<Edge>) {
 
 /// Thinks of those whose turn it is, away from the threads that serve.
 async fn think(
-    edge: &Edge,
+    node: &Node,
     mut turns: Turns,
     mut quarantine: Quarantine,
     began: Instant,
 ) -> (Thought, Quarantine) {
-    let view = edge.replica.view();
+    let view = node.replica.view();
     if view.referrals_at(Stage::Searching).next().is_none() {
         // Nobody is to be remembered, and no map drawn before it is needed.
         return (Thought::nothing(), quarantine);
     }
-    let (atlas, now) = (edge.map.of(&view).await, edge.now(&view));
-    blocking(move || {
-        let since = Instant::now();
-        let mut plan_one = |id: ReferralId| {
-            let name = || format!("referrals/{}", id.0);
-            quarantine.run(id.0, name, || router::referrals::plan(&atlas, &view, id, now))
-        };
-        let planned = turns.plan_with(&atlas, &view, now, began.elapsed(), &mut plan_one);
-        let busy = planned.more || !planned.proposals.is_empty();
-        let rest = DISPATCH_INTERVAL.max(since.elapsed() * DISPATCH_REST);
-        (Thought { planned, turns, rest: if busy { Duration::ZERO } else { rest } }, quarantine)
-    })
-    .await
+    let (atlas, now) = (node.search_index.of(&view).await, node.now(&view));
+    node.executor
+        .run(move || {
+            let since = Instant::now();
+            let mut plan_one = |id: ReferralId| {
+                let name = || format!("referrals/{}", id.0);
+                quarantine.run(id.0, name, || router::plan(&atlas, &view, id, now))
+            };
+            let planned = turns.plan_with(&atlas, &view, now, began.elapsed(), &mut plan_one);
+            let busy = planned.more || !planned.proposals.is_empty();
+            let rest = DISPATCH_INTERVAL.max(since.elapsed() * DISPATCH_REST);
+            (Thought { planned, turns, rest: if busy { Duration::ZERO } else { rest } }, quarantine)
+        })
+        .await
 }
 
 /// Proposes, and says of which referrals to think again.
-async fn propose(edge: &Edge, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
+async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
     if proposals.is_empty() {
         return Vec::new();
     }
     let proposed: Vec<ReferralId> = proposals.iter().map(|made| made.referral).collect();
     let commands = proposals.into_iter().map(|made| Command::natural(Act::MakeOffers(made)));
-    let until = tokio::time::Instant::now() + PROPOSAL_TIMEOUT;
-    match edge.replica.propose(commands.collect(), until).await {
-        Ok(applied) => {
+    match node.propose(TASK, commands.collect()).await {
+        Some(applied) => {
             let outcomes = proposed.iter().zip(&applied);
             // Where somebody else was faster.
             let refused = outcomes.filter(|(_, one)| matches!(one.outcome, Outcome::Refused(_)));
             refused.map(|(id, _)| *id).collect()
         }
-        Err(error) => {
-            report_proposal(&edge.replica, TASK, &error);
-            proposed
-        }
+        None => proposed,
     }
 }

@@ -7,7 +7,7 @@
 
 use crate::limits::{REVIEW_INTERVAL, REVIEWED_AT_ONCE, REVIEWS_AT_ONCE};
 use crate::quarantine::Quarantine;
-use crate::rounds::Rounds;
+use crate::scanner::Rounds;
 use ledger::model::{CommitmentId, Moment};
 use ledger::operations::ReviewBooking;
 use ledger::{Act, View};

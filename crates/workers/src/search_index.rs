@@ -1,27 +1,29 @@
 //! Where services stand, for searches.
 
+use crate::executor::Executor;
 use crate::limits::MAP_AGE_MAX;
 use ledger::View;
+use replica::Instant;
 use replica::TaskFailures;
 use router::{Atlas, MeasuredWays};
 use std::panic::resume_unwind;
 use std::sync::{Arc, PoisonError, RwLock};
-use std::time::Instant;
 use tokio::sync::Mutex;
 
 /// Where services stand, drawn again when the catalogue has changed.
-pub(crate) struct Map {
+pub struct Map {
     /// Measured ways, where somebody measured them.
     ways: Arc<MeasuredWays>,
     drawn: RwLock<Option<(Instant, Arc<Atlas>)>>,
     drawing: Mutex<()>,
     failures: TaskFailures,
+    executor: Executor,
 }
 
 impl Map {
     /// A map that is drawn when it is first asked for.
-    pub fn new(ways: Arc<MeasuredWays>, failures: TaskFailures) -> Self {
-        Self { ways, drawn: RwLock::default(), drawing: Mutex::default(), failures }
+    pub fn new(ways: Arc<MeasuredWays>, failures: TaskFailures, executor: Executor) -> Self {
+        Self { ways, drawn: RwLock::default(), drawing: Mutex::default(), failures, executor }
     }
 
     /// The map for a view. During an import it may be a moment behind; what has closed meanwhile
@@ -40,8 +42,7 @@ impl Map {
         }
         let (seen, ways) = (Arc::clone(view), Arc::clone(&self.ways));
         let draw = move || Atlas::draw(&seen).with_measured(ways);
-        let drawn =
-            self.failures.catch_future("search-index", crate::workers::blocking(draw)).await;
+        let drawn = self.failures.catch_future("search-index", self.executor.run(draw)).await;
         let mut slot = self.drawn.write().unwrap_or_else(PoisonError::into_inner);
         let previous = || slot.as_ref().map(|(_, atlas)| Arc::clone(atlas));
         let Some(atlas) = drawn.map(Arc::new).or_else(previous) else {

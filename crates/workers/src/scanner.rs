@@ -1,14 +1,10 @@
 //! What workers beside the leader share: they go through the state again and again, some of it at
 //! a time, and propose what they find. What is lost on the way is found in the next round.
 
-use crate::limits::PROPOSAL_TIMEOUT;
+use crate::node::Node;
 use crate::quarantine::Quarantine;
-use crate::state::Edge;
-use crate::workers::{blocking, report_proposal};
 use ledger::model::Moment;
 use ledger::{Act, Command, Outcome, View};
-use replica::Role;
-use std::sync::Arc;
 use std::time::Duration;
 
 /// Scans records from a cursor. Each record goes through the quarantine, so that a panic skips only
@@ -29,35 +25,31 @@ pub(crate) struct Rounds<N> {
 
 impl<N: Copy + Send + 'static> Rounds<N> {
     /// Works until the node stops.
-    pub async fn run(self, task: &'static str, edge: Arc<Edge>) {
+    pub async fn run(self, task: &'static str, node: &Node) {
         let Self { first: mut next, look, idle, busy } = self;
-        let (mut closing, mut pause) = (edge.closing.clone(), idle);
-        let mut quarantine = Quarantine::new(task, edge.replica.failures().clone());
+        let (mut closing, mut pause) = (node.closing.clone(), idle);
+        let mut quarantine = Quarantine::new(task, node.replica.failures().clone());
         loop {
             tokio::select! {
                 () = tokio::time::sleep(pause) => {}
                 _ = closing.wait_for(|closing| *closing) => return,
             }
             pause = idle;
-            if edge.replica.status().role != Role::Leader {
+            if !node.is_leader() {
                 continue;
             }
-            let view = edge.replica.view();
-            let now = edge.now(&view);
+            let view = node.replica.view();
+            let now = node.now(&view);
             let scan = move || (look(&view, next, now, &mut quarantine), quarantine);
             let found;
-            ((found, next), quarantine) = blocking(scan).await;
+            ((found, next), quarantine) = node.executor.run(scan).await;
             if found.is_empty() {
                 continue;
             }
-            let until = tokio::time::Instant::now() + PROPOSAL_TIMEOUT;
             let commands = found.into_iter().map(Command::natural).collect();
-            match edge.replica.propose(commands, until).await {
-                Ok(all) if all.iter().any(|one| matches!(one.outcome, Outcome::Done(_))) => {
-                    pause = busy;
-                }
-                Ok(_) => {}
-                Err(error) => report_proposal(&edge.replica, task, &error),
+            let applied = node.propose(task, commands).await.unwrap_or_default();
+            if applied.iter().any(|one| matches!(one.outcome, Outcome::Done(_))) {
+                pause = busy;
             }
         }
     }

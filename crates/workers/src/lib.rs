@@ -1,0 +1,35 @@
+//! Background workers that run on the leader and propose commands that no caller sends.
+//!
+//! Start at [`run`]. The workers search places for referrals, extend schedules, serve waiting
+//! lists and review bookings whose coverage ends. Servers and simulated clusters run the same code.
+//!
+//! Invariant: workers keep no durable state, and the ledger validates whatever they propose. A
+//! restart, a change of leader or a duplicate proposal is therefore harmless.
+//!
+//! Must not use: openraft, gRPC, the disk.
+
+mod coverage;
+mod executor;
+mod limits;
+mod node;
+mod quarantine;
+mod referrals;
+mod scanner;
+mod schedules;
+mod search_index;
+mod supervisor;
+
+pub use executor::Executor;
+pub use node::{Node, Observer};
+pub use search_index::Map;
+pub use supervisor::{report_proposal, restart_on_panic};
+
+/// Runs all workers until the node stops. A worker that panics is restarted.
+pub async fn run(node: Node) {
+    let failures = || node.replica.failures().clone();
+    tokio::join!(
+        restart_on_panic(failures(), referrals::TASK, || referrals::run(&node)),
+        restart_on_panic(failures(), "clinics", || schedules::CLINICS.run("clinics", &node)),
+        restart_on_panic(failures(), "review", || coverage::REVIEW.run("review", &node)),
+    );
+}

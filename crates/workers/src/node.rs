@@ -1,0 +1,55 @@
+//! What the workers need from the node that runs them.
+
+use crate::executor::Executor;
+use crate::limits::PROPOSAL_TIMEOUT;
+use crate::search_index::Map;
+use crate::supervisor::report_proposal;
+use ledger::model::Moment;
+use ledger::{Applied, Command, View};
+use replica::{Clock, Instant, ProposeError, Replica, Role};
+use std::sync::Arc;
+use tokio::sync::watch;
+
+/// Receives each proposal of a worker with its result.
+pub type Observer = Box<dyn Fn(&[Command], &Result<Vec<Applied>, ProposeError>) + Send + Sync>;
+
+/// The node that runs the workers.
+pub struct Node {
+    /// The replica that they read from and propose to.
+    pub replica: Replica,
+    /// The cluster's clock.
+    pub clock: Arc<dyn Clock>,
+    /// The search index, shared with the searches of callers.
+    pub search_index: Arc<Map>,
+    /// Where they scan and plan.
+    pub executor: Executor,
+    /// Becomes true when the node stops.
+    pub closing: watch::Receiver<bool>,
+    /// Lets a simulation record their proposals.
+    pub observer: Option<Observer>,
+}
+
+impl Node {
+    pub(crate) fn is_leader(&self) -> bool {
+        self.replica.status().role == Role::Leader
+    }
+
+    /// Returns the later of the log's time and the cluster's.
+    pub(crate) fn now(&self, view: &View) -> Moment {
+        view.moment().max(self.clock.now())
+    }
+
+    /// Proposes a worker's commands. Returns `None`, and reports the error, if that fails.
+    pub(crate) async fn propose(
+        &self,
+        task: &'static str,
+        commands: Vec<Command>,
+    ) -> Option<Vec<Applied>> {
+        let observed = self.observer.as_ref().map(|observer| (observer, commands.clone()));
+        let result = self.replica.propose(commands, Instant::now() + PROPOSAL_TIMEOUT).await;
+        if let Some((observer, commands)) = observed {
+            observer(&commands, &result);
+        }
+        result.inspect_err(|error| report_proposal(&self.replica, task, error)).ok()
+    }
+}
