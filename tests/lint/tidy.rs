@@ -24,8 +24,9 @@ const BANNED: [(&str, &str); 6] = [
 ];
 
 /// What each room may import of the others, and what must be absent from it.
-const FENCES: [(&str, &[&str], &[&str]); 26] = [
-    ("reasons", &[], &["tokio", "tonic", "prost", "clap"]),
+const FENCES: [(&str, &[&str], &[&str]); 27] = [
+    ("i18n", &[], &["tokio", "tonic", "prost", "clap"]),
+    ("reasons", &["i18n"], &["tokio", "tonic", "prost", "clap"]),
     ("audit", &[], &["tokio", "tonic", "openraft", "sled", "chrono", "rand", "prost"]),
     ("ledger-derive", &[], &[]),
     (
@@ -36,13 +37,13 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
     ("calendar", &["ledger"], &["tokio", "tonic", "openraft", "sled"]),
     (
         "identity",
-        &["ledger"],
+        &["i18n", "ledger"],
         &["chrono", "tokio", "tonic", "openraft", "sled", "prost", "rand", "tracing"],
     ),
-    ("access", &["ledger"], &["tonic", "openraft", "sled", "clap", "prost"]),
+    ("access", &["i18n", "ledger"], &["tonic", "openraft", "sled", "clap", "prost"]),
     (
         "triage",
-        &["ledger"],
+        &["i18n", "ledger"],
         &["chrono", "tokio", "tonic", "openraft", "sled", "prost", "rand", "tracing", "serde"],
     ),
     ("router", &["ledger"], &["chrono", "tokio", "tonic", "openraft", "sled", "prost"]),
@@ -53,32 +54,49 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
         &["audit", "ledger", "store"],
         &["sled", "tonic", "chrono", "chrono-tz", "governor"],
     ),
-    ("wire", &["ledger", "reasons", "triage"], &["openraft", "sled", "tokio", "axum", "chrono"]),
+    (
+        "wire",
+        &["i18n", "ledger", "reasons", "triage"],
+        &["openraft", "sled", "tokio", "axum", "chrono"],
+    ),
     (
         "gateway",
         &[
-            "access", "audit", "calendar", "identity", "ledger", "reasons", "replica", "router",
-            "wire",
+            "access", "audit", "calendar", "i18n", "identity", "ledger", "reasons", "replica",
+            "router", "wire",
         ],
         &["openraft", "sled", "store", "chrono-tz", "clap"],
     ),
-    ("terminal", &["reasons"], &["tonic", "tokio", "prost"]),
-    ("configuration", &["audit", "terminal"], &["tonic", "tokio", "openraft", "sled"]),
+    ("terminal", &["i18n", "reasons"], &["tonic", "tokio", "prost"]),
+    ("configuration", &["audit", "i18n", "terminal"], &["tonic", "tokio", "openraft", "sled"]),
     (
         "client",
-        &["access", "audit", "calendar", "configuration", "ledger", "reasons", "terminal", "wire"],
+        &[
+            "access",
+            "audit",
+            "calendar",
+            "configuration",
+            "i18n",
+            "ledger",
+            "reasons",
+            "terminal",
+            "wire",
+        ],
         &["openraft", "sled", "clap"],
     ),
     (
         "written",
-        &["audit", "calendar", "client", "identity", "ledger", "nation", "terminal", "wire"],
+        &[
+            "audit", "calendar", "client", "i18n", "identity", "ledger", "nation", "terminal",
+            "wire",
+        ],
         &["openraft", "sled", "tokio"],
     ),
     (
         "pages",
         &[
-            "access", "calendar", "client", "identity", "ledger", "nation", "terminal", "wire",
-            "written",
+            "access", "calendar", "client", "i18n", "identity", "ledger", "nation", "terminal",
+            "wire", "written",
         ],
         &["openraft", "sled", "governor", "clap"],
     ),
@@ -89,6 +107,7 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
             "audit",
             "configuration",
             "gateway",
+            "i18n",
             "identity",
             "pages",
             "replica",
@@ -107,6 +126,7 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
             "calendar",
             "client",
             "configuration",
+            "i18n",
             "identity",
             "ledger",
             "nation",
@@ -119,7 +139,7 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
     ),
     (
         "bench",
-        &["client", "demo", "identity", "ledger", "nation", "terminal", "wire", "written"],
+        &["client", "demo", "i18n", "identity", "ledger", "nation", "terminal", "wire", "written"],
         &["openraft", "sled"],
     ),
     (
@@ -132,6 +152,7 @@ const FENCES: [(&str, &[&str], &[&str]); 26] = [
             "client",
             "configuration",
             "demo",
+            "i18n",
             "identity",
             "ledger",
             "node",

@@ -3,6 +3,7 @@
 use crate::Secret;
 use crate::limits::{ANSWER_BYTES_MAX, ANSWER_PATIENCE};
 use crate::tls::provider;
+use i18n::{Texts, t};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::net::IpAddr;
@@ -32,7 +33,7 @@ impl Web {
     ///
     /// # Errors
     /// What is wrong with the address or the authorities.
-    pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, String> {
+    pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, Texts<String>> {
         let is_here = is_here(address);
         check(address, is_here)?;
         let roots = if address.starts_with("https:") { trusted(authorities)? } else { Vec::new() };
@@ -55,7 +56,7 @@ impl Web {
     ///
     /// # Errors
     /// When it is none.
-    pub fn agent(&self, address: &str) -> Result<&Agent, String> {
+    pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
         check(address, self.is_here).map(|()| &self.agent)
     }
 
@@ -63,38 +64,51 @@ impl Web {
     ///
     /// # Errors
     /// It does not say so, or calls itself otherwise.
-    pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, String> {
+    pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
         let path = "/.well-known/openid-configuration";
         let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
-        let silent = |error| format!("{issuer} publishes no addresses: {error}");
+        let silent = |error: serde_json::Error| t!("auth-publishes-no-addresses", issuer, error);
         let Named { issuer: name, offered } = serde_json::from_str(&text).map_err(silent)?;
-        if name == issuer { Ok(offered) } else { Err(format!("{issuer} calls itself {name}")) }
+        if name == issuer { Ok(offered) } else { Err(t!("auth-calls-itself", issuer, name)) }
     }
 
     /// What stands at this address.
     ///
     /// # Errors
     /// Why there is no such answer.
-    pub fn get(&self, address: &str) -> Result<String, String> {
+    pub fn get(&self, address: &str) -> Result<String, Texts<String>> {
         check(address, self.is_here)?;
-        let said = |error: ureq::Error| format!("{address}: {error}");
+        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
         let answer = self.agent.get(address).call().map_err(said)?;
         let status = answer.status();
         let text = read(answer.into_body()).map_err(said)?;
-        if status.is_success() { Ok(text) } else { Err(format!("{address}: status {status}")) }
+        if status.is_success() { Ok(text) } else { Err(t!("auth-address-status", address, status)) }
     }
 
     /// What is answered to a form, also where it is refused.
     ///
     /// # Errors
     /// Why there is no such answer.
-    pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, String> {
+    pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, Texts<String>> {
         check(address, self.is_here)?;
-        let said = |error: ureq::Error| format!("{address}: {error}");
+        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
         let request = self.agent.post(address).header("accept", "application/json");
         let answer = request.send_form(form.iter().copied()).map_err(said)?;
         read(answer.into_body()).map(Secret::from).map_err(said)
     }
+}
+
+/// Describes a failed request in every language.
+pub(crate) fn describe(error: &ureq::Error) -> Texts<String> {
+    match error {
+        ureq::Error::Io(error) => i18n::io_error(error).map(|error| format!("io: {error}")),
+        ureq::Error::Timeout(ureq::Timeout::Global) => t!("auth-timeout-global").into(),
+        other => Texts::same(other),
+    }
+}
+
+fn file_error(path: &Path, error: &std::io::Error) -> Texts<String> {
+    i18n::io_error(error).map(|error| format!("{}: {error}", path.display()))
 }
 
 fn read(mut body: Body) -> Result<String, ureq::Error> {
@@ -102,9 +116,9 @@ fn read(mut body: Body) -> Result<String, ureq::Error> {
 }
 
 /// Refuses what others could read or change on its way.
-fn check(address: &str, may_be_plain: bool) -> Result<(), String> {
+fn check(address: &str, may_be_plain: bool) -> Result<(), Texts<String>> {
     let is_safe = address.starts_with("https://") || (may_be_plain && is_here(address));
-    if is_safe { Ok(()) } else { Err(format!("{address}: an https address is needed")) }
+    if is_safe { Ok(()) } else { Err(t!("auth-https-address-needed", address)) }
 }
 
 /// Whether this is an address of this machine.
@@ -116,19 +130,19 @@ pub(crate) fn is_here(address: &str) -> bool {
     })
 }
 
-fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, String> {
+fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Texts<String>> {
     let Some(file) = authorities else {
         let found = rustls_native_certs::load_native_certs().certs;
         return Ok(found.iter().map(|one| Certificate::from_der(one).to_owned()).collect());
     };
-    let text = std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    let text = std::fs::read(file).map_err(|error| file_error(file, &error))?;
     let certificates = parse_pem(&text).filter_map(|item| match item {
         Ok(PemItem::Certificate(one)) => Some(one),
         _ => None,
     });
     let certificates: Vec<_> = certificates.collect();
     match certificates.is_empty() {
-        true => Err(format!("{}: it has no certificate in PEM", file.display())),
+        true => Err(t!("auth-no-certificate-pem", file = file.display())),
         false => Ok(certificates),
     }
 }
@@ -137,15 +151,17 @@ fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Stri
 ///
 /// # Errors
 /// Why it is not to be had.
-pub(crate) fn file(path: &Path) -> Result<String, String> {
+pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
     use std::io::Read;
     let mut text = String::new();
     let read = std::fs::File::open(path)
         .and_then(|file| file.take(ANSWER_BYTES_MAX as u64 + 1).read_to_string(&mut text));
     match read {
         Ok(_) if text.len() <= ANSWER_BYTES_MAX => Ok(text),
-        Ok(_) => Err(format!("{}: it has more than {ANSWER_BYTES_MAX} bytes", path.display())),
-        Err(error) => Err(format!("{}: {error}", path.display())),
+        Ok(_) => {
+            Err(t!("auth-more-bytes", path = path.display(), answer_bytes_max = ANSWER_BYTES_MAX))
+        }
+        Err(error) => Err(file_error(path, &error)),
     }
 }
 

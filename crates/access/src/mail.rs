@@ -3,6 +3,7 @@
 use crate::limits::{MAIL_PATIENCE, MAIL_REPLY_CHARS_MAX};
 use crate::{Secret, Undelivered, http_client};
 use http::Uri;
+use i18n::t;
 use lettre::message::SinglePart;
 use lettre::message::header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
@@ -41,26 +42,18 @@ impl Mail {
     ///
     /// # Errors
     /// Which argument is invalid, in Spanish and in English. The text repeats none of them.
-    pub fn new(address: &str, login: Option<&str>, from: &str) -> Result<Self, [&'static str; 2]> {
-        let (host, port, mut security) = server(address).ok_or([
-            "un servidor de correo es smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña",
-            "a mail server is smtp://HOST:PORT or smtps://HOST:PORT, without a password",
-        ])?;
+    pub fn new(address: &str, login: Option<&str>, from: &str) -> Result<Self, i18n::Message> {
+        let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-smtp-host"))?;
         let parse = |login: &str| {
             let (user, password) = login.lines().next()?.split_once(':')?;
             Some((user.to_owned(), Secret::from(password.to_owned())))
         };
-        let wrong = [
-            "el secreto del correo es una línea USUARIO:CONTRASEÑA",
-            "the secret for mail is one line USER:PASSWORD",
-        ];
+        let wrong = t!("auth-secret-mail-line-user");
         let login = login.map(|login| parse(login).ok_or(wrong)).transpose()?;
         if security == Security::StartTls && login.is_none() && http_client::is_here(address) {
             security = Security::Plain;
         }
-        let from = from.parse().map_err(|_| {
-            ["el remitente no es una dirección de correo", "the sender is not a mail address"]
-        })?;
+        let from = from.parse().map_err(|_| t!("auth-sender-not-mail-address"))?;
         Ok(Self { host, port, security, login, from })
     }
 

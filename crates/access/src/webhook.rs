@@ -4,6 +4,7 @@ use crate::http_client::Web;
 use crate::limits::{WEBHOOK_SECRET_BYTES, WEBHOOK_TIMEOUT};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use i18n::{Texts, t};
 use jsonwebtoken::get_current_timestamp;
 use ring::hmac;
 use std::time::{Duration, SystemTime};
@@ -48,23 +49,17 @@ impl Webhook {
     ///
     /// # Errors
     /// What is wrong with either, in Spanish and in English. Neither is repeated.
-    pub fn new(address: &str, secret: &str) -> Result<Self, [String; 2]> {
+    pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
         let agent = Web::new(None, address).and_then(|web| web.agent(address).cloned());
         let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
-            return Err([
-                "un webhook es una dirección https://, o http:// en esta máquina".to_owned(),
-                "a webhook is an https:// address, or http:// on this machine".to_owned(),
-            ]);
+            return Err(t!("auth-webhook-https-address-http").into());
         };
         let secret = secret.trim().trim_start_matches("whsec_");
         let secret = Zeroizing::new(STANDARD.decode(secret).unwrap_or_default());
         if !WEBHOOK_SECRET_BYTES.contains(&secret.len()) {
             let (least, most) = WEBHOOK_SECRET_BYTES.into_inner();
             let make = "openssl rand -base64 32";
-            return Err([
-                format!("el secreto tiene de {least} a {most} bytes en base64: {make}"),
-                format!("the secret has {least} to {most} bytes in base64: {make}"),
-            ]);
+            return Err(t!("auth-secret-bytes-base64", least, most, make));
         }
         Ok(Self { agent, address, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
     }
@@ -179,7 +174,7 @@ mod tests {
             (HERE, "c2hvcnQ=", "24 to 64 bytes"),
             (HERE, "no base64", "24 to 64 bytes"),
         ] {
-            let [_, told] = Webhook::new(address, secret).expect_err("it is wrong");
+            let told = Webhook::new(address, secret).expect_err("it is wrong").en;
             assert!(told.contains(expected), "{address}: {told}");
         }
     }

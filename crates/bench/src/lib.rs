@@ -13,7 +13,6 @@ mod command;
 mod disk;
 mod echo;
 mod failover;
-mod help;
 mod json;
 mod limits;
 mod login;
@@ -32,4 +31,3 @@ mod verify;
 
 pub use arguments::Bench;
 pub use command::run;
-pub use help::Help;

@@ -1,6 +1,7 @@
 //! Builds the import record that adds one service to a facility, for the CLI and the web UI.
 
 use crate::records::code;
+use i18n::t;
 use terminal::language::Texts;
 use wire::v1::service_kind::Kind;
 use wire::v1::{
@@ -48,14 +49,8 @@ pub fn conflict(facility: &Facility, service: &str, is_ward: bool) -> Option<Tex
     let clues = code(&facility.name);
     if existing.status() == ServiceStatus::Closed {
         let reopen = format!("cupo facility reopen {clues} {service}");
-        return Some(Texts {
-            es: format!("ese servicio ya existe y está cerrado: {reopen}"),
-            en: format!("this service already exists and is closed: {reopen}"),
-        });
+        return Some(t!("client-service-already-exists", reopen));
     }
     let confirm = format!("cupo facility confirm {clues} {service} --beds N");
-    (is_ward && has_beds).then(|| Texts {
-        es: format!("esa sala ya existe; usa otra clave, o cambia sus camas: {confirm}"),
-        en: format!("this ward already exists; use another code, or change its beds: {confirm}"),
-    })
+    (is_ward && has_beds).then(|| t!("client-ward-already-exists", confirm))
 }

@@ -6,6 +6,7 @@ use super::status::{heard, slow};
 use access::{FileError, Problem, Unsecured};
 use calendar::Zone;
 use configuration::ConfigurationError;
+use i18n::{Message, t};
 use reasons::{Code, Facts};
 use std::io;
 use std::time::Duration;
@@ -127,8 +128,8 @@ impl ClientError {
             Self::Late { .. } => slow(),
             Self::Refused { status, .. } => heard(status),
             Self::Unsecured { why, .. } => {
-                let [es, en] = why.texts();
-                Texts { es, en }
+                let texts = why.texts();
+                texts
             }
             _ => self.explain().what,
         }
@@ -143,7 +144,7 @@ impl ClientError {
     /// What is said of a server that nothing is known of.
     #[must_use]
     pub fn unheard() -> Texts<String> {
-        Texts { es: "no contesta".into(), en: "does not answer".into() }
+        t!("client-not-answer").into()
     }
 
     /// A server at this address that answered with this error.
@@ -174,45 +175,30 @@ impl Explain for ClientError {
             Self::NoEndpoints { setting } => Explanation::new(
                 Exit::Usage,
                 "NO_ENDPOINTS",
-                [
-                    format!("{setting:?} no nombra ningún servidor"),
-                    format!("{setting:?} names no server"),
-                ],
-                ["", ""],
+                t!("client-names-no-server", setting = format!("{setting:?}")),
+                Texts::default(),
                 ENDPOINTS_REMEDY,
             ),
             Self::BadEndpoint { address } => Explanation::new(
                 Exit::Usage,
                 "BAD_ENDPOINT",
-                [
-                    format!("{address:?} no es una dirección"),
-                    format!("{address:?} is not an address"),
-                ],
-                ["", ""],
+                t!("client-not-address", address = format!("{address:?}")),
+                Texts::default(),
                 ENDPOINTS_REMEDY,
             ),
             Self::BadToken => Explanation::new(
                 Exit::Usage,
                 "BAD_TOKEN",
-                ["el token de la sesión está dañado", "the token of the login is damaged"],
-                ["", ""],
+                t!("client-token-login-damaged"),
+                Texts::default(),
                 SIGN_IN,
             ),
             Self::InTheOpen { address } => Explanation::new(
                 Exit::Denied,
                 "TOKEN_IN_THE_OPEN",
-                [
-                    format!("no mando la sesión a {address}"),
-                    format!("the login is not sent to {address}"),
-                ],
-                [
-                    "la conexión no está cifrada, y en el camino podrían copiarla",
-                    "the connection is not encrypted, and somebody on the way could copy it",
-                ],
-                [
-                    "usa un servidor de esta máquina, o cierra la sesión: cupo logout",
-                    "use a server on this machine, or sign out: cupo logout",
-                ],
+                t!("client-login-not-sent", address),
+                t!("client-connection-not-encrypted"),
+                t!("client-use-server-machine-sign"),
             ),
             Self::Unreachable { silent, request } => unreachable(silent, *request),
             Self::Unsecured { address, why, request } => unsecured(address, why, *request),
@@ -228,18 +214,15 @@ impl Explain for ClientError {
             Self::Incomplete { what } => Explanation::new(
                 Exit::Other,
                 "INCOMPLETE_ANSWER",
-                [format!("a la respuesta le falta {what}"), format!("the answer misses {what}")],
-                [
-                    "el servidor y este programa hablan versiones que no concuerdan",
-                    "the server and this program speak versions that do not agree",
-                ],
-                ["compara `cupo version` en ambos lados", "compare `cupo version` on both sides"],
+                t!("client-answer-misses", what),
+                t!("client-server-program-speak"),
+                t!("client-compare-cupo-version-both"),
             ),
         }
     }
 }
 
-const SIGN_IN: [&str; 2] = ["inicia sesión de nuevo: cupo login", "sign in again: cupo login"];
+const SIGN_IN: Message = t!("client-sign-again");
 fn certificates(FileError { file, problem }: &FileError) -> Explanation {
     let file = file.display();
     let (exit, reason) = match problem {
@@ -254,37 +237,28 @@ fn certificates(FileError { file, problem }: &FileError) -> Explanation {
     Explanation::new(
         exit,
         reason,
-        [format!("no se hizo: {file}"), format!("not done: {file}")],
+        t!("client-not-done", file),
         problem.texts(),
-        [
-            "corrige lo que se dice; cupo certificate --help muestra cómo se hacen los archivos",
-            "correct what is said; cupo certificate --help shows how the files are made",
-        ],
+        t!("client-correct-said"),
     )
 }
 
-const ENDPOINTS_REMEDY: [&str; 2] = [
-    "di --cluster HOST:PUERTO,… o --cluster cluster.toml, o pon CUPO_CLUSTER",
-    "say --cluster HOST:PORT,… or --cluster cluster.toml, or set CUPO_CLUSTER",
-];
+const ENDPOINTS_REMEDY: Message = t!("client-say-cluster-host-port");
 
 fn unreachable(silent: &[Silent], request: Uuid) -> Explanation {
-    let seen = |heard: fn(&Silent) -> &str| {
-        let seen: Vec<String> =
-            silent.iter().map(|one| format!("{} ({})", one.address, heard(one))).collect();
+    let seen = |language| {
+        let seen: Vec<String> = silent
+            .iter()
+            .map(|one| format!("{} ({})", one.address, one.heard.get(language)))
+            .collect();
         seen.join(", ")
     };
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "UNREACHABLE",
-        ["ningún servidor responde", "no server answers"],
-        [seen(|one| &one.heard.es), seen(|one| &one.heard.en)],
-        [
-            "avisa a quien opera el clúster, o di dónde están los servidores con --cluster; desde \
-             otra máquina hace falta también --authority",
-            "tell those who run the cluster, or say where the servers are with --cluster; from \
-             another machine --authority is needed too",
-        ],
+        t!("client-no-server-answers"),
+        Texts::each(seen),
+        t!("client-tell-run-cluster-say"),
     );
     explanation.request = Some(request);
     explanation
@@ -294,17 +268,9 @@ fn unsecured(address: &str, why: &Unsecured, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
-        [
-            format!("no hay conexión segura con {address}"),
-            format!("there is no secured connection to {address}"),
-        ],
+        t!("client-no-secured-connection", address),
         why.texts(),
-        [
-            "revisa --certificate y --authority con cupo certificate show; quien opera el clúster \
-             expide otro certificado",
-            "check --certificate and --authority with cupo certificate show; those who run the \
-             cluster issue another certificate",
-        ],
+        t!("client-check-certificate-authority"),
     );
     explanation.request = Some(request);
     explanation
@@ -315,18 +281,9 @@ fn unanswered(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) 
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
-        [
-            format!("no hubo respuesta en {timeout:?}"),
-            format!("there was no answer within {timeout:?}"),
-        ],
-        [
-            format!("{address} no contestó a tiempo; la pregunta no cambia nada"),
-            format!("{address} did not answer in time; the question changes nothing"),
-        ],
-        [
-            "repite el comando, con más --timeout o con otros servidores en --cluster",
-            "repeat the command, with more --timeout or with other servers in --cluster",
-        ],
+        t!("client-no-answer-within", timeout = format!("{timeout:?}")),
+        t!("client-not-answer-time", address),
+        t!("client-repeat-command-more"),
     );
     if no_quorum {
         let row = row(ErrorReason::NoQuorum);
@@ -344,43 +301,24 @@ fn ahead(revision: u64, newest: u64, request: Uuid) -> Explanation {
         ..Explanation::new(
             row.exit,
             row.name,
-            [
-                format!("la revisión {revision} no ha ocurrido"),
-                format!("revision {revision} has not happened"),
-            ],
-            [
-                format!("los servidores que contestan van en la {newest}"),
-                format!("the servers that answer are at {newest}"),
-            ],
-            ["", ""],
+            t!("client-revision-not-happened", revision),
+            t!("client-servers-answer", newest),
+            Texts::default(),
         )
     }
 }
 
 fn late(purpose: Purpose, address: &str, timeout: Duration, request: Uuid) -> Explanation {
     let remedy = if purpose == Purpose::Membership {
-        [
-            "mira qué se hizo con cupo cluster status y repite el comando: sigue donde quedó"
-                .into(),
-            "see what was done with cupo cluster status and repeat: it goes on where it is".into(),
-        ]
+        t!("client-see-done-cupo-cluster").into()
     } else {
-        [
-            format!("repite el mismo comando con --request-id {request}: no se hará dos veces"),
-            format!("repeat the command with --request-id {request}: it is not done twice"),
-        ]
+        t!("client-repeat-command-request-id", request)
     };
     let mut explanation = Explanation::new(
         Exit::Other,
         "OUTCOME_UNKNOWN",
-        [
-            format!("no hubo respuesta en {timeout:?}"),
-            format!("there was no answer within {timeout:?}"),
-        ],
-        [
-            format!("{address} no contestó a tiempo; no se sabe si se hizo"),
-            format!("{address} did not answer in time; whether it was done is not known"),
-        ],
+        t!("client-no-answer-within", timeout = format!("{timeout:?}")),
+        t!("client-not-answer-time-whether", address),
         remedy,
     );
     explanation.request = Some(request);
@@ -389,10 +327,7 @@ fn late(purpose: Purpose, address: &str, timeout: Duration, request: Uuid) -> Ex
 
 /// A change that nobody could agree on, as far as is known.
 fn without_quorum(late: Explanation) -> Explanation {
-    let what = Texts {
-        es: "el clúster no tiene mayoría: no se sabe si se hizo".into(),
-        en: "the cluster has no majority: whether it was done is not known".into(),
-    };
+    let what = t!("client-cluster-no-majority").into();
     Explanation { exit: Exit::NoQuorum, what, ..late }
 }
 
@@ -404,12 +339,12 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
     let facts: Facts = info.into_iter().flat_map(|info| info.metadata.clone()).collect();
     let localized = details.localized_message().map(|said| said.message.as_str());
     let what = row.without_remedy(localized.unwrap_or_else(|| status.message()), &facts);
-    let mut why = [Vec::new(), Vec::new()];
+    let mut why = Texts::<Vec<String>>::default();
     if let Some(bad) = details.bad_request() {
         // What is wrong with a field is described in English; the localized message says it too.
         for wrong in &bad.field_violations {
-            why[0].push(wrong.field.clone());
-            why[1].push(format!("{}: {}", wrong.field, wrong.description));
+            why.es.push(wrong.field.clone());
+            why.en.push(format!("{}: {}", wrong.field, wrong.description));
         }
     }
     let named = details.resource_info().map(|resource| resource.resource_name.clone());
@@ -421,7 +356,7 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
         format!("{key} = {}", shown.as_ref().unwrap_or(value))
     });
     let further: Vec<String> = named.into_iter().chain(told).collect();
-    let why = why.map(|parts| [parts, further.clone()].concat().join("; "));
+    let why = Texts::each(|language| [&why.get(language)[..], &further].concat().join("; "));
     let (exit, code) = match (reason, info) {
         (Some(_), _) => (row.exit, row.name.to_owned()),
         // Proxies give no reason, and versions to come one that is not known yet.
@@ -433,6 +368,6 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
     Explanation {
         remedy: row.remedy_here(&facts),
         request: Some(request),
-        ..Explanation::new(exit, &code, [what, what], why, ["", ""])
+        ..Explanation::new(exit, &code, Texts::same(what), why, Texts::default())
     }
 }

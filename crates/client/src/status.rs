@@ -4,6 +4,7 @@
 use super::reason::reason_of;
 use crate::limits;
 use access::Unsecured;
+use i18n::t;
 use std::error::Error;
 use std::io;
 use std::time::Duration;
@@ -18,25 +19,22 @@ pub(super) fn heard(status: &Status) -> Texts<String> {
         return Texts { es: said.message.clone(), en: said.message };
     }
     if let Some(unsecured) = Unsecured::behind(status) {
-        let [es, en] = unsecured.texts();
-        return Texts { es, en };
+        let texts = unsecured.texts();
+        return texts;
     }
     if is_unbound(status) {
-        return Texts { es: "nadie escucha ahí".into(), en: "nobody listens there".into() };
+        return t!("client-nobody-listens").into();
     }
     if has(status, io::ErrorKind::TimedOut) {
         return slow();
     }
     let message = status.message();
-    Texts {
-        es: format!("se perdió la conexión: {}", terminal::spanish(message)),
-        en: format!("the connection was lost: {message}"),
-    }
+    t!("client-connection-lost", message)
 }
 
 /// What a server that hangs is said to do.
 pub(super) fn slow() -> Texts<String> {
-    Texts { es: "no contestó a tiempo".into(), en: "did not answer in time".into() }
+    t!("client-not-answer-time-2").into()
 }
 
 /// Whether the deadline passed while nobody had answered yet.

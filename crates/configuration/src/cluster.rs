@@ -4,6 +4,7 @@ use super::error::ConfigurationError;
 use super::origin::{Located, layered};
 use crate::limits;
 use audit::Jurisdiction;
+use i18n::{Texts, t};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
@@ -126,11 +127,7 @@ impl Cluster {
         Err(ConfigurationError::OutOfBounds {
             key: "jurisdictions",
             value: format!("{:?}", self.jurisdictions),
-            bound: [
-                "[\"MX\", …]: ISO 3166-1, A-Z, en orden, sin repetir",
-                "[\"MX\", …]: ISO 3166-1, A-Z, in order, each once",
-            ]
-            .map(String::from),
+            bound: t!("config-mx-iso-3166").into(),
         })
     }
 
@@ -140,9 +137,7 @@ impl Cluster {
             return Err(ConfigurationError::OutOfBounds {
                 key: "name",
                 value: format!("{:?}", self.name),
-                bound: std::array::from_fn(|_| {
-                    format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)
-                }),
+                bound: Texts::same(format!("1..={} a-z 0-9 -", limits::CLUSTER_NAME_BYTES_MAX)),
             });
         }
         let Consensus { heartbeat_milliseconds: heartbeat, .. } = self.consensus;
@@ -163,7 +158,7 @@ impl Cluster {
             return Err(ConfigurationError::OutOfBounds {
                 key: "members",
                 value: format!("{numbers:?}"),
-                bound: ["node ≥ 1, sin repetir", "node ≥ 1, each once"].map(String::from),
+                bound: t!("config-node-1-each-once").into(),
             });
         }
         bounded("members", count as u64, 0, limits::MEMBERS_MAX as u64, "")?;
@@ -195,11 +190,7 @@ pub fn check_addresses(
             return Err(ConfigurationError::OutOfBounds {
                 key: "members",
                 value: address.to_string(),
-                bound: [
-                    "la dirección por la que otros lo alcanzan",
-                    "the address by which others reach it",
-                ]
-                .map(String::from),
+                bound: t!("config-address-others-reach").into(),
             });
         }
         let port = u32::from(address.port());
@@ -229,7 +220,7 @@ pub(super) fn bounded(
     Err(ConfigurationError::OutOfBounds {
         key,
         value: value.to_string(),
-        bound: [bound.clone(), bound],
+        bound: Texts::same(bound),
     })
 }
 

@@ -1,6 +1,7 @@
 //! What can be wrong with a configuration.
 
 use super::origin::Origin;
+use i18n::Texts;
 
 /// Why a configuration is refused. Its text for people is made in `messages`.
 #[derive(Debug, thiserror::Error)]
@@ -14,12 +15,12 @@ pub enum ConfigurationError {
         error: std::io::Error,
     },
     /// The file is no TOML, or misses something that has no default.
-    #[error("{file}: {problem}")]
+    #[error("{file}: {}", problem.en)]
     Syntax {
         /// Which file.
         file: String,
         /// Where and what.
-        problem: String,
+        problem: Texts<String>,
     },
     /// A key that means nothing: it is refused, since a misspelt bound would not bind.
     #[error("unknown key {key} ({origin}); did you mean {nearest}?")]
@@ -40,26 +41,26 @@ pub enum ConfigurationError {
         nearest: String,
     },
     /// A value of another type than its key has.
-    #[error("{key} ({origin}): {found} is no {expected}")]
+    #[error("{key} ({origin}): {} is no {}", found.en, expected.en)]
     WrongType {
         /// The key.
         key: String,
         /// Who said it.
         origin: Origin,
         /// What they said.
-        found: String,
+        found: Texts<String>,
         /// What it takes.
-        expected: String,
+        expected: Texts<String>,
     },
     /// A value out of its bounds.
-    #[error("{key}: {value} is not within {}", bound[1])]
+    #[error("{key}: {value} is not within {}", bound.en)]
     OutOfBounds {
         /// The key.
         key: &'static str,
         /// The value.
         value: String,
         /// Its bounds and unit, in Spanish and in English.
-        bound: [String; 2],
+        bound: Texts<String>,
     },
     /// Two members whose ports are in each other's way.
     #[error("members: nodes {one} and {other} both need {address}")]

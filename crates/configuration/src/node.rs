@@ -6,6 +6,7 @@ use super::origin::{Located, Origin, Override, layered};
 use super::rates::LoopbackRates;
 use crate::limits;
 use audit::Jurisdiction;
+use i18n::{Texts, t};
 use serde::{Deserialize, Serialize};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -262,7 +263,7 @@ impl Node {
             Some((key, _)) => Err(ConfigurationError::OutOfBounds {
                 key,
                 value: "\"\"".to_owned(),
-                bound: ["un archivo (PEM)", "a file (PEM)"].map(String::from),
+                bound: t!("config-file-pem").into(),
             }),
             None => Ok(()),
         }
@@ -274,14 +275,14 @@ impl Node {
             return Err(ConfigurationError::OutOfBounds {
                 key: "data",
                 value: "\"\"".to_owned(),
-                bound: ["un directorio", "a directory"].map(String::from),
+                bound: t!("config-directory").into(),
             });
         }
         if self.jurisdiction.parse::<Jurisdiction>().is_err() {
             return Err(ConfigurationError::OutOfBounds {
                 key: "jurisdiction",
                 value: format!("{:?}", self.jurisdiction),
-                bound: ["MX …: ISO 3166-1"; 2].map(String::from),
+                bound: Texts::same("MX …: ISO 3166-1"),
             });
         }
         self.check_tls()?;
@@ -292,7 +293,7 @@ impl Node {
             return Err(ConfigurationError::OutOfBounds {
                 key: "log",
                 value: format!("{:?}", self.log),
-                bound: ["info, replica=debug,warn …"; 2].map(String::from),
+                bound: Texts::same("info, replica=debug,warn …"),
             });
         }
         // With a path or a slash behind it, no browser would ever name it so.
@@ -301,7 +302,7 @@ impl Node {
             return Err(ConfigurationError::OutOfBounds {
                 key: "origins",
                 value: format!("{wrong:?}"),
-                bound: ["https://citas.example.mx, http://localhost:3000 …"; 2].map(String::from),
+                bound: Texts::same("https://citas.example.mx, http://localhost:3000 …"),
             });
         }
         bounded("stop_seconds", self.stop_seconds, 1, 300, "s")?;

@@ -2,6 +2,8 @@
 
 use super::error::ConfigurationError;
 use config::{Config, File, FileFormat, Map, Value, ValueKind};
+use i18n::Texts;
+use serde::de::Unexpected;
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -68,8 +70,10 @@ where
         .map_err(|error| ConfigurationError::Unreadable { file: shown.clone(), error })?;
     let broken = |error: config::ConfigError| ConfigurationError::Syntax {
         file: shown.clone(),
-        problem: error.to_string(),
+        problem: Texts::same(error),
     };
+    i18n::from_toml::<toml::Table>(&text, &[])
+        .map_err(|problem| ConfigurationError::Syntax { file: shown.clone(), problem })?;
     let said = Config::builder()
         .add_source(File::from_str(&text, FileFormat::Toml))
         .build()
@@ -94,7 +98,8 @@ where
     }
     let whole = builder.build().map_err(broken)?;
     let values = flattened(whole.cache.clone());
-    let typed = whole.try_deserialize().map_err(|error| wrong_type(&error, &origins, &shown))?;
+    let typed =
+        whole.try_deserialize().map_err(|error| wrong_type(&error, &values, &origins, &shown))?;
     let located = origins.into_iter().map(|(key, origin)| {
         let value = values.get(&key).map(written).unwrap_or_default();
         Located { key, value, origin }
@@ -137,18 +142,32 @@ fn difference(known: &str, key: &str) -> usize {
 
 fn wrong_type(
     error: &config::ConfigError,
+    values: &BTreeMap<String, Value>,
     origins: &BTreeMap<String, Origin>,
     file: &str,
 ) -> ConfigurationError {
     let config::ConfigError::Type { key: Some(key), unexpected, expected, .. } = error else {
-        return ConfigurationError::Syntax { file: file.to_owned(), problem: error.to_string() };
+        return ConfigurationError::Syntax { file: file.to_owned(), problem: Texts::same(error) };
     };
     ConfigurationError::WrongType {
         key: key.clone(),
         origin: origins.get(key).cloned().unwrap_or_else(|| Origin::File(file.to_owned())),
-        found: unexpected.to_string(),
-        expected: (*expected).to_owned(),
+        found: Texts { en: unexpected.to_string(), ..found(values.get(key)) },
+        expected: i18n::expected_type(expected),
     }
+}
+
+/// Describes a value by its type. Tables are flattened, so a key without a value is a table.
+fn found(value: Option<&Value>) -> Texts<String> {
+    i18n::unexpected_value(match value.map(|value| &value.kind) {
+        Some(ValueKind::Boolean(flag)) => Unexpected::Bool(*flag),
+        Some(ValueKind::I64(number)) => Unexpected::Signed(*number),
+        Some(ValueKind::U64(number)) => Unexpected::Unsigned(*number),
+        Some(ValueKind::Float(number)) => Unexpected::Float(*number),
+        Some(ValueKind::String(text)) => Unexpected::Str(text),
+        Some(ValueKind::Array(_)) => Unexpected::Seq,
+        _ => Unexpected::Map,
+    })
 }
 
 /// A value as people write it: lists by their items, their fields in order.

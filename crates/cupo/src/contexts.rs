@@ -4,6 +4,7 @@
 use crate::commands::{PeopleError, replace};
 use crate::messages::Notice;
 use access::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
+use i18n::t;
 use ledger::model::Clues;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
-use terminal::language::{self, Texts};
+use terminal::language::{self};
 use wire::v1::Author;
 use written::values::{self, choices};
 
@@ -91,7 +92,7 @@ impl Contexts {
 
     fn read_from(file: &Path) -> Result<Self, PeopleError> {
         let name = || file.display().to_string();
-        let wrong = |es, en| PeopleError::Wrong { file: name(), problem: Texts { es, en } };
+        let wrong = |texts| PeopleError::Wrong { file: name(), problem: texts };
         let text = match secret_text(file) {
             Ok(text) => text,
             Err(FileError { problem: Problem::System(error), .. }) => {
@@ -101,18 +102,15 @@ impl Contexts {
                 };
             }
             Err(FileError { problem, .. }) => {
-                let [es, en] = problem.texts();
-                return Err(wrong(es, en));
+                let texts = problem.texts();
+                return Err(wrong(texts));
             }
         };
         toml::from_str(&text).map_err(|error| {
             // The rest of the complaint repeats what stands there.
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
             let line = text[..at].lines().count().max(1);
-            wrong(
-                format!("la línea {line} no es de un contexto"),
-                format!("line {line} is no context's"),
-            )
+            wrong(t!("cli-line-no-context", line))
         })
     }
 
@@ -123,12 +121,7 @@ impl Contexts {
     pub fn change<T, E: From<PeopleError>>(
         change: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
-        let file = file().ok_or_else(|| {
-            PeopleError::impossible([
-                "no hay dónde guardar contextos: define HOME o XDG_CONFIG_HOME".to_owned(),
-                "there is no place for contexts: set HOME or XDG_CONFIG_HOME".to_owned(),
-            ])
-        })?;
+        let file = file().ok_or_else(|| PeopleError::impossible(t!("cli-no-place-contexts")))?;
         let unwritable =
             |error| PeopleError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
@@ -247,10 +240,7 @@ fn read<T, E: ToString>(
 ) -> Result<Option<T>, PeopleError> {
     let wrong = |error: E| {
         let error = error.to_string();
-        PeopleError::impossible([
-            format!("{key} del contexto: {error}"),
-            format!("{key} of the context: {error}"),
-        ])
+        PeopleError::impossible(t!("cli-key-context-error", key, error))
     };
     text.map(read).transpose().map_err(wrong)
 }

@@ -1,6 +1,7 @@
 //! Files: read within a bound, written for whom they are meant.
 
 use crate::commands::{Context, Failure, PeopleError};
+use i18n::t;
 use std::fs;
 use std::fs::OpenOptions;
 use std::io::{self, BufRead, Read, Write};
@@ -56,8 +57,8 @@ pub(crate) fn naming(file: &Path, error: TableError) -> Failure {
 impl Context {
     /// Prints the warnings about a file to stderr.
     pub(crate) fn warn(&self, warnings: &Warnings) {
-        for Texts { es, en } in warnings.texts() {
-            self.tell([format!("aviso: {es}"), format!("warning: {en}")]);
+        for texts in warnings.texts() {
+            self.tell(t!("cli-warning-detail", detail = texts));
         }
     }
 
@@ -79,13 +80,7 @@ pub(in crate::commands) fn text(file: &Path, bytes_max: usize) -> Result<String,
         Err(other) => written::table::encoding::text(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
-        true => Err(ill(
-            file,
-            Texts {
-                es: "tiene letras dañadas: guárdalo como UTF-8".to_owned(),
-                en: "it has damaged letters: save it as UTF-8".to_owned(),
-            },
-        )),
+        true => Err(ill(file, t!("cli-damaged-letters").into())),
         false => Ok(written::table::encoding::composed(text)),
     }
 }
@@ -144,7 +139,7 @@ pub(crate) fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError>
 }
 
 /// That a file is not what it is given as, in Spanish and in English.
-pub(in crate::commands) fn wrong(file: &Path, problem: [String; 2]) -> PeopleError {
+pub(in crate::commands) fn wrong(file: &Path, problem: Texts<String>) -> PeopleError {
     ill(file, problem.into())
 }
 

@@ -1,5 +1,6 @@
 //! Why a command about people did not get as far as the cluster.
 
+use i18n::t;
 use std::io;
 use terminal::language::Texts;
 use terminal::{Exit, Explain, Explanation};
@@ -124,63 +125,37 @@ impl PeopleError {
         Self::Impossible { problem: problem.into() }
     }
 
-    fn what(&self) -> [String; 2] {
-        let es = match self {
-            Self::Unreadable { file, .. } => format!("no se puede leer {file}"),
-            Self::Unwritable { file, .. } => format!("no se puede escribir {file}"),
-            Self::TooLong { file, bytes_max } => format!("{file} tiene más de {bytes_max} bytes"),
-            Self::Wrong { file, .. } => format!("{file} no es válido"),
-            Self::NotGood { .. } => "la credencial no vale".to_owned(),
-            Self::NoCredential => "no hay credencial que firmar".to_owned(),
-            Self::NoFacilityKey { facility } => format!("{facility} no ha publicado su llave"),
-            Self::OtherPatient { booking } => format!("la reserva {booking} es de otra persona"),
-            Self::Impossible { .. } => "así no se puede".to_owned(),
-            Self::NoOperator => "nadie responde por la política; nada se fundó".to_owned(),
-            Self::NoContext { name, .. } => format!("no hay un contexto {name}"),
-            Self::NoProvider => "aquí nadie ha iniciado sesión".to_owned(),
-            Self::NotSignedIn(_) => "no se inició la sesión".to_owned(),
-            Self::NoRandomness(_) => "el sistema no da bytes al azar".to_owned(),
-        };
-        let en = match self {
-            Self::Unreadable { file, .. } => format!("{file} cannot be read"),
-            Self::Unwritable { file, .. } => format!("{file} cannot be written"),
-            Self::TooLong { file, bytes_max } => format!("{file} has more than {bytes_max} bytes"),
-            Self::Wrong { file, .. } => format!("{file} is not valid"),
-            Self::NotGood { .. } => "the credential does not hold".to_owned(),
-            Self::NoCredential => "there is no credential to sign".to_owned(),
-            Self::NoFacilityKey { facility } => format!("{facility} has published no key"),
-            Self::OtherPatient { booking } => format!("booking {booking} is for another person"),
-            Self::Impossible { .. } => "it cannot be done so".to_owned(),
-            Self::NoOperator => {
-                "the policy needs an operator as its author; nothing was changed".to_owned()
-            }
-            Self::NoContext { name, .. } => format!("there is no context {name}"),
-            Self::NoProvider => "nobody has signed in here yet".to_owned(),
-            Self::NotSignedIn(_) => "you are not signed in".to_owned(),
-            Self::NoRandomness(_) => "the system gives no random bytes".to_owned(),
-        };
-        [es, en]
+    fn what(&self) -> Texts<String> {
+        match self {
+            Self::Unreadable { file, .. } => t!("cli-cannot-read", file),
+            Self::Unwritable { file, .. } => t!("cli-cannot-written", file),
+            Self::TooLong { file, bytes_max } => t!("cli-more-bytes", file, bytes_max),
+            Self::Wrong { file, .. } => t!("cli-not-valid", file),
+            Self::NotGood { .. } => t!("cli-credential-not-hold").into(),
+            Self::NoCredential => t!("cli-no-credential-sign").into(),
+            Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
+            Self::OtherPatient { booking } => t!("cli-booking-another-person", booking),
+            Self::Impossible { .. } => t!("cli-cannot-done").into(),
+            Self::NoOperator => t!("cli-policy-needs-operator").into(),
+            Self::NoContext { name, .. } => t!("cli-no-context", name),
+            Self::NoProvider => t!("cli-nobody-signed-yet").into(),
+            Self::NotSignedIn(_) => t!("cli-not-signed-2").into(),
+            Self::NoRandomness(_) => t!("cli-system-gives-no-random").into(),
+        }
     }
 
-    fn why(&self) -> [String; 2] {
+    fn why(&self) -> Texts<String> {
         if matches!(self, Self::NoOperator) {
-            return [
-                "sin política nadie juzga con qué derecho se ve a una persona: un clúster se funda \
-                 con una"
-                    .to_owned(),
-                "without a policy nobody judges by what right anybody is seen: a cluster is \
-                 founded with one"
-                    .to_owned(),
-            ];
+            return t!("cli-without-policy-nobody").into();
         }
         let said = match self {
             Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => {
-                return of_system(error);
+                return i18n::io_error(error);
             }
             Self::NotGood { problem }
             | Self::Impossible { problem }
             | Self::NotSignedIn(problem)
-            | Self::Wrong { problem, .. } => return [problem.es.clone(), problem.en.clone()],
+            | Self::Wrong { problem, .. } => return problem.clone(),
             Self::NoContext { known: problem, .. } | Self::NoRandomness(problem) => problem.clone(),
             Self::TooLong { .. }
             | Self::NoCredential
@@ -189,69 +164,37 @@ impl PeopleError {
             | Self::NoProvider
             | Self::NoOperator => String::new(),
         };
-        [said.clone(), said]
+        Texts::same(said)
     }
 
-    fn remedy(&self) -> [String; 2] {
-        let [es, en] = match self {
-            Self::Unreadable { .. } => ["revisa el nombre del archivo", "check the file's name"],
-            Self::Unwritable { error, .. } if error.kind() == io::ErrorKind::AlreadyExists => [
-                "una llave existente no se reemplaza: da un nombre nuevo",
-                "an existing key is not overwritten: give a new name",
-            ],
-            Self::Unwritable { .. } => ["revisa el directorio", "check the directory"],
-            Self::TooLong { .. } => {
-                ["da el archivo que se pide", "give the file that is asked for"]
+    fn remedy(&self) -> Texts<String> {
+        let remedy = match self {
+            Self::Unreadable { .. } => t!("cli-check-file-name"),
+            Self::Unwritable { error, .. } if error.kind() == io::ErrorKind::AlreadyExists => {
+                t!("cli-existing-key-not")
             }
-            Self::Wrong { .. } => ["corrige el archivo", "correct the file"],
+            Self::Unwritable { .. } => t!("cli-check-directory"),
+            Self::TooLong { .. } => {
+                t!("cli-give-file-asked")
+            }
+            Self::Wrong { .. } => t!("cli-correct-file"),
             Self::NotGood { .. } => {
-                ["no la aceptes; verifica con un servidor", "do not take it; verify with a server"]
+                t!("cli-not-take")
             }
             Self::NoCredential => {
-                ["expídela antes: cupo credential issue", "issue it first: cupo credential issue"]
+                t!("cli-issue-first")
             }
-            Self::NoFacilityKey { .. } => [
-                "pídele que la publique, cupo envelope key publish, o da la suya con --key",
-                "ask it to publish one, cupo envelope key publish, or give its own with --key",
-            ],
-            Self::OtherPatient { .. } => [
-                "revisa el número de la reserva y el de la persona: cupo booking get",
-                "check the booking's number and the person's: cupo booking get",
-            ],
-            Self::Impossible { .. } => ["corrige lo que se dice", "correct what is said"],
-            Self::NoOperator => [
-                "di quién la funda: --author operator:NÚMERO, o CUPO_AUTHOR",
-                "say who founds it: --author operator:NUMBER, or CUPO_AUTHOR",
-            ],
-            Self::NoContext { .. } => [
-                "di uno de esos, o créalo: cupo context use NOMBRE --cluster …",
-                "give one of those, or make it: cupo context use NAME --cluster …",
-            ],
-            Self::NoProvider => [
-                "di dónde: cupo login --issuer URL, o trae un token: cupo login --token -",
-                "say where: cupo login --issuer URL, or bring a token: cupo login --token -",
-            ],
-            Self::NotSignedIn(_) => [
-                "repite cupo login; si sigue igual, avisa a quien opera el proveedor",
-                "repeat cupo login; if it stays so, tell those who run the provider",
-            ],
-            Self::NoRandomness(_) => ["repite", "repeat"],
+            Self::NoFacilityKey { .. } => t!("cli-ask-publish-cupo-envelope"),
+            Self::OtherPatient { .. } => t!("cli-check-booking-number"),
+            Self::Impossible { .. } => t!("cli-correct-said"),
+            Self::NoOperator => t!("cli-say-founds"),
+            Self::NoContext { .. } => t!("cli-give-make"),
+            Self::NoProvider => t!("cli-say-where"),
+            Self::NotSignedIn(_) => t!("cli-repeat-cupo-login"),
+            Self::NoRandomness(_) => t!("cli-repeat"),
         };
-        [es.to_owned(), en.to_owned()]
+        remedy.into()
     }
-}
-
-/// What the system says of a file. It speaks English: what people meet often is translated.
-fn of_system(error: &io::Error) -> [String; 2] {
-    let es = match error.kind() {
-        io::ErrorKind::NotFound => "no existe el archivo o el directorio",
-        io::ErrorKind::PermissionDenied => "no tienes permiso",
-        io::ErrorKind::AlreadyExists => "ya existe",
-        io::ErrorKind::IsADirectory => "es un directorio",
-        io::ErrorKind::StorageFull => "el disco está lleno",
-        _ => return [format!("el sistema responde «{error}»"), error.to_string()],
-    };
-    [es.to_owned(), error.to_string()]
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! `cupo demo`.
 
-use crate::help::Help;
+use i18n::t;
 use std::path::PathBuf;
 use std::time::Duration;
 use terminal::say;
@@ -12,26 +12,26 @@ pub struct Demo {
     /// How many facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = say(Help::Facilities))]
+        help = say(t!("help-demo-how-many-facilities")))]
     pub facilities: u32,
     /// The nation's seed.
-    #[arg(long, default_value_t = 1, value_name = "N", help = say(Help::Seed))]
+    #[arg(long, default_value_t = 1, value_name = "N", help = say(t!("help-demo-seed-made")))]
     pub seed: u64,
     /// Bookings per second.
     #[arg(long, default_value_t = 100, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=100_000), help = say(Help::Rate))]
+        value_parser = clap::value_parser!(u32).range(1..=100_000), help = say(t!("help-demo-bookings-per-second")))]
     pub rate: u32,
     /// Where the data go; by default a temporary directory.
-    #[arg(long, value_name = "DIR", help = say(Help::Data))]
+    #[arg(long, value_name = "DIR", help = say(t!("help-demo-directory-data")))]
     pub data: Option<PathBuf>,
     /// Keep the data.
-    #[arg(long, help = say(Help::Keep))]
+    #[arg(long, help = say(t!("help-demo-keep-data-end")))]
     pub keep: bool,
     /// End after this long.
     #[arg(long = "for", value_parser = values::duration, value_name = "60s",
-        help = say(Help::For))]
+        help = say(t!("help-demo-end-after-long")))]
     pub duration: Option<Duration>,
     /// Kill, restart, and prove.
-    #[arg(long, help = say(Help::Check))]
+    #[arg(long, help = say(t!("help-demo-without-screen")))]
     pub check: bool,
 }

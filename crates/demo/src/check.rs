@@ -3,6 +3,7 @@
 use super::connections::Connections;
 use super::founding::{Founded, slot_number};
 use super::notebook::{Person, Told};
+use i18n::t;
 use std::collections::{BTreeMap, BTreeSet};
 use terminal::language::Texts;
 use tonic::Status;
@@ -236,37 +237,16 @@ impl Broken {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match self {
-            Self::Lost { id } => [
-                format!("bookings/{id} fue confirmada y no está"),
-                format!("bookings/{id} was acknowledged and is not there"),
-            ],
-            Self::Moved { id } => [
-                format!("bookings/{id} está en otro lugar que el confirmado"),
-                format!("bookings/{id} is in another place than was answered"),
-            ],
-            Self::Doubled { ids } => [
-                format!("una sola solicitud hizo varias reservas: {ids:?}"),
-                format!("one request made several bookings: {ids:?}"),
-            ],
-            Self::Unasked { id } => [
-                format!("bookings/{id} viene de una solicitud rechazada"),
-                format!("bookings/{id} came of a request that was refused"),
-            ],
-            Self::Undead { id } => [
-                format!("bookings/{id} fue cancelada y sigue viva"),
-                format!("bookings/{id} was cancelled and lives on"),
-            ],
-            Self::Shared { id } => [
-                format!("bookings/{id} fue la respuesta a dos solicitudes"),
-                format!("bookings/{id} was the answer to two requests"),
-            ],
-            Self::Overfull { place, live, room } => [
-                format!("{place} tiene {live} compromisos y lugar para {room}"),
-                format!("{place} has {live} commitments and room for {room}"),
-            ],
+        let texts = match self {
+            Self::Lost { id } => t!("demo-bookings-acknowledged-not", id),
+            Self::Moved { id } => t!("demo-bookings-another-place", id),
+            Self::Doubled { ids } => t!("demo-request-made-several", ids = format!("{ids:?}")),
+            Self::Unasked { id } => t!("demo-bookings-came-request", id),
+            Self::Undead { id } => t!("demo-bookings-cancelled-lives", id),
+            Self::Shared { id } => t!("demo-bookings-answer-two", id),
+            Self::Overfull { place, live, room } => t!("demo-commitments-room", place, live, room),
         };
-        Texts { es, en }
+        texts
     }
 }
 

@@ -15,6 +15,7 @@ use super::servers::{Happening, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
 use client::{Session, records};
+use i18n::t;
 use ledger::model::{Clues, Moment, PersonId};
 use nation::{Habits, Nation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -93,10 +94,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     servers.stop().await;
     if demo.keep {
         let kept = layout.cluster_file().display().to_string();
-        let texts = Texts {
-            es: format!("los datos quedan junto a {kept}"),
-            en: format!("the data stay beside {kept}"),
-        };
+        let texts = t!("demo-data-stay-beside", kept);
         eprintln!("{}", texts.into_language(language));
     } else {
         layout.remove()?;
@@ -188,20 +186,16 @@ impl Stage<'_> {
         let logins = self.logins.directory().display();
         let logins = format!("  {cupo} login --token {logins}/desk.token\n");
         let pages = self.servers.addresses().into_iter().next().unwrap_or_default();
-        Texts {
-            es: format!(
-                "{facilities} establecimientos, {beds} camas, {slots} citas.\n\n\
-                 Abre http://{pages}/\n\nO en otra terminal:\n\
-                 {commands}  kill -9 PID   # {pids}\n\
-                 También se puede iniciar sesión: desk, ward, citizen, operator, auditor.\n{logins}"
-            ),
-            en: format!(
-                "{facilities} facilities, {beds} beds, {slots} slots.\n\n\
-                 Open http://{pages}/\n\nOr in another terminal:\n\
-                 {commands}  kill -9 PID   # {pids}\n\
-                 You can also sign in: desk, ward, citizen, operator, auditor.\n{logins}"
-            ),
-        }
+        t!(
+            "demo-facilities-beds-slots-open",
+            facilities,
+            beds,
+            slots,
+            pages,
+            commands,
+            pids,
+            logins
+        )
     }
 
     /// Shows what happens until the time is over; in a check, kills leaders meanwhile.
@@ -250,10 +244,7 @@ impl Stage<'_> {
                 && let Some(leader) = picture.leader
             {
                 killed = Instant::now();
-                screen.say(Texts {
-                    es: format!("kill -9 al líder, nodo {leader}"),
-                    en: format!("kill -9 to the leader, node {leader}"),
-                });
+                screen.say(t!("demo-kill-9-leader-node", leader));
                 self.servers.kill(leader).await;
             }
         }
@@ -308,18 +299,14 @@ impl Stage<'_> {
         let starts: u32 = self.servers.lives().iter().map(|(_, life)| life.starts).sum();
         let kills = u64::from(starts).saturating_sub(u64::try_from(nodes).unwrap_or(0));
         let asked = notes.len();
-        screen.say(Texts {
-            es: format!(
-                "{asked} solicitudes, {booked} reservas confirmadas y vigentes, {unknown} sin \
-                 respuesta, {kills} caídas del líder: {} promesas rotas",
-                broken.len()
-            ),
-            en: format!(
-                "{asked} requests, {booked} bookings acknowledged and live, {unknown} without an \
-                 answer, {kills} deaths: {} broken promises",
-                broken.len()
-            ),
-        });
+        screen.say(t!(
+            "demo-requests-bookings-acknowledged",
+            asked,
+            booked,
+            unknown,
+            kills,
+            broken_count = broken.len()
+        ));
         // A check that booked nothing or killed nobody has proved nothing.
         let proved = broken.is_empty() && booked > 0 && kills > 0;
         Ok(if proved { Exit::Done } else { Exit::Other })

@@ -1,6 +1,7 @@
 //! Why a demo cannot go on.
 
 use client::ClientError;
+use i18n::t;
 use std::io;
 use std::time::Duration;
 use terminal::Exit;
@@ -60,44 +61,32 @@ impl Explain for DemoError {
         if let Self::Busy { directory, process } = self {
             return busy(directory, *process);
         }
-        let why = self.to_string();
+        let why = match self {
+            Self::Io(error) => i18n::io_error(error),
+            other => i18n::error_chain(other),
+        };
         Explanation::new(
             match self {
                 Self::NoLeader { .. } => Exit::NoQuorum,
                 _ => Exit::Other,
             },
             "DEMO",
-            ["la demostración no puede seguir", "the demo cannot go on"],
-            [why.clone(), why],
-            [
-                "mira los archivos node-N.log de su directorio (--data DIR --keep los conserva)",
-                "look at the files node-N.log of its directory (--data DIR --keep keeps them)",
-            ],
+            t!("demo-demo-cannot-go"),
+            why,
+            t!("demo-look-files-node-n"),
         )
     }
 }
 
 fn busy(directory: &str, process: Option<u32>) -> Explanation {
     let why = match process {
-        Some(process) => [
-            format!("la usa otra demostración, pid {process}; no cambié nada"),
-            format!("another demo uses it, pid {process}; nothing was changed"),
-        ],
-        None => [
-            "siguen vivos servidores de una demostración que terminó mal; no cambié nada".into(),
-            "servers of a demo that was killed still run on it; nothing was changed".into(),
-        ],
+        Some(process) => t!("demo-another-demo-uses-pid", process),
+        None => t!("demo-servers-demo-killed-still").into(),
     };
     let remedy = match process {
-        Some(process) => [
-            format!("termínala (kill {process}) o usa otro directorio con --data"),
-            format!("end it (kill {process}) or use another directory with --data"),
-        ],
-        None => [
-            format!("termínalos (los muestra pgrep -f {directory}) o usa otro --data"),
-            format!("end them (pgrep -f {directory} shows them) or use another --data"),
-        ],
+        Some(process) => t!("demo-end-kill-use-another", process),
+        None => t!("demo-end-pgrep-f-shows", directory),
     };
-    let what = [format!("{directory} está en uso"), format!("{directory} is in use")];
+    let what = t!("demo-directory-use", directory);
     Explanation::new(Exit::Conflict, "DIRECTORY_IN_USE", what, why, remedy)
 }

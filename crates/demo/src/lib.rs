@@ -15,7 +15,6 @@ mod error;
 pub mod feed;
 mod figures;
 pub mod founding;
-mod help;
 pub mod hours;
 mod layout;
 mod logins;

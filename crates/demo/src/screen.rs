@@ -2,6 +2,7 @@
 
 use super::figures::Snapshot;
 use super::servers::{Happening, Life};
+use i18n::t;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, IsTerminal, Write};
@@ -120,7 +121,7 @@ fn millis(micros: u64) -> String {
 fn leader(picture: &Picture, language: Language) -> String {
     match picture.leader {
         Some(leader) => leader.to_string(),
-        None => Texts { es: "ninguno", en: "none" }.into_language(language).to_owned(),
+        None => t!(language, "demo-none").to_owned(),
     }
 }
 
@@ -129,34 +130,34 @@ fn line(picture: &Picture) -> Texts<String> {
     let (p50, p99) = (millis(picture.figures.p50_micros), millis(picture.figures.p99_micros));
     let free: u64 = picture.free.values().sum();
     let total = picture.figures.booked;
-    Texts {
-        es: format!(
-            "líder {} · revisión {} · {booked} reservas/s ({total}) · p50 {p50} · p99 {p99} · \
-             {reported} reportes/s · {free} camas libres",
-            leader(picture, Language::Es),
-            picture.revision,
-        ),
-        en: format!(
-            "leader {} · revision {} · {booked} bookings/s ({total}) · p50 {p50} · p99 {p99} · \
-             {reported} reports/s · {free} beds free",
-            leader(picture, Language::En),
-            picture.revision,
-        ),
-    }
+    t!(
+        "demo-leader-revision-bookings",
+        leader = Texts::each(|language| leader(picture, language)),
+        revision = picture.revision,
+        booked,
+        total,
+        p50,
+        p99,
+        reported,
+        free
+    )
 }
 
 fn lines(picture: &Picture, language: Language) -> Vec<String> {
     let [booked, reported] = rates(picture);
     let Snapshot { refused, failed, p50_micros, p99_micros, .. } = picture.figures;
     let total = picture.figures.booked;
-    let words = match language {
-        Language::Es => ["líder", "revisión", "reservas/s", "hechas", "sin lugar", "sin respuesta"],
-        Language::En => ["leader", "revision", "bookings/s", "made", "no room", "no answer"],
-    };
-    let (reports, beds) = match language {
-        Language::Es => ("reportes/s", "camas libres"),
-        Language::En => ("reports/s", "beds free"),
-    };
+    let words = [
+        t!("demo-leader"),
+        t!("demo-revision"),
+        t!("demo-bookings"),
+        t!("demo-made"),
+        t!("demo-no-room"),
+        t!("demo-no-answer"),
+    ]
+    .map(|word| word.into_language(language));
+    let [reports, beds] =
+        [t!("demo-reports"), t!("demo-beds-free")].map(|word| word.into_language(language));
     let servers: Vec<String> = picture
         .servers
         .iter()
@@ -190,21 +191,12 @@ fn lines(picture: &Picture, language: Language) -> Vec<String> {
 }
 
 fn happened(happening: &Happening) -> Texts<String> {
-    let [es, en] = match happening {
-        Happening::Died { node, how } => [
-            format!("el nodo {node} terminó ({how}); lo arranco de nuevo"),
-            format!("node {node} ended ({how}); starting it again"),
-        ],
-        Happening::Restarted { node, process } => [
-            format!("el nodo {node} arrancó de nuevo, pid {process}"),
-            format!("node {node} started again, pid {process}"),
-        ],
-        Happening::Unstartable { node, why } => [
-            format!("el nodo {node} no arranca: {why}"),
-            format!("node {node} does not start: {why}"),
-        ],
+    let texts = match happening {
+        Happening::Died { node, how } => t!("demo-node-ended", node, how),
+        Happening::Restarted { node, process } => t!("demo-node-started-again-pid", node, process),
+        Happening::Unstartable { node, why } => t!("demo-node-not-start", node, why),
     };
-    Texts { es, en }
+    texts
 }
 
 #[cfg(test)]

@@ -102,7 +102,7 @@ pub(crate) fn named(
         Reference::Number(id) => return Ok(Named::Number(id)),
         Reference::Curp(text) => {
             let wrong = |error: CurpError| {
-                let problem = Problem::Identifier { es: error.in_spanish(), en: error.to_string() };
+                let problem = Problem::Identifier(error.texts());
                 FieldError::new("curp", problem).within(field)
             };
             Curp::parse(text).map_err(wrong)?.into()
@@ -157,20 +157,5 @@ fn temporary(given: &v1::TemporaryIdentifier) -> Result<Temporary, FieldError> {
 }
 
 fn temporary_problem(error: &TemporaryError) -> Problem {
-    let es = match error {
-        TemporaryError::Length { characters } => format!(
-            "un identificador provisional tiene de 1 a 32 caracteres, no {characters}; indica el \
-             número de la pulsera"
-        ),
-        TemporaryError::Character { position } => format!(
-            "el carácter {position} de un identificador provisional debe ser A-Z, 0-9, guion, \
-             punto o diagonal"
-        ),
-        TemporaryError::Permanent => {
-            "esto es una CURP o un NSS, y no un identificador provisional; indica la CURP en su \
-             campo, o el número de la pulsera"
-                .into()
-        }
-    };
-    Problem::Identifier { es, en: error.to_string() }
+    Problem::Identifier(error.texts())
 }

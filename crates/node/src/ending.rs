@@ -1,5 +1,6 @@
 //! How a server ends: asked to, or because it must not go on.
 
+use i18n::{Message, Texts, t};
 use replica::Fatal;
 use std::io;
 use terminal::Exit;
@@ -43,104 +44,48 @@ pub(super) fn fatal(reason: &Fatal) {
 }
 
 /// What to do with a node whose data are not to be relied upon, and tell why.
-const EXAMINE_AND_REPLACE: [&str; 2] = [
-    "guarda sus datos para examinarlos y reemplaza el nodo (cupo cluster replace)",
-    "keep its data for examination and replace the node (cupo cluster replace)",
-];
+const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-examination");
 
 /// What to do with a node that lost its disk.
-const REPLACE: [&str; 2] = [
-    "reemplaza el nodo: número nuevo, directorio vacío (cupo cluster replace)",
-    "replace the node: new number, empty directory (cupo cluster replace)",
-];
+const REPLACE: Message = t!("node-replace-node");
 
 /// What to do with a node whose identity keys differ from the majority's.
-const COPY_KEYS: [&str; 2] = [
-    "copia el archivo identity_keys de otro nodo y vuelve a ponerlo en marcha",
-    "copy the identity_keys file of another node and start it again",
-];
+const COPY_KEYS: Message = t!("node-copy-identity-keys-file");
 
 /// What to do after a fault in the program itself.
-const RESTART_AND_REPORT: [&str; 2] = [
-    "vuelve a ponerlo en marcha y reporta la falla con su registro",
-    "start it again, and report the fault with its log",
-];
+const RESTART_AND_REPORT: Message = t!("node-start-again-report-fault");
 
 fn explain(reason: &Fatal) -> Explanation {
     let (code, what, remedy) = told(reason);
-    let why = reason.to_string();
-    Explanation::new(Exit::Other, code, what, [why.clone(), why], remedy)
+    Explanation::new(Exit::Other, code, what, Texts::same(reason), remedy)
 }
 
 /// The code of an end, what happened and what to do, each in Spanish and English.
-const fn told(reason: &Fatal) -> (&'static str, [&'static str; 2], [&'static str; 2]) {
+const fn told(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
-        Fatal::Disk { .. } => (
-            "FATAL_DISK",
-            ["el nodo se detuvo: el disco falló", "the node stopped: its disk failed"],
-            [
-                "revisa el disco y su espacio, y vuelve a ponerlo en marcha",
-                "check the disk and its space, and start the node again",
-            ],
-        ),
-        Fatal::Damaged { .. } => (
-            "FATAL_DAMAGED",
-            ["el nodo se detuvo: su disco está dañado", "the node stopped: its disk is damaged"],
-            EXAMINE_AND_REPLACE,
-        ),
-        Fatal::Diverged { .. } => (
-            "FATAL_DIVERGED",
-            [
-                "el nodo se detuvo: su estado no es el de la mayoría",
-                "the node stopped: its state is not the majority's",
-            ],
-            EXAMINE_AND_REPLACE,
-        ),
-        Fatal::Lost { .. } => (
-            "FATAL_LOST_DISK",
-            [
-                "el nodo se detuvo: perdió su disco y no debe volver con el mismo número",
-                "the node stopped: it lost its disk and must not return under the same number",
-            ],
-            REPLACE,
-        ),
-        Fatal::WentBack { .. } => (
-            "FATAL_OLD_DISK",
-            ["el nodo se detuvo: su disco es una copia vieja", "the node stopped: its disk is old"],
-            EXAMINE_AND_REPLACE,
-        ),
-        Fatal::OtherIdentityKeys { .. } => (
-            "FATAL_IDENTITY_KEYS",
-            [
-                "el nodo se detuvo: sus llaves de identidad no son las de los demás",
-                "the node stopped: its identity keys are not the others'",
-            ],
-            COPY_KEYS,
-        ),
-        Fatal::Apply { .. } => (
-            "FATAL_APPLY",
-            [
-                "el nodo se detuvo: no pudo aplicar lo acordado",
-                "the node stopped: it could not apply what was agreed",
-            ],
-            [
-                "guarda sus datos y avisa a quien opera el clúster antes de reiniciar",
-                "keep its data and tell those who run the cluster before starting again",
-            ],
-        ),
-        Fatal::Task { .. } => (
-            "FATAL_TASK",
-            [
-                "el nodo se detuvo: falló una tarea esencial",
-                "the node stopped: a vital task failed",
-            ],
-            RESTART_AND_REPORT,
-        ),
-        Fatal::Agreement { .. } => (
-            "FATAL_AGREEMENT",
-            ["el nodo se detuvo: el acuerdo terminó", "the node stopped: agreement ended"],
-            ["vuelve a ponerlo en marcha: nada se perdió", "start it again: nothing is lost"],
-        ),
+        Fatal::Disk { .. } => {
+            ("FATAL_DISK", t!("node-node-stopped"), t!("node-check-disk-space-start"))
+        }
+        Fatal::Damaged { .. } => {
+            ("FATAL_DAMAGED", t!("node-node-stopped-disk"), EXAMINE_AND_REPLACE)
+        }
+        Fatal::Diverged { .. } => {
+            ("FATAL_DIVERGED", t!("node-node-stopped-state"), EXAMINE_AND_REPLACE)
+        }
+        Fatal::Lost { .. } => ("FATAL_LOST_DISK", t!("node-node-stopped-lost"), REPLACE),
+        Fatal::WentBack { .. } => {
+            ("FATAL_OLD_DISK", t!("node-node-stopped-disk-old"), EXAMINE_AND_REPLACE)
+        }
+        Fatal::OtherIdentityKeys { .. } => {
+            ("FATAL_IDENTITY_KEYS", t!("node-node-stopped-identity"), COPY_KEYS)
+        }
+        Fatal::Apply { .. } => {
+            ("FATAL_APPLY", t!("node-node-stopped-could"), t!("node-keep-data-tell-run"))
+        }
+        Fatal::Task { .. } => ("FATAL_TASK", t!("node-node-stopped-vital"), RESTART_AND_REPORT),
+        Fatal::Agreement { .. } => {
+            ("FATAL_AGREEMENT", t!("node-node-stopped-agreement"), t!("node-start-again"))
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::key_check::KeyMismatch;
 use access::FileError;
+use i18n::{Message, Texts, t};
 use std::io;
 use store::StoreError;
 use store::identity::IdentityError;
@@ -46,12 +47,12 @@ pub enum StartError {
     #[error(transparent)]
     Replica(#[from] replica::StartError),
     /// The keys of identifiers are not to be had.
-    #[error("identity_keys {file}: {}", problem[1])]
+    #[error("identity_keys {file}: {}", problem.en)]
     IdentityKeys {
         /// Their file.
         file: String,
         /// What is wrong with it.
-        problem: [String; 2],
+        problem: Texts<String>,
     },
     /// The identity keys are not those that the node's data were written with.
     #[error("{mismatch}")]
@@ -62,12 +63,12 @@ pub enum StartError {
         record: String,
     },
     /// Whose tokens are taken is not to be had.
-    #[error("callers {file}: {problem}")]
+    #[error("callers {file}: {}", problem.en)]
     Callers {
         /// The file that says so.
         file: String,
         /// What is wrong with it, or with a file that it names.
-        problem: String,
+        problem: Texts<String>,
     },
     /// The measured ways are not to be had.
     #[error("measured_ways {file}: {problem}")]
@@ -96,27 +97,16 @@ impl Explain for StartError {
             Self::Directory { directory, error } => Explanation::new(
                 Exit::Other,
                 "DATA_DIRECTORY",
-                [format!("no puedo usar {directory}"), format!("cannot use {directory}")],
-                [error.to_string(), error.to_string()],
-                [
-                    "revisa sus permisos, o usa otro directorio con --data",
-                    "check its permissions, or use another directory with --data",
-                ],
+                t!("node-cannot-use", directory),
+                i18n::error_chain(error),
+                t!("node-check-permissions-use"),
             ),
             Self::SigningKey { file, reason } => Explanation::new(
                 Exit::Usage,
                 "SIGNING_KEY",
-                [
-                    format!("no puedo usar la clave de firma en {file}"),
-                    format!("cannot use the signing key in {file}"),
-                ],
-                [reason.as_str(), reason.as_str()],
-                [
-                    "indica otro archivo en node.toml (signing_key), con 64 dígitos hexadecimales; \
-                     sin decirlo, el nodo hace su clave en su directorio",
-                    "name another file in node.toml (signing_key), with 64 hexadecimal digits; \
-                     unsaid, the node makes its key in its directory",
-                ],
+                t!("node-cannot-use-signing-key", file),
+                Texts::same(reason),
+                t!("node-name-another-file-node"),
             ),
             Self::Identity(error) => identity(error),
             Self::Store(error) => store(error),
@@ -124,15 +114,9 @@ impl Explain for StartError {
             Self::IdentityKeys { file, problem } => Explanation::new(
                 Exit::Usage,
                 "IDENTITY_KEYS",
-                [
-                    format!("no puedo usar las llaves de {file}"),
-                    format!("cannot use the keys of {file}"),
-                ],
+                t!("node-cannot-use-keys", file),
                 problem.clone(),
-                [
-                    "corrige el archivo y deja que solo lo lea su dueño (chmod 600)",
-                    "correct the file and let only its owner read it (chmod 600)",
-                ],
+                t!("node-correct-file-let-only"),
             ),
             Self::OtherIdentityKeys { mismatch, record } => mismatch.explain_at_start(record),
             Self::Callers { file, problem } => callers(file, problem),
@@ -142,30 +126,21 @@ impl Explain for StartError {
             Self::Threads(error) => Explanation::new(
                 Exit::Other,
                 "THREADS",
-                ["no hay hilos para el servidor", "there are no threads for the server"],
-                [error.to_string(), error.to_string()],
-                [
-                    "revisa los límites del sistema (ulimit -u)",
-                    "check the system's limits (ulimit -u)",
-                ],
+                t!("node-no-threads-server"),
+                i18n::error_chain(error),
+                t!("node-check-system-limits-ulimit"),
             ),
         }
     }
 }
 
-fn callers(file: &str, problem: &str) -> Explanation {
+fn callers(file: &str, problem: &Texts<String>) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "CALLERS",
-        [
-            format!("no puedo usar {file}, que dice de quién se aceptan tokens"),
-            format!("cannot use {file}, which says whose tokens are taken"),
-        ],
-        [problem, problem],
-        [
-            "corrige el archivo; cluster/README.md lo explica",
-            "fix it; cluster/README.md explains it",
-        ],
+        t!("node-cannot-use-says-whose", file),
+        problem.clone(),
+        t!("node-fix-cluster-readme"),
     )
 }
 
@@ -174,14 +149,9 @@ fn tls(error: &FileError) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "TLS_FILES",
-        [format!("no puedo usar {file}"), format!("cannot use {file}")],
+        t!("node-cannot-use-2", file),
         error.problem.texts(),
-        [
-            "corrige [tls] en el archivo del nodo; cupo certificate hace los archivos, y cupo \
-             certificate show muestra uno",
-            "correct [tls] in the node's file; cupo certificate makes the files, and cupo \
-             certificate show shows one",
-        ],
+        t!("node-correct-tls-node-file"),
     )
 }
 
@@ -190,92 +160,55 @@ fn ways(file: &str, problem: &TableError) -> Explanation {
     Explanation::new(
         Exit::Usage,
         "MEASURED_WAYS",
-        [
-            format!("no puedo usar los tiempos de traslado de {file}"),
-            format!("cannot use the travel times in {file}"),
-        ],
-        [why.es, why.en],
-        [
-            "corrige el archivo (from_municipality, to_municipality y seconds) o quítalo de la \
-             configuración",
-            "fix the file (from_municipality, to_municipality and seconds) or take it out of the \
-             configuration",
-        ],
+        t!("node-cannot-use-travel-times", file),
+        why,
+        t!("node-fix-file-municipality"),
     )
 }
 
 fn bind(address: &str, error: &io::Error) -> Explanation {
     let taken = error.kind() == io::ErrorKind::AddrInUse;
-    let remedy = if taken {
-        [
-            "la usa otro servidor: detenlo, o indica otra con --listen",
-            "another server uses it: stop that one, or give another with --listen",
-        ]
-    } else {
-        ["indica otra dirección con --listen", "give another address with --listen"]
-    };
+    let remedy =
+        if taken { t!("node-another-server-uses") } else { t!("node-give-another-address") };
     Explanation::new(
         if taken { Exit::Conflict } else { Exit::Other },
         if taken { "ADDRESS_IN_USE" } else { "ADDRESS" },
-        [format!("no puedo escuchar en {address}"), format!("cannot listen on {address}")],
-        [error.to_string(), error.to_string()],
+        t!("node-cannot-listen", address),
+        i18n::error_chain(error),
         remedy,
     )
 }
 
 fn identity(error: &IdentityError) -> Explanation {
-    let said = |reason, what: [String; 2], remedy: [&str; 2]| {
-        let why = [error.to_string(), error.to_string()];
+    let said = |reason, what: Texts<String>, remedy: Message| {
+        let why = i18n::error_chain(error);
         Explanation::new(Exit::Conflict, reason, what, why, remedy)
     };
     match error {
         IdentityError::OtherCluster { .. } => said(
             "OTHER_CLUSTER",
-            ["los datos son de otro clúster".into(), "the data are another cluster's".into()],
-            [
-                "usa otro directorio con --data, o el cluster.toml de esos datos",
-                "use another directory with --data, or the cluster.toml of these data",
-            ],
+            t!("node-data-another-cluster").into(),
+            t!("node-use-another-directory-data"),
         ),
         IdentityError::OtherNode { found, given } => said(
             "OTHER_NODE",
-            [
-                format!("los datos son del nodo {found}, no del {given}"),
-                format!("the data are node {found}'s, not node {given}'s"),
-            ],
-            [
-                "cada nodo tiene su número y su directorio: corrige node o data",
-                "each node has its own number and directory: correct node or data",
-            ],
+            t!("node-data-node-not", found, given),
+            t!("node-each-node-own-number"),
         ),
         IdentityError::OtherFingerprint { .. } => said(
             "OTHER_FINGERPRINT",
-            [
-                "cluster.toml no es el mismo con que se crearon los datos".into(),
-                "cluster.toml is not the one the data were created with".into(),
-            ],
-            [
-                "usa el mismo cluster.toml en todos los nodos; si lo cambiaste a propósito, \
-                 detenlos todos y di en cada uno: cupo config adopt",
-                "use the same cluster.toml on all nodes; if it was changed on purpose, stop all of \
-                 them and say on each: cupo config adopt",
-            ],
+            t!("node-cluster-toml-not-data").into(),
+            t!("node-use-same-cluster-toml"),
         ),
         IdentityError::OtherFormat { .. } => said(
             "OTHER_FORMAT",
-            [
-                "los datos son de otra versión del programa".into(),
-                "the data are of another version of the program".into(),
-            ],
-            ["usa la versión que los escribió", "use the version that wrote them"],
+            t!("node-data-another-version").into(),
+            t!("node-use-version-wrote"),
         ),
         IdentityError::Locked { directory } => said(
             "LOCKED",
-            [format!("otro proceso usa {directory}"), format!("another process uses {directory}")],
-            [
-                "detén el otro servidor, o usa otro directorio con --data",
-                "stop the other server, or use another directory with --data",
-            ],
+            t!("node-another-process-uses", directory),
+            t!("node-stop-other-server-use"),
         ),
         IdentityError::Store(error) => store(error),
     }
@@ -283,86 +216,54 @@ fn identity(error: &IdentityError) -> Explanation {
 
 fn store(error: &StoreError) -> Explanation {
     let (reason, what, remedy) = match error {
-        StoreError::Full { .. } => (
-            "DISK_FULL",
-            ["el disco está lleno", "the disk is full"],
-            [
-                "libera espacio y arráncalo de nuevo: nada se perdió",
-                "free space and start again: nothing is lost",
-            ],
-        ),
+        StoreError::Full { .. } => {
+            ("DISK_FULL", t!("node-disk-full"), t!("node-free-space-start-again"))
+        }
         StoreError::ReadOnly { .. } => (
             "DISK_READ_ONLY",
-            ["el disco no admite escrituras", "the disk takes no writes"],
-            ["móntalo para escribir y vuelve a empezar", "mount it writable and start again"],
+            t!("node-disk-takes-no-writes"),
+            t!("node-mount-writable-start-again"),
         ),
-        StoreError::Damaged { .. } => (
-            "STORE_DAMAGED",
-            ["los datos están dañados", "the data are damaged"],
-            [
-                "este nodo ya no puede votar: vuelve con otro número y un directorio vacío \
-                 (cupo cluster replace)",
-                "this node must not vote any more: let it come back under another number with an \
-                 empty directory (cupo cluster replace)",
-            ],
-        ),
-        StoreError::Newer { .. } => return newer(&error.to_string()),
-        StoreError::SyncFailed { .. } => (
-            "SYNC_FAILED",
-            ["el disco no confirma lo escrito", "the disk does not confirm what was written"],
-            [
-                "revisa el disco; si está dañado, vuelve con otro número (cupo cluster replace)",
-                "check the disk; if it is damaged, come back under another number \
-                 (cupo cluster replace)",
-            ],
-        ),
+        StoreError::Damaged { .. } => {
+            ("STORE_DAMAGED", t!("node-data-damaged"), t!("node-node-must-not-vote"))
+        }
+        StoreError::Newer { .. } => return newer(error),
+        StoreError::SyncFailed { .. } => {
+            ("SYNC_FAILED", t!("node-disk-not-confirm-written"), t!("node-check-disk"))
+        }
         StoreError::Missing { .. }
         | StoreError::Removed { .. }
         | StoreError::OutOfOrder { .. }
         | StoreError::TooLarge { .. }
-        | StoreError::Io { .. } => (
-            "STORE_UNUSABLE",
-            ["los datos no se dejan abrir", "the data cannot be opened"],
-            [
-                "revisa permisos y disco; si no hay remedio, vuelve con otro número \
-                 (cupo cluster replace)",
-                "check permissions and disk; if nothing helps, come back under another number \
-                 (cupo cluster replace)",
-            ],
-        ),
+        | StoreError::Io { .. } => {
+            ("STORE_UNUSABLE", t!("node-data-cannot-opened"), t!("node-check-permissions-disk"))
+        }
     };
-    let why = [error.to_string(), error.to_string()];
+    let why = i18n::error_chain(error);
     Explanation::new(Exit::Other, reason, what, why, remedy)
 }
 
-fn newer(why: &str) -> Explanation {
+fn newer(why: &dyn std::fmt::Display) -> Explanation {
     Explanation::new(
         Exit::Other,
         "DATA_NEWER",
-        ["los datos son de un programa más nuevo", "the data are of a newer program"],
-        [why, why],
-        [
-            "inicia aquí el programa nuevo: este no ha cambiado nada",
-            "start the newer program here: this one has changed nothing",
-        ],
+        t!("node-data-newer-program"),
+        Texts::same(why),
+        t!("node-start-newer-program"),
     )
 }
 
 fn agreement(error: &replica::StartError) -> Explanation {
     match error {
         replica::StartError::Store(error) => return store(error),
-        replica::StartError::Newer { .. } => return newer(&error.to_string()),
+        replica::StartError::Newer { .. } => return newer(error),
         _ => {}
     }
     Explanation::new(
         Exit::Other,
         "AGREEMENT",
-        ["el nodo no puede volver al clúster", "the node cannot return to the cluster"],
-        [error.to_string(), error.to_string()],
-        [
-            "guarda sus datos para quien opera y vuelve con otro número (cupo cluster replace)",
-            "keep its data for those who run the cluster, and come back under another number \
-             (cupo cluster replace)",
-        ],
+        t!("node-node-cannot-return-cluster"),
+        i18n::error_chain(error),
+        t!("node-keep-data-run-cluster"),
     )
 }

@@ -5,6 +5,7 @@
 
 use crate::data::IDENTITY;
 use crate::error::StartError;
+use i18n::{Texts, t};
 use identity::{Curp, Keys, Token};
 use replica::Replica;
 use replica::checkpoint::identity_keys::{Fingerprints, KeyFit, compare, is_registered};
@@ -26,7 +27,7 @@ pub struct KeyOptions {
 
 /// How the configured identity keys differ from those of the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.texts()[1])]
+#[error("{}", self.texts().en)]
 pub enum KeyMismatch {
     /// A key has another secret.
     Different {
@@ -135,64 +136,26 @@ pub(crate) fn restore(
 
 impl KeyMismatch {
     /// The difference in Spanish and English.
-    fn texts(self) -> [String; 2] {
+    fn texts(self) -> Texts<String> {
         match self {
-            Self::Different { version } => [
-                format!(
-                    "la llave {version} de identity_keys no es la que se usó con estos datos: cada \
-                     CURP registrada se convertiría en otra persona"
-                ),
-                format!(
-                    "key {version} in identity_keys is not the one these data were written with: \
-                     every registered CURP would become a new person"
-                ),
-            ],
-            Self::Missing { version, people } => [
-                format!(
-                    "falta la llave {version} en identity_keys; personas que ya no se encontrarían \
-                     por su CURP: {people}"
-                ),
-                format!(
-                    "key {version} is missing from identity_keys; people who would no longer be \
-                     found by their CURP: {people}"
-                ),
-            ],
-            Self::UnknownCurp => [
-                "con estas llaves, la CURP de --known-curp no está registrada en los datos".into(),
-                "with these keys, the CURP of --known-curp is not registered in the data".into(),
-            ],
+            Self::Different { version } => t!("node-key-identity-keys-not", version),
+            Self::Missing { version, people } => {
+                t!("node-key-missing-identity-keys", version, people)
+            }
+            Self::UnknownCurp => t!("node-keys-curp-known-not").into(),
         }
     }
 
     pub(crate) fn explain_at_restore(self) -> Explanation {
-        self.explain([
-            "indica en identity_keys el archivo del clúster perdido, con sus llaves anteriores; si \
-             las llaves se perdieron, restaura con --accept-other-keys"
-                .to_owned(),
-            "set identity_keys to the lost cluster's file, including its older keys; if the keys \
-             are lost, restore with --accept-other-keys"
-                .to_owned(),
-        ])
+        self.explain(t!("node-set-identity-keys-lost").into())
     }
 
     pub(crate) fn explain_at_start(self, record: &str) -> Explanation {
-        self.explain([
-            format!(
-                "vuelve a poner la llave anterior y agrega la nueva con otra versión; para \
-                 sustituirla de todos modos, borra {record}"
-            ),
-            format!(
-                "put the previous key back and add the new one under another version; to replace \
-                 it regardless, delete {record}"
-            ),
-        ])
+        self.explain(t!("node-put-previous-key-back", record))
     }
 
-    fn explain(self, remedy: [String; 2]) -> Explanation {
-        let what = [
-            "las llaves de identidad no corresponden a los datos",
-            "the identity keys do not match the data",
-        ];
+    fn explain(self, remedy: Texts<String>) -> Explanation {
+        let what = t!("node-identity-keys-not-match");
         Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", what, self.texts(), remedy)
     }
 }
@@ -200,18 +163,11 @@ impl KeyMismatch {
 impl KeyWarning {
     /// The warning in Spanish and English.
     #[must_use]
-    pub fn texts(self) -> [String; 2] {
-        let [es, en] = match self {
+    pub fn texts(self) -> Texts<String> {
+        let texts = match self {
             Self::Mismatch(mismatch) => mismatch.texts(),
-            Self::Unverified => [
-                "estos datos no registran sus llaves de identidad, así que no se comprobaron; \
-                 compruébalas con --known-curp"
-                    .to_owned(),
-                "these data do not record their identity keys, so the keys were not verified; \
-                 check them with --known-curp"
-                    .to_owned(),
-            ],
+            Self::Unverified => t!("node-data-not-record-identity").into(),
         };
-        [format!("aviso: {es}"), format!("warning: {en}")]
+        t!("node-warning-detail", detail = texts)
     }
 }

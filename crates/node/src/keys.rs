@@ -3,6 +3,7 @@
 use super::error::StartError;
 use access::{Logins, secret_text};
 use configuration::Configuration;
+use i18n::Texts;
 use identity::{Keys, Spanish};
 use std::path::Path;
 use std::sync::Arc;
@@ -36,6 +37,6 @@ pub(super) fn logins(read: &Configuration) -> Result<Option<Arc<Logins>>, StartE
 }
 
 /// A problem with the `callers` file.
-pub(super) fn callers_error(read: &Configuration, problem: String) -> StartError {
+pub(super) fn callers_error(read: &Configuration, problem: Texts<String>) -> StartError {
     StartError::Callers { file: read.node.callers.display().to_string(), problem }
 }

@@ -1,6 +1,7 @@
 //! What a server says on stderr of its own life.
 
-use terminal::language::{Language, Texts};
+use i18n::t;
+use terminal::language::Language;
 use terminal::tell;
 
 /// Something an operator may want to know.
@@ -41,31 +42,17 @@ pub enum Notice {
 impl Notice {
     /// Prints it to stderr in this language.
     pub fn tell(self, language: Language) {
-        let [es, en] = match self {
-            Self::Listening { node, address, peers } => [
-                format!("el nodo {node} escucha en {address}; a sus pares, en {peers}"),
-                format!("node {node} listens on {address}; to its peers, on {peers}"),
-            ],
-            Self::Trusting => [
-                "aviso: quien llame desde esta máquina puede decir que es cualquiera; para exigir \
-                 acceso, indica callers sin trust_loopback"
-                    .into(),
-                "warning: whoever calls from this machine can say that they are anybody; to \
-                 require a login, set callers without trust_loopback"
-                    .into(),
-            ],
-            Self::Ready { node, leader } => [
-                format!("el nodo {node} está listo; dirige el nodo {leader}"),
-                format!("node {node} is ready; node {leader} leads"),
-            ],
-            Self::Stopping { node, seconds } => [
-                format!("el nodo {node} se detiene; le doy {seconds} s"),
-                format!("node {node} is stopping; it has {seconds} s"),
-            ],
+        let texts = match self {
+            Self::Listening { node, address, peers } => {
+                t!("node-node-listens", node, address, peers)
+            }
+            Self::Trusting => t!("node-warning-whoever-calls").into(),
+            Self::Ready { node, leader } => t!("node-node-ready", node, leader),
+            Self::Stopping { node, seconds } => t!("node-node-stopping", node, seconds),
             Self::Stopped { node } => {
-                [format!("el nodo {node} se detuvo"), format!("node {node} has stopped")]
+                t!("node-node-stopped-2", node)
             }
         };
-        tell(&Texts { es, en }.into_language(language));
+        tell(&texts.into_language(language));
     }
 }

@@ -7,6 +7,7 @@ use super::data::{IDENTITY, identity};
 use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
+use i18n::{Message, Texts, t};
 use identity::Keys;
 use replica::checkpoint::identity_keys::Fingerprints;
 use replica::restore::{Found, Founding, Recovery, RecoveryError, Remains, RemainsKind, recover};
@@ -252,43 +253,28 @@ fn incarnation_of(
 impl Explain for RestoreError {
     fn explain(&self) -> Explanation {
         let why = self.to_string();
-        let said = |exit, reason, what: [&str; 2], remedy: [String; 2]| {
-            Explanation::new(exit, reason, what, [why.clone(), why.clone()], remedy)
+        let said = |exit, reason, what: Message, remedy: Texts<String>| {
+            Explanation::new(exit, reason, what, Texts::same(&why), remedy)
         };
         match self {
             Self::NotEmpty { directory } => said(
                 Exit::Conflict,
                 "DATA_NOT_EMPTY",
-                ["el nodo ya tiene datos; no los toco", "the node has data, which stay untouched"],
-                [
-                    format!("apártalos (mv {directory} OTRO) y dilos con --from"),
-                    format!("put them aside (mv {directory} OTHER) and name them with --from"),
-                ],
+                t!("node-node-data-stay-untouched"),
+                t!("node-put-aside-mv-other", directory),
             ),
             Self::NothingThere { .. } => said(
                 Exit::NotFound,
                 "NOTHING_TO_RESTORE",
-                ["ahí no hay nada que restaurar", "there is nothing to restore from there"],
-                [
-                    "di el directorio de una copia (cupo snapshot save --to) o de los datos de un \
-                     nodo"
-                        .to_owned(),
-                    "name the directory of a copy (cupo snapshot save --to) or of a node's data"
-                        .to_owned(),
-                ],
+                t!("node-nothing-restore"),
+                t!("node-name-directory-copy-cupo").into(),
             ),
             Self::OtherCluster { .. } => other_cluster(&why),
             Self::SameIncarnation { found, .. } => said(
                 Exit::Conflict,
                 "SAME_INCARNATION",
-                [
-                    "un clúster restaurado es otra encarnación",
-                    "a restored cluster is another incarnation",
-                ],
-                [
-                    format!("pon incarnation = {} en cluster.toml, en cada nodo", found + 1),
-                    format!("set incarnation = {} in cluster.toml, on every node", found + 1),
-                ],
+                t!("node-restored-cluster-another"),
+                t!("node-set-incarnation-cluster", found = found + 1),
             ),
             Self::OtherIdentityKeys(mismatch) => mismatch.explain_at_restore(),
             Self::Recovery(error) => recovery(error),
@@ -301,40 +287,25 @@ fn other_cluster(why: &str) -> Explanation {
     Explanation::new(
         Exit::Conflict,
         "OTHER_CLUSTER",
-        ["eso es de otro clúster", "that belongs to another cluster"],
-        [why, why],
-        [
-            "quítalo de --from, o usa el cluster.toml de ese clúster",
-            "leave it out of --from, or use the cluster.toml of that cluster",
-        ],
+        t!("node-belongs-another-cluster"),
+        Texts::same(why),
+        t!("node-leave-out-use-cluster"),
     )
 }
 
 fn recovery(error: &RecoveryError) -> Explanation {
     let (reason, what, remedy) = match error {
         RecoveryError::OtherCluster { .. } => return other_cluster(&error.to_string()),
-        RecoveryError::Damaged { .. } => (
-            "COPY_DAMAGED",
-            ["la copia está dañada", "the copy is damaged"],
-            [
-                "usa otra copia, o quítala de --from si queda el disco de un nodo",
-                "use another copy, or leave it out of --from where a node's disk is left",
-            ],
-        ),
-        RecoveryError::Newer { .. } => (
-            "NEWER_PROGRAM",
-            ["lo escribió un programa más nuevo", "a newer program wrote it"],
-            ["usa ese programa o uno posterior", "use that program or a later one"],
-        ),
-        RecoveryError::Nothing { .. } => (
-            "NOTHING_TO_RESTORE",
-            ["en nada de eso hay un estado completo", "there is no whole state in any of it"],
-            [
-                "añade una copia con --from (cupo snapshot save --to la hace)",
-                "add a copy with --from (cupo snapshot save --to makes them)",
-            ],
-        ),
+        RecoveryError::Damaged { .. } => {
+            ("COPY_DAMAGED", t!("node-copy-damaged"), t!("node-use-another-copy-leave"))
+        }
+        RecoveryError::Newer { .. } => {
+            ("NEWER_PROGRAM", t!("node-newer-program-wrote"), t!("node-use-program-later"))
+        }
+        RecoveryError::Nothing { .. } => {
+            ("NOTHING_TO_RESTORE", t!("node-no-whole-state"), t!("node-add-copy-cupo-snapshot"))
+        }
     };
     let why = error.to_string();
-    Explanation::new(Exit::Other, reason, what, [why.clone(), why], remedy)
+    Explanation::new(Exit::Other, reason, what, Texts::same(why), remedy)
 }

@@ -2,6 +2,7 @@
 
 use super::error::StartError;
 use crate::limits::MEASURED_WAYS_MAX;
+use i18n::t;
 use router::MeasuredWays;
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -54,16 +55,12 @@ fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
         let read = row.map_err(|broken| broken.texts()).and_then(|row| way(&row));
         let problem = match read {
             Err(problem) => problem,
-            Ok(_) if ways.len() >= MEASURED_WAYS_MAX => Texts {
-                es: format!("se leen {MEASURED_WAYS_MAX} tiempos cuando más"),
-                en: format!("at most {MEASURED_WAYS_MAX} ways are read"),
-            },
+            Ok(_) if ways.len() >= MEASURED_WAYS_MAX => {
+                t!("node-most-ways-read", measured_ways_max = MEASURED_WAYS_MAX)
+            }
             Ok((way, seconds)) => match ways.insert(way, seconds) {
                 None => return,
-                Some(_) => Texts {
-                    es: format!("el tiempo de {} a {} está dos veces", way.0, way.1),
-                    en: format!("the way from {} to {} stands twice", way.0, way.1),
-                },
+                Some(_) => t!("node-way-stands-twice", from = way.0, to = way.1),
             },
         };
         faults.add(line.number, problem);
@@ -81,10 +78,7 @@ fn way(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
         let number = written::values::units::count(text).filter(|number| within.contains(number));
         number.ok_or_else(|| {
             let (heading, least, most) = (column.heading(), within.start(), within.end());
-            Texts {
-                es: format!("{heading} es «{text}», y no un número de {least} a {most}"),
-                en: format!("{heading} is `{text}`, not a number from {least} to {most}"),
-            }
+            t!("node-not-number", heading, text, least, most)
         })
     };
     let code = |column| number(column, MUNICIPALITIES).map(|code| u16::try_from(code).unwrap_or(0));

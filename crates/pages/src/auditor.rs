@@ -11,49 +11,12 @@ use crate::workplace::HOME;
 use crate::{card, consent, events, frame, receipt, when};
 use calendar::Zone;
 use client::records::{self, NO_PLACE};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::convert::request::author_text;
 use wire::v1::event::Happening;
 use wire::v1::{self, search_events_request::Of};
 use written::values;
-
-catalogue! {
-    Text {
-        Title: "Buscar en el registro" | "Search the journal";
-        Label: "Persona, reserva, establecimiento o personal"
-            | "Person, booking, facility or clerk";
-        Hint: "Una CURP o credencial, un folio, una CLUES, o desk:17. Tu búsqueda queda registrada."
-            | "A CURP or credential, a booking's number, a CLUES, or desk:17. Searches are logged.";
-        Search: "Buscar" | "Search";
-        Unknown: "No es un folio, una CLUES ni personal; y como persona: {}"
-            | "It is no booking, CLUES or clerk; and as a person: {}";
-        Forgotten: "Una dirección no dice de quién se trata: busca a la persona otra vez."
-            | "An address does not say whom it is about: search for the person again.";
-        Owed: "Urgencias sin justificar" | "Emergencies that owe a justification";
-        Disputed: "Permisos no reconocidos" | "Disputed permissions";
-        RecordedBy: "Permiso {}. Registró:" | "Permission {}. Recorded by:";
-        Witness: "testigo {}" | "witness {}";
-        CountersignedBy: "Refrendó:" | "Countersigned by:";
-        Close: "Marcar como atendido" | "Mark as examined";
-        Due: "vence el {}" | "due on {}";
-        Overdue: "atrasada" | "overdue";
-        Withdrawn: "Permisos retirados" | "Permissions that were withdrawn";
-        Person: "Una persona · {}" | "A person · {}";
-        Booking: "Folio {}" | "Booking {}";
-        Newest: "Lo más reciente primero" | "The newest first";
-        Nothing: "No se encontró nada." | "Nothing was found.";
-        Until: "Hasta (hora de la Ciudad de México)" | "Until (Mexico City time)";
-        Older: "Ver lo anterior" | "See older ones";
-        More: "Ver más" | "See more";
-        When: "Cuándo" | "When";
-        Who: "Quién" | "Who";
-        What: "Qué" | "What";
-        Right: "Fundamento" | "Legal basis";
-        Proof: "Prueba" | "Proof";
-        Whose: "Ver a la persona" | "See the person";
-    }
-}
 
 routes! {
     GET "" => home;
@@ -75,25 +38,28 @@ async fn home(visit: &Visit<'_>) -> Answer {
 
 async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let trial = card::of_trial(visit).await;
-    let (label, hint) = (visit.say(Text::Label), visit.say(Text::Hint));
-    let (value, button) = (visit.fields.text("what"), visit.say(Text::Search));
+    let (label, hint) = (
+        t!(visit, "web-auditor-person-booking-facility"),
+        t!(visit, "web-auditor-curp-credential-booking"),
+    );
+    let (value, button) = (visit.fields.text("what"), t!(visit, "web-auditor-search"));
     let line = Line { name: "what", label, hint, value, wrong, button };
     let lists = [
-        (visit.say(Text::Owed), "owed"),
-        (visit.say(Text::Disputed), "disputes"),
-        (visit.say(Text::Withdrawn), "journal"),
-        (visit.say(receipt::Text::Check), "verify"),
+        (t!(visit, "web-auditor-emergencies-owe"), "owed"),
+        (t!(visit, "web-auditor-disputed-permissions"), "disputes"),
+        (t!(visit, "web-auditor-permissions-withdrawn"), "journal"),
+        (t!(visit, "web-verify-receipt"), "verify"),
     ];
     let body = html! {
         (forms::form(HOME, Fields::default(), html! { (line) }))
         @if let Some(person) = trial {
             div.actions {
-                (forms::button(HOME, with("what", person), visit.say(card::Text::Trial)))
+                (forms::button(HOME, with("what", person), t!(visit, "web-demo-citizen")))
             }
         }
         (forms::choices(lists.map(|(label, to)| (label, to.to_owned()))))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-auditor-search-journal"), body)
 }
 
 async fn search(visit: &Visit<'_>) -> Answer {
@@ -121,7 +87,9 @@ async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
     {
         return Err(visit.unread(&why));
     }
-    let unknown = |why: Failure| Failure::Wrong(visit.fill(Text::Unknown, &[&why.told(visit)]));
+    let unknown = |why: Failure| {
+        Failure::Wrong(t!(visit, "web-auditor-no-booking-clues-clerk", problem = why.told(visit)))
+    };
     let person = reference(card::read(visit, what).map_err(unknown)?.0);
     let found = ask!(visit, People.get_person(GetPersonRequest { person }))?;
     let case = Case::of(visit, &found.person.unwrap_or_default().number);
@@ -131,7 +99,7 @@ async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
 
 async fn person(visit: &Visit<'_>) -> Answer {
     let Some(case) = Case::named(visit) else {
-        return first_page(visit, Some(visit.say(Text::Forgotten))).await;
+        return first_page(visit, Some(t!(visit, "web-auditor-address-not-say-whom"))).await;
     };
     let found = ask!(
         visit,
@@ -143,7 +111,7 @@ async fn person(visit: &Visit<'_>) -> Answer {
     )?;
     let older = Some(found.next_page_token).filter(|token| !token.is_empty());
     let older = older.map(|token| case.name().with("from", token));
-    let title = visit.fill(Text::Person, &[&card::mark(&case.person())]);
+    let title = t!(visit, "web-auditor-person-mark", mark = card::mark(&case.person()));
     visit.page(&title, table(visit, &found.events, older).await?)
 }
 
@@ -152,7 +120,7 @@ async fn booking(visit: &Visit<'_>) -> Answer {
     let mut all = events::of_booking(visit, id).await?;
     all.reverse();
     let body = table(visit, &all, None).await?;
-    visit.page(&visit.fill(Text::Booking, &[&id]), body)
+    visit.page(&t!(visit, "web-auditor-booking-id", id), body)
 }
 
 /// What happened at a `facility`, what an `author` did, or else which permissions were withdrawn.
@@ -161,7 +129,9 @@ async fn journal(visit: &Visit<'_>) -> Answer {
     let author = asked.has("author").then(|| values::author(asked.text("author")));
     let author = author.transpose().map_err(|_| Failure::NoPage)?;
     let (title, of) = match (asked.text("facility"), author) {
-        ("", None) => (visit.say(Text::Withdrawn).to_owned(), Of::Withdrawals(true)),
+        ("", None) => {
+            (t!(visit, "web-auditor-permissions-withdrawn").to_owned(), Of::Withdrawals(true))
+        }
         ("", Some(author)) => (author_text(&author), Of::Staff(author)),
         (clues, _) => {
             let found = visit.facility(&format!("facilities/{clues}")).await?;
@@ -186,11 +156,11 @@ async fn journal(visit: &Visit<'_>) -> Answer {
     let body = html! {
         form action="journal" {
             (forms::hidden(&asked))
-            label for="until" { (visit.say(Text::Until)) }
+            label for="until" { (t!(visit, "web-auditor-until-mexico-city-time")) }
             div.line {
                 input id="until" name="until" type="datetime-local"
                     value=(visit.fields.text("until"));
-                button { (visit.say(Text::Search)) }
+                button { (t!(visit, "web-auditor-search")) }
             }
         }
         (table)
@@ -227,19 +197,19 @@ async fn owed(visit: &Visit<'_>) -> Answer {
         })
     )?;
     let body = html! {
-        @if page.justifications.is_empty() { p { (visit.say(Text::Nothing)) } }
+        @if page.justifications.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } }
         ul.rows { @for one in &page.justifications { li { p {
             (booking_link(visit, one.commitment_id)) " · " (author_link(visit, one.author)) " · "
-            (visit.fill(Text::Due, &[&visit.when(one.due_time, NO_PLACE)]))
-            @if one.overdue { " " span.late { (visit.say(Text::Overdue)) } }
+            (t!(visit, "web-auditor-due-when", when = visit.when(one.due_time, NO_PLACE)))
+            @if one.overdue { " " span.late { (t!(visit, "web-auditor-overdue")) } }
         } } } }
         @if !page.next_page_token.is_empty() {
             p {
-                a href=(with("from", &page.next_page_token).to("owed")) { (visit.say(Text::More)) }
+                a href=(with("from", &page.next_page_token).to("owed")) { (t!(visit, "web-auditor-see-more")) }
             }
         }
     };
-    visit.page(visit.say(Text::Owed), body)
+    visit.page(t!(visit, "web-auditor-emergencies-owe"), body)
 }
 
 /// Consents that their person says they did not give.
@@ -250,32 +220,32 @@ async fn disputes(visit: &Visit<'_>) -> Answer {
     let directory =
         visit.directory(page.consents.iter().map(|one| &one.recorded_at).collect()).await?;
     let body = html! {
-        @if page.consents.is_empty() { p { (visit.say(Text::Nothing)) } }
+        @if page.consents.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } }
         @for one in &page.consents { div.card {
             (consent::summary(visit, one, &directory))
             p {
-                (visit.fill(Text::RecordedBy, &[&one.id])) " "
+                (t!(visit, "web-auditor-permission-recorded", id = one.id)) " "
                 @if one.recorded_by.is_some() { (author_link(visit, one.recorded_by)) }
                 @else if let Some(witness) = one.given.and_then(|given| given.witness) {
-                    (visit.fill(Text::Witness, &[&witness]))
+                    (t!(visit, "web-auditor-witness", witness))
                 }
                 @if one.countersigned_by.is_some() {
-                    br; (visit.say(Text::CountersignedBy)) " "
+                    br; (t!(visit, "web-auditor-countersigned")) " "
                     (author_link(visit, one.countersigned_by))
                 }
             }
             div.actions {
                 @let person = uuid::Uuid::from_slice(&one.person).unwrap_or_default();
-                (forms::button(HOME, with("what", person), visit.say(Text::Whose)))
-                (forms::button("disputes", with("id", one.id), visit.say(Text::Close)))
+                (forms::button(HOME, with("what", person), t!(visit, "web-auditor-see-person")))
+                (forms::button("disputes", with("id", one.id), t!(visit, "web-auditor-mark-examined")))
             }
         } }
         @if !page.next_page_token.is_empty() {
             @let to = with("from", &page.next_page_token).to("disputes");
-            p { a href=(to) { (visit.say(Text::More)) } }
+            p { a href=(to) { (t!(visit, "web-auditor-see-more")) } }
         }
     };
-    visit.page(visit.say(Text::Disputed), body)
+    visit.page(t!(visit, "web-auditor-disputed-permissions"), body)
 }
 
 async fn close_dispute(visit: &Visit<'_>) -> Answer {
@@ -285,7 +255,7 @@ async fn close_dispute(visit: &Visit<'_>) -> Answer {
 }
 
 fn booking_link(visit: &Visit<'_>, id: u64) -> Markup {
-    html! { a href=(crate::booking::address(id)) { (visit.fill(Text::Booking, &[&id])) } }
+    html! { a href=(crate::booking::address(id)) { (t!(visit, "web-auditor-booking-id", id)) } }
 }
 
 /// A citizen's number would name them, so it is in no address.
@@ -305,14 +275,20 @@ async fn table(
     older: Option<Fields>,
 ) -> Result<Markup, Failure> {
     let directory = events::directory(visit, all).await?;
-    let headings = [Text::When, Text::Who, Text::What, Text::Right, Text::Proof];
+    let headings = [
+        t!("web-auditor-when"),
+        t!("web-auditor-who"),
+        t!("web-auditor-what"),
+        t!("web-auditor-legal-basis"),
+        t!("web-auditor-proof"),
+    ];
     Ok(html! {
-        @if all.is_empty() { p { (visit.say(Text::Nothing)) } } @else {
+        @if all.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } } @else {
             @let rows = html! { @for one in all { (row(visit, one, &directory)) } };
-            (forms::table(visit.say(Text::Newest), &headings.map(|text| visit.say(text)), rows))
+            (forms::table(t!(visit, "web-auditor-newest-first"), &headings.map(|text| visit.say(text)), rows))
         }
         @if let Some(older) = older {
-            p { a href=(older.to(&visit.page)) { (visit.say(Text::Older)) } }
+            p { a href=(older.to(&visit.page)) { (t!(visit, "web-auditor-see-older-ones")) } }
         }
     })
 }
@@ -338,7 +314,7 @@ fn row(visit: &Visit<'_>, one: &v1::Event, directory: &Directory) -> Markup {
             @if let Some(id) = booking { " · " (booking_link(visit, id)) }
             (place(&one.facility))
             @if let Some(person) = person {
-                (forms::button(HOME, with("what", person), visit.say(Text::Whose)))
+                (forms::button(HOME, with("what", person), t!(visit, "web-auditor-see-person")))
             }
         }
         td { (events::right(visit, one).unwrap_or_default()) }

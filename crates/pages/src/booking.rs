@@ -7,54 +7,9 @@ use crate::visit::{Visit, capital};
 use crate::workplace::Workplace;
 use crate::{forms, frame, places, remote};
 use client::records::{code, schedules, words};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
-
-catalogue! {
-    /// What is said of bookings.
-    Text {
-        Folio: "Folio" | "Number";
-        What: "Qué" | "What";
-        When: "Cuándo" | "When";
-        Where: "Dónde" | "Where";
-        Telephone: "Teléfono" | "Telephone";
-        Right: "Fundamento" | "Legal basis";
-        KeptUntil: "Apartado hasta" | "Kept until";
-        ExpectedUntil: "Le esperan hasta" | "Expected until";
-        Held: "Lugar apartado" | "A place is kept";
-        Booked: "Cita confirmada" | "Appointment confirmed";
-        MustMove: "Cita por cambiar" | "Appointment to be moved";
-        Through: "Quién atiende" | "Seen by";
-        BedBooked: "Cama reservada" | "Bed booked";
-        Cancelled: "Reserva cancelada" | "Booking cancelled";
-        Other: "Folio {}: {}" | "Number {}: {}";
-        Stranded: "La unidad cerró este horario. Hay que cambiar la cita."
-            | "The facility has closed this hour. The appointment must be moved.";
-        Confirm: "Confirmar" | "Confirm";
-        Release: "Liberar el lugar" | "Give the place back";
-        Cancel: "Cancelar la reserva" | "Cancel the booking";
-        CancelAsk: "¿Cancelar esta reserva?" | "Cancel this booking?";
-        CancelYes: "Sí, cancelar" | "Yes, cancel it";
-        CancelNo: "No, conservarla" | "No, keep it";
-        CancelFollowing: "Cancelar esta y las siguientes de la serie"
-            | "Cancel this and the following visits";
-        Undo: "Se canceló por error: restablecerla" | "Cancelled by mistake: restore it";
-        UndoReason: "Se canceló por error" | "It was cancelled by mistake";
-        StillCancelled: "Estas citas de la serie siguen canceladas, folios: {}"
-            | "These visits of the series remain cancelled, numbers: {}";
-        Restored: "Reserva restablecida" | "Booking restored";
-        Show: "Ver la cita" | "Show the appointment";
-        Successor: "Ver la cita nueva, folio {}" | "See the new appointment, number {}";
-        Replaces: "Al confirmar, sustituye a la cita con folio {}, que queda libre."
-            | "Confirming replaces appointment number {}, which becomes free.";
-        MoveFollowing: "Cambiar esta y las siguientes de la serie"
-            | "Move this and the following visits";
-        Practitioner: "Matrícula" | "Practitioner";
-        Print: "Imprimir" | "Print";
-        Referred: "Falta que el hospital acepte." | "The hospital has yet to accept.";
-    }
-}
 
 /// A hold or booking with its facility.
 pub struct Booking {
@@ -193,14 +148,16 @@ impl Booking {
     /// How it stands, as a heading.
     pub fn title(&self, visit: &Visit<'_>) -> String {
         let text = match self.it.status() {
-            Status::Held => Text::Held,
-            Status::Booked if self.it.stranded => Text::MustMove,
-            Status::Booked if self.it.slot_start_time.is_some() => Text::Booked,
-            Status::Booked => Text::BedBooked,
-            Status::Cancelled => Text::Cancelled,
+            Status::Held => t!("web-booking-place-kept"),
+            Status::Booked if self.it.stranded => t!("web-booking-appointment-moved"),
+            Status::Booked if self.it.slot_start_time.is_some() => {
+                t!("web-booking-appointment-confirmed")
+            }
+            Status::Booked => t!("web-booking-bed-booked"),
+            Status::Cancelled => t!("web-booking-booking-cancelled"),
             _ => {
                 let status = visit.word(words::commitment_status(self.it.status));
-                return visit.fill(Text::Other, &[&self.it.id, &status]);
+                return t!(visit, "web-booking-number-id-status", id = self.it.id, status);
             }
         };
         visit.say(text).to_owned()
@@ -223,18 +180,20 @@ impl Booking {
     pub fn slip(&self, visit: &Visit<'_>) -> Markup {
         let it = &self.it;
         let until = match it.status() {
-            Status::Held => Some(Text::KeptUntil),
-            Status::Booked if it.slot_start_time.is_none() => Some(Text::ExpectedUntil),
+            Status::Held => Some(t!("web-booking-kept-until")),
+            Status::Booked if it.slot_start_time.is_none() => {
+                Some(t!("web-booking-expected-until"))
+            }
             _ => None,
         };
         html! {
-            @if it.stranded { (forms::alarm(visit.say(Text::Stranded))) }
+            @if it.stranded { (forms::alarm(t!(visit, "web-booking-facility-closed-hour"))) }
             dl.slip {
-                dt { (visit.say(Text::Folio)) } dd.large { (it.id) }
+                dt { (t!(visit, "web-booking-number")) } dd.large { (it.id) }
                 @let time = (it.slot_start_time, self.zone());
                 (lines(visit, self.there(), self.kind(), time, self.is_from_home()))
                 @if it.practitioner > 0 && visit.workplace != Some(Workplace::Citizen) {
-                    dt { (visit.say(Text::Practitioner)) } dd { (it.practitioner) }
+                    dt { (t!(visit, "web-booking-practitioner")) } dd { (it.practitioner) }
                 }
                 @if let Some(until) = until.filter(|_| it.deadline_time.is_some()) {
                     dt { (visit.say(until)) }
@@ -244,7 +203,7 @@ impl Booking {
                     }
                 }
                 @if let Some(basis) = it.basis.filter(|_| it.end_time.is_none()) {
-                    dt { (visit.say(Text::Right)) }
+                    dt { (t!(visit, "web-booking-legal-basis")) }
                     dd { (visit.title(words::basis_kind(basis.kind))) }
                 }
             }
@@ -259,11 +218,11 @@ impl Booking {
         let is_staff = matches!(visit.workplace, Some(Workplace::Desk | Workplace::Ward));
         html! {
             @if !successor.is_empty() {
-                @let label = visit.fill(Text::Successor, &[&successor]);
+                @let label = t!(visit, "web-booking-see-new-appointment-number", successor);
                 p { a.button.main href=(address(successor)) { (label) } }
             }
             @if is_staff && it.status() == Status::Cancelled {
-                (forms::button("cancel", with("id", it.id).with("undo", 1), visit.say(Text::Undo)))
+                (forms::button("cancel", with("id", it.id).with("undo", 1), t!(visit, "web-booking-cancelled-mistake")))
             }
         }
     }
@@ -271,19 +230,19 @@ impl Booking {
     /// The buttons of a hold.
     pub fn decide(&self, visit: &Visit<'_>) -> Markup {
         if !self.it.referral.is_empty() {
-            return html! { @if self.question().is_none() { p { (visit.say(Text::Referred)) } } };
+            return html! { @if self.question().is_none() { p { (t!(visit, "web-booking-hospital-yet-accept")) } } };
         }
         let hold = with("id", self.it.id).with("fencing", self.it.fencing);
-        let confirm = html! { button.main autofocus { (visit.say(Text::Confirm)) } };
+        let confirm = html! { button.main autofocus { (t!(visit, "web-booking-confirm")) } };
         html! {
             @if !self.it.replaces.is_empty() {
-                p { (visit.fill(Text::Replaces, &[&code(&self.it.replaces)])) }
+                p { (t!(visit, "web-booking-confirming-replaces-appointment", number = code(&self.it.replaces))) }
             }
             div.actions {
                 @if self.question().is_none() && !self.it.stranded {
                     (forms::form("confirm", hold.clone(), confirm))
                 }
-                (forms::button("release", hold, visit.say(Text::Release)))
+                (forms::button("release", hold, t!(visit, "web-booking-give-place-back")))
             }
         }
     }
@@ -291,13 +250,13 @@ impl Booking {
     /// The buttons that every booking has.
     pub fn print_or_cancel(&self, visit: &Visit<'_>) -> Markup {
         html! {
-            button type="button" data-print { (visit.say(Text::Print)) }
+            button type="button" data-print { (t!(visit, "web-booking-print")) }
             @if !self.it.series.is_empty() {
                 @let asked = with("service", &self.it.service).with("move", self.it.id);
                 @let to = asked.with("following", 1).to("hours");
-                a.button href=(to) { (visit.say(Text::MoveFollowing)) }
+                a.button href=(to) { (t!(visit, "web-booking-move-following-visits")) }
             }
-            a.button href=(with("id", self.it.id).to("cancel")) { (visit.say(Text::Cancel)) }
+            a.button href=(with("id", self.it.id).to("cancel")) { (t!(visit, "web-booking-cancel-booking")) }
         }
     }
 }
@@ -321,22 +280,22 @@ fn lines(
     is_from_home: bool,
 ) -> Markup {
     html! {
-        dt { (visit.say(Text::What)) } dd { (visit.kind(kind)) }
+        dt { (t!(visit, "web-booking-what")) } dd { (visit.kind(kind)) }
         @if start.is_some() {
-            dt { (visit.say(Text::When)) }
+            dt { (t!(visit, "web-booking-when")) }
             dd {
                 strong { (capital(&visit.when(start, zone))) }
                 br; (visit.clocks(zone))
                 @if is_from_home { (remote::in_other_zones(visit, start, zone)) }
             }
         }
-        dt { (visit.say(if is_from_home { Text::Through } else { Text::Where })) }
+        dt { (visit.say(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") })) }
         dd {
             strong { (at.display_name) } br; (places::institution(&at.institution))
             @if !at.address.is_empty() && !is_from_home { br; (at.address) }
         }
         @if !at.telephone.is_empty() {
-            dt { (visit.say(Text::Telephone)) } dd { (forms::telephone(&at.telephone)) }
+            dt { (t!(visit, "web-booking-telephone")) } dd { (forms::telephone(&at.telephone)) }
         }
     }
 }
@@ -368,15 +327,15 @@ pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (booking.slip(visit))
         div.actions {
-            (forms::main_button("cancel", with("id", booking.it.id), visit.say(Text::CancelYes)))
+            (forms::main_button("cancel", with("id", booking.it.id), t!(visit, "web-booking-yes-cancel")))
             @if !booking.it.series.is_empty() {
                 @let all = with("id", booking.it.id).with("following", 1);
-                (forms::button("cancel", all, visit.say(Text::CancelFollowing)))
+                (forms::button("cancel", all, t!(visit, "web-booking-cancel-following-visits")))
             }
-            a.button href=(address(booking.it.id)) { (visit.say(Text::CancelNo)) }
+            a.button href=(address(booking.it.id)) { (t!(visit, "web-booking-no-keep")) }
         }
     };
-    visit.page(visit.say(Text::CancelAsk), body)
+    visit.page(t!(visit, "web-booking-cancel-booking-2"), body)
 }
 
 /// Cancels a booking, with the `following` visits of its series if asked; or does the `undo`.
@@ -394,7 +353,8 @@ pub async fn cancel(visit: &Visit<'_>) -> Answer {
 }
 
 async fn undo_cancellation(visit: &Visit<'_>, name: String) -> Answer {
-    let (recorded, reason) = (Status::Cancelled.into(), visit.say(Text::UndoReason).to_owned());
+    let (recorded, reason) =
+        (Status::Cancelled.into(), t!(visit, "web-booking-cancelled-mistake-2").to_owned());
     let done =
         change!(visit, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))?;
     if done.still_cancelled.is_empty() {
@@ -402,10 +362,10 @@ async fn undo_cancellation(visit: &Visit<'_>, name: String) -> Answer {
     }
     let numbers: Vec<_> = done.still_cancelled.iter().map(|name| code(name)).collect();
     let body = html! {
-        (forms::alarm(&visit.fill(Text::StillCancelled, &[&numbers.join(", ")])))
-        p { a.button.main href=(address(visit.fields.text("id"))) { (visit.say(Text::Show)) } }
+        (forms::alarm(&t!(visit, "web-booking-visits-series-remain", numbers = numbers.join(", "))))
+        p { a.button.main href=(address(visit.fields.text("id"))) { (t!(visit, "web-booking-show-appointment")) } }
     };
-    visit.page(visit.say(Text::Restored), body)
+    visit.page(t!(visit, "web-booking-booking-restored"), body)
 }
 
 /// Moves the booking `move` to a place, with the `following` visits of its series if asked. Returns

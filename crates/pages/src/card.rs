@@ -4,23 +4,12 @@ use crate::failure::Failure;
 use crate::sign_in;
 use crate::visit::Visit;
 use crate::workplace::Workplace;
+use i18n::{Message, t};
 use identity::{Day, Presented, SignedCredential};
 use prost::bytes::Bytes;
-use terminal::catalogue;
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
 use written::values;
-
-catalogue! {
-    /// What is said about cards.
-    Text {
-        NoKeys: "Este servidor no puede revisar credenciales. Escribe la CURP."
-            | "This server cannot check credentials. Type the CURP.";
-        NotGood: "Esta credencial no se lee bien, venció o no es auténtica. Escribe la CURP."
-            | "This credential is misread, has expired or is not genuine. Type the CURP.";
-        Trial: "La persona de la demostración" | "The demo's citizen";
-    }
-}
 
 /// Characters of a CURP with a space after each: what is longer came from a scanner.
 const TYPED_MAX: usize = 36;
@@ -33,7 +22,7 @@ pub fn today(visit: &Visit<'_>) -> Day {
 /// Whom a credential's code, a CURP or a person's number means; of a credential also which of
 /// theirs it is, else 0.
 pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
-    let wrong = |text: Text| Failure::Wrong(visit.say(text).to_owned());
+    let wrong = |text: Message| Failure::Wrong(visit.say(text).to_owned());
     if let Ok(number) = values::person(text.trim()) {
         return Ok((Person::Number(Bytes::copy_from_slice(number.as_bytes())), 0));
     }
@@ -41,10 +30,19 @@ pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
         let curp = values::curp(text).map_err(|error| error.texts().into_language(visit.language));
         return Ok((Person::Curp(curp.map_err(Failure::Wrong)?), 0));
     }
-    let verifier = visit.site.settings.verifier.as_ref().ok_or_else(|| wrong(Text::NoKeys))?;
-    let signed = SignedCredential::from_text(text).map_err(|_| wrong(Text::NotGood))?;
+    let verifier = visit
+        .site
+        .settings
+        .verifier
+        .as_ref()
+        .ok_or_else(|| wrong(t!("web-server-cannot-check")))?;
+    let signed = SignedCredential::from_text(text)
+        .map_err(|_| wrong(t!("web-credential-misread-expired")))?;
     let presented = Presented { day: today(visit), at_seconds: visit.now.seconds() };
-    let said = verifier.verify(&signed, presented).map_err(|_| wrong(Text::NotGood))?.credential;
+    let said = verifier
+        .verify(&signed, presented)
+        .map_err(|_| wrong(t!("web-credential-misread-expired")))?
+        .credential;
     Ok((
         Person::Number(wire::convert::request::person_bytes(Some(said.person))),
         said.generation.into(),

@@ -9,45 +9,12 @@ use crate::when::{self, DAY_SECONDS};
 use crate::workplace::Workplace;
 use crate::{events, forms, frame, places};
 use client::records::NO_PLACE;
+use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use std::collections::BTreeSet;
-use terminal::catalogue;
 use wire::time::timestamp;
 use wire::v1::{self, Channel};
-
-catalogue! {
-    /// Texts about consents that several roles read.
-    Text {
-        ReadOut: "Pregúntale a la persona" | "Ask the person";
-        Needed: "Falta tu permiso" | "Your permission is needed";
-        Question: "Este lugar es de {}. ¿Permites que esa institución te reserve y te atienda, \
-                   hasta el {}? Puedes retirar el permiso cuando quieras."
-            | "This place belongs to {}. Do you permit that institution to book and see you, \
-               until {}? You can withdraw your permission at any time.";
-        OrPhone: "Quedas como testigo, y el permiso vale solo para esta reserva. También puede \
-                  contestar en su teléfono, en «Mis citas»."
-            | "You are the witness, and the permission covers this booking only. They can also \
-               answer on their telephone, in “My appointments”.";
-        All: "Todas las instituciones" | "All institutions";
-        Scope: "Para: {}. Hasta el {}." | "For: {}. Until {}.";
-        Recorded: "Lo registró el personal el {}." | "Staff recorded it on {}.";
-        RecordedAt: "Lo registró el personal de {} el {}." | "Staff of {} recorded it on {}.";
-        ByCredential: "Se presentó la credencial." | "The credential was presented.";
-        Countersigned: "Lo refrendó otra persona del personal."
-            | "A second staff member countersigned it.";
-        OneBooking: "Vale para una sola reserva." | "It covers one booking only.";
-        Disputed: "Se reportó como no reconocido el {}." | "It was disputed on {}.";
-        Withdrawn: "Retirado el {}." | "Withdrawn on {}.";
-        Over: "Ya terminó." | "It has ended.";
-        Yes: "Sí, lo permito" | "Yes, I permit it";
-        No: "No lo permito" | "I do not permit it";
-        SaysYes: "Dice que sí: confirmar" | "They say yes: confirm";
-        SaysNo: "Dice que no" | "They say no";
-        Earlier: "Sin permiso, el lugar se libera. Un permiso anterior vale hasta retirarlo."
-            | "Without permission the place is given back. An earlier one holds until withdrawn.";
-    }
-}
 
 /// For how many days after its visit a permission is asked: a visit may be moved, a stay go on.
 const AFTER_DAYS: u64 = 30;
@@ -87,9 +54,9 @@ pub fn scope(visit: &Visit<'_>, scope: Option<&v1::Scope>) -> Markup {
     html! {
         h2 {
             (places::institutions(&scope.institution_codes))
-            @if scope.institution_codes.is_empty() { (visit.say(Text::All)) }
+            @if scope.institution_codes.is_empty() { (t!(visit, "web-consent-all-institutions")) }
         }
-        p { (visit.fill(Text::Scope, &[&events::purposes(visit, &scope.purposes), &until])) }
+        p { (t!(visit, "web-consent-purposes-until", purposes = events::purposes(visit, &scope.purposes), until)) }
     }
 }
 
@@ -100,19 +67,19 @@ pub fn summary(visit: &Visit<'_>, consent: &v1::Consent, directory: &Directory) 
     html! {
         (scope(visit, consent.scope.as_ref()))
         @if is_staff_recorded(consent) { p {
-            @if facility.name.is_empty() { (visit.fill(Text::Recorded, &[&granted])) }
-            @else { (visit.fill(Text::RecordedAt, &[&facility.display_name, &granted])) }
+            @if facility.name.is_empty() { (t!(visit, "web-consent-staff-recorded", granted)) }
+            @else { (t!(visit, "web-consent-staff-recorded-2", display_name = facility.display_name, granted)) }
             " "
-            @if consent.evidence() == v1::Evidence::Credential { (visit.say(Text::ByCredential)) }
-            @if consent.countersigned_by.is_some() { (visit.say(Text::Countersigned)) }
-            @if is_lone_statement(consent) { (visit.say(Text::OneBooking)) }
+            @if consent.evidence() == v1::Evidence::Credential { (t!(visit, "web-consent-credential-presented")) }
+            @if consent.countersigned_by.is_some() { (t!(visit, "web-consent-second-staff-member")) }
+            @if is_lone_statement(consent) { (t!(visit, "web-consent-covers-booking-only")) }
         } }
         @if consent.dispute_time.is_some() {
-            p { strong { (visit.fill(Text::Disputed, &[&day(consent.dispute_time)])) } }
+            p { strong { (t!(visit, "web-consent-disputed-day", day = day(consent.dispute_time))) } }
         } @else if consent.revoke_time.is_some() {
-            p { (visit.fill(Text::Withdrawn, &[&day(consent.revoke_time)])) }
+            p { (t!(visit, "web-consent-withdrawn-day", day = day(consent.revoke_time))) }
         } @else if consent.used || !is_in_force(visit, consent) {
-            p { (visit.say(Text::Over)) }
+            p { (t!(visit, "web-consent-ended")) }
         }
     }
 }
@@ -132,20 +99,26 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     let asked = with("id", hold.it.id).with("question", number);
     let is_own = visit.workplace == Some(Workplace::Citizen);
     let [title, yes, no] = match is_own {
-        true => [Text::Needed, Text::Yes, Text::No],
-        false => [Text::ReadOut, Text::SaysYes, Text::SaysNo],
+        true => [
+            t!("web-consent-permission-needed"),
+            t!("web-consent-yes-i-permit"),
+            t!("web-consent-i-not-permit"),
+        ],
+        false => {
+            [t!("web-consent-ask-person"), t!("web-consent-say-yes"), t!("web-consent-say-no")]
+        }
     };
     html! {
         div.card tabindex="-1" autofocus {
             h2 { (visit.say(title)) }
-            p { (visit.fill(Text::Question, &[&institutions, &day])) }
+            p { (t!(visit, "web-consent-place-belongs", institutions, day)) }
             div.actions {
                 @let permitted = asked.clone().with("until", until.seconds());
                 (forms::main_button("answer", permitted, visit.say(yes)))
                 (forms::button("answer", asked, visit.say(no)))
             }
-            p.hint { (visit.say(Text::Earlier)) }
-            @if !is_own { p.hint { (visit.say(Text::OrPhone)) } }
+            p.hint { (t!(visit, "web-consent-without-permission-place")) }
+            @if !is_own { p.hint { (t!(visit, "web-consent-witness-permission-covers")) } }
         }
     }
 }

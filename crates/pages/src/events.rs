@@ -5,29 +5,10 @@ use crate::failure::Failure;
 use crate::places;
 use crate::visit::Visit;
 use client::records::{self, words};
-use terminal::catalogue;
+use i18n::t;
 use terminal::output::Cell;
 use wire::v1::event::Happening;
 use wire::v1::{self, Role, person_change};
-
-catalogue! {
-    Text {
-        Desk: "Mesa de referencia" | "Referral desk";
-        Facility: "Personal del hospital" | "Hospital staff";
-        Citizen: "La persona o su representante" | "The person or their representative";
-        Operator: "Operación del servicio" | "The service's operator";
-        Auditor: "Auditoría" | "Auditor";
-        Nobody: "El sistema" | "The system";
-        Looked: "Consultó datos" | "Looked at data";
-        Denied: "Se le negó el acceso" | "Was refused access";
-        Own: "institución propia de la persona" | "the person's own institution";
-        OwnData: "datos propios o de quien representa"
-            | "their own data, or of whom they represent";
-        Duty: "su función" | "their duty";
-        For: "{} para: {}" | "{} for: {}";
-        Care: "reservar y atender" | "booking and care";
-    }
-}
 
 /// The facilities where these happened, and where their authors work.
 pub async fn directory(visit: &Visit<'_>, events: &[v1::Event]) -> Result<Directory, Failure> {
@@ -38,19 +19,19 @@ pub async fn directory(visit: &Visit<'_>, events: &[v1::Event]) -> Result<Direct
 /// The role of an author.
 pub fn role(visit: &Visit<'_>, author: Option<v1::Author>) -> &'static str {
     visit.say(match author.unwrap_or_default().role() {
-        Role::Unspecified => Text::Nobody,
-        Role::Desk => Text::Desk,
-        Role::Facility => Text::Facility,
-        Role::Citizen => Text::Citizen,
-        Role::Operator => Text::Operator,
-        Role::Auditor => Text::Auditor,
+        Role::Unspecified => t!("web-system"),
+        Role::Desk => t!("web-referral-desk"),
+        Role::Facility => t!("web-hospital-staff"),
+        Role::Citizen => t!("web-person-representative"),
+        Role::Operator => t!("web-service-operator"),
+        Role::Auditor => t!("web-auditor"),
     })
 }
 
 /// Purposes in words.
 pub fn purposes(visit: &Visit<'_>, all: &[i32]) -> String {
     let word = |one: &i32| match v1::Purpose::try_from(*one) {
-        Ok(v1::Purpose::Booking) => Cell::text(visit.say(Text::Care)),
+        Ok(v1::Purpose::Booking) => Cell::text(t!(visit, "web-booking-care")),
         _ => words::purpose(*one),
     };
     visit.word(Cell::List(all.iter().map(word).collect()))
@@ -64,8 +45,8 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
     let plain = visit.title(Cell::List(words));
     let Some(Happening::Person(change)) = &event.happening else { return plain };
     let mut text = match change.kind() {
-        person_change::Kind::Disclosed => visit.say(Text::Looked).to_owned(),
-        person_change::Kind::Denied => visit.say(Text::Denied).to_owned(),
+        person_change::Kind::Disclosed => t!(visit, "web-looked-data").to_owned(),
+        person_change::Kind::Denied => t!(visit, "web-refused-access").to_owned(),
         _ => plain,
     };
     if let Some(one) = &change.representation {
@@ -82,7 +63,7 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
         {
             text
         }
-        all => visit.fill(Text::For, &[&text, &purposes(visit, all)]),
+        all => t!(visit, "web-text-purposes", text, purposes = purposes(visit, all)),
     }
 }
 
@@ -92,11 +73,11 @@ pub fn right(visit: &Visit<'_>, event: &v1::Event) -> Option<String> {
         Happening::Commitment(change) => {
             let is_grant = change.kind() == v1::commitment_change::Kind::Granted;
             let is_judged = event.policy_version.is_some() && !change.person.is_empty();
-            (change.basis, (is_grant && is_judged).then_some(Text::Own))
+            (change.basis, (is_grant && is_judged).then_some(t!("web-person-own-institution")))
         }
         Happening::Person(change) => {
             let is_own = event.author.is_some_and(|author| author.role() == Role::Citizen);
-            let right = if is_own { Text::OwnData } else { Text::Duty };
+            let right = if is_own { t!("web-own-data-whom-represent") } else { t!("web-duty") };
             (change.basis, (change.kind() == person_change::Kind::Disclosed).then_some(right))
         }
         Happening::Referral(change) => (change.basis, None),

@@ -3,39 +3,12 @@
 use crate::forms;
 use crate::visit::{Visit, capital};
 use http::{Response, StatusCode};
+use i18n::t;
 use maud::html;
-use terminal::catalogue;
 use tonic::body::Body;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
-
-catalogue! {
-    Text {
-        NotDone: "No se pudo" | "That did not work";
-        Unsure: "El servicio no contestó" | "The service did not answer";
-        NoPage: "Esta dirección no lleva a ninguna página. Empieza desde el inicio."
-            | "This address leads to no page. Begin at the start.";
-        Foreign: "Este formulario viene de otro sitio. No se hizo nada."
-            | "This form comes from another site. Nothing was done.";
-        TooLong: "La lista es demasiado larga para una página. Usa la línea de comandos."
-            | "The list is too long for a page. Use the command line.";
-        Later: "Inténtalo otra vez en unos segundos." | "Try again in a few seconds.";
-        MayBeDone: "Puede que ya esté hecho. Este botón nunca lo hace dos veces."
-            | "It may be done already. This button never does it twice.";
-        Taken: "Otra persona tomó ese lugar hace un momento. Elige otro."
-            | "Somebody took that place a moment ago. Choose another.";
-        Clash: "Ya hay una reserva que choca con esta. Elige otra hora, o cancela antes aquella."
-            | "Another booking is in the way. Choose another time, or cancel that one first.";
-        Held: "La persona ya tiene un lugar así apartado. Hay que confirmarlo o liberarlo antes."
-            | "Such a place is kept for this person already. Confirm or release that one first.";
-        Over: "Esto terminó hace tiempo, y ya no se muestra aquí."
-            | "This ended some time ago, and is no longer shown here.";
-        Again: "Intentar otra vez" | "Try again";
-        Back: "Volver" | "Go back";
-        Start: "Ir al inicio" | "Go to the start";
-    }
-}
 
 /// A page, or why there is none.
 pub type Answer = Result<Response<Body>, Failure>;
@@ -115,14 +88,16 @@ impl Failure {
     pub fn told(&self, visit: &Visit<'_>) -> String {
         let text = match (self, self.reason()) {
             (Self::Wrong(text) | Self::FormTooLarge(text), _) => return capital(text),
-            (Self::NoPage, _) => Text::NoPage,
-            (Self::Foreign, _) => Text::Foreign,
-            (Self::TooLong, _) => Text::TooLong,
-            _ if self.passes() => Text::Later,
-            (_, Some(ErrorReason::Taken)) => Text::Taken,
-            (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => Text::Clash,
-            (_, Some(ErrorReason::HoldsAnother)) => Text::Held,
-            (_, Some(ErrorReason::Forgotten)) => Text::Over,
+            (Self::NoPage, _) => t!("web-address-leads-no-page"),
+            (Self::Foreign, _) => t!("web-form-comes-another-site"),
+            (Self::TooLong, _) => t!("web-list-too-long-page"),
+            _ if self.passes() => t!("web-try-again-few-seconds"),
+            (_, Some(ErrorReason::Taken)) => t!("web-somebody-took-place-moment"),
+            (_, Some(ErrorReason::HasAnother | ErrorReason::SlotTwice)) => {
+                t!("web-another-booking-way")
+            }
+            (_, Some(ErrorReason::HoldsAnother)) => t!("web-place-kept-person-already"),
+            (_, Some(ErrorReason::Forgotten)) => t!("web-ended-time-ago-no"),
             (Self::Refused(status), _) => {
                 let said = status.get_details_localized_message().map(|said| said.message);
                 return capital(said.as_deref().unwrap_or(status.message()));
@@ -137,20 +112,20 @@ pub fn page(visit: &Visit<'_>, failure: &Failure) -> Response<Body> {
     let body = html! {
         (forms::alarm(&failure.told(visit)))
         @if failure.passes() && visit.posts() {
-            p { (visit.say(Text::MayBeDone)) }
+            p { (t!(visit, "web-done-already")) }
             form method="post" {
                 (forms::hidden(&visit.fields))
-                button.main autofocus { (visit.say(Text::Again)) }
+                button.main autofocus { (t!(visit, "web-try-again")) }
             }
         } @else if failure.passes() {
-            p { a.button.main href="" { (visit.say(Text::Again)) } }
+            p { a.button.main href="" { (t!(visit, "web-try-again")) } }
         } @else if visit.posts() {
             @let back = visit.home() + &visit.back();
-            p { a.button.main href=(back) autofocus { (visit.say(Text::Back)) } }
+            p { a.button.main href=(back) autofocus { (t!(visit, "web-go-back")) } }
         }
-        p { a href=(visit.home()) { (visit.say(Text::Start)) } }
+        p { a href=(visit.home()) { (t!(visit, "web-go-start")) } }
     };
-    let title = if failure.passes() { Text::Unsure } else { Text::NotDone };
+    let title = if failure.passes() { t!("web-service-not-answer") } else { t!("web-not-work") };
     let mut answer = visit.framed(visit.say(title), None, &body);
     *answer.status_mut() = failure.status();
     answer

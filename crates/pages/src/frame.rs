@@ -6,23 +6,10 @@ use crate::forms;
 use crate::visit::Visit;
 use crate::workplace::{ROOT, Workplace};
 use http::{HeaderValue, Response, StatusCode, header};
+use i18n::t;
 use maud::{DOCTYPE, Markup, html};
-use terminal::catalogue;
 use terminal::language::Language;
 use tonic::body::Body;
-
-catalogue! {
-    Text {
-        Skip: "Ir al contenido" | "Skip to the content";
-        Own: "Español" | "English";
-        SignOut: "Salir" | "Sign out";
-        Stale: "Esta pantalla no se está actualizando: lo que ves puede ser viejo."
-            | "This screen is not being updated: what you see may be old.";
-        Refresh: "Actualizar" | "Refresh";
-        Emergency: "En una urgencia llama al" | "In an emergency call";
-        Help: "Ayuda:" | "Help:";
-    }
-}
 
 impl Visit<'_> {
     /// A page.
@@ -58,9 +45,9 @@ impl Visit<'_> {
                         }
                         h1 id="title" data-live { (title) }
                         @if stream.is_some() {
-                            @let refresh = html! { a href="" { (self.say(Text::Refresh)) } };
+                            @let refresh = html! { a href="" { (t!(self, "web-refresh")) } };
                             p.alarm id="stale" role="alert" hidden {
-                                (self.say(Text::Stale)) " " (refresh)
+                                (t!(self, "web-screen-not-being-updated")) " " (refresh)
                             }
                             noscript { p { (refresh) } }
                         }
@@ -68,9 +55,9 @@ impl Visit<'_> {
                     }
                     @if matches!(self.workplace, None | Some(Workplace::Citizen)) {
                         footer {
-                            (self.say(Text::Emergency)) " " (forms::telephone("911")) ". "
+                            (t!(self, "web-emergency-call")) " " (forms::telephone("911")) ". "
                             @if !said.telephone.is_empty() {
-                                (self.say(Text::Help)) " " (forms::telephone(&said.telephone))
+                                (t!(self, "web-help")) " " (forms::telephone(&said.telephone))
                             }
                         }
                     }
@@ -86,13 +73,12 @@ impl Visit<'_> {
             true => (self.home(), Fields::default()),
             false => (String::new(), self.fields.clone()),
         };
-        let built_in = [Language::Es, Language::En]
-            .map(|one| (one.tag(), Text::Own.texts().into_language(one)));
+        let built_in = [Language::Es, Language::En].map(|one| (one.tag(), t!(one, "web-english")));
         let added = self.site.settings.translations.iter().map(|one| (&*one.tag, &*one.name));
         let others = built_in.into_iter().chain(added).filter(|(tag, _)| *tag != self.tag());
         html! {
             header {
-                a.skip href="#main" { (self.say(Text::Skip)) }
+                a.skip href="#main" { (t!(self, "web-skip-content")) }
                 a.name href=(ROOT) { img src=(logo) alt=""; (self.site.settings.said.name) }
                 @if let Some(workplace) = self.workplace {
                     a href=(self.home()) { (self.say(workplace)) }
@@ -103,7 +89,7 @@ impl Visit<'_> {
                     }
                     @if !self.token.is_empty() {
                         form method="post" action={ (self.home()) "sign-out" } {
-                            button { (self.say(Text::SignOut)) }
+                            button { (t!(self, "web-sign-out")) }
                         }
                     }
                 }

@@ -7,40 +7,33 @@ use crate::visit::{Visit, capital};
 use crate::workplace::{HOME, Workplace};
 use crate::{forms, places, when};
 use calendar::LocalDate;
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::time::timestamp;
 use wire::v1::{self, Quota, Weekday};
 
-catalogue! {
-    /// Which days and hours suit somebody.
-    Part {
-        Any: "Lo antes posible" | "As soon as possible";
-        Morning: "Por la mañana, antes de las 14:00" | "In the morning, before 14:00";
-        Afternoon: "Por la tarde, desde las 14:00" | "In the afternoon, from 14:00";
-        Weekend: "En fin de semana" | "At the weekend";
-    }
+/// Which days and hours suit somebody.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    Any,
+    Morning,
+    Afternoon,
+    Weekend,
 }
 
-catalogue! {
-    /// What is said of days and hours.
-    Text {
-        Days: "¿Qué día?" | "Which day?";
-        Hours: "¿A qué hora?" | "At what time?";
-        One: "{} · 1 lugar" | "{} · 1 free";
-        Free: "{} · {} lugares" | "{} · {} free";
-        Later: "Más adelante" | "Later";
-        OtherDay: "Elegir otro día" | "Choose another day";
-        Full: "Aquí ya no queda lugar." | "No place is left here.";
-        Here: "{} (aquí: {})" | "{} (here: {})";
-        Taken: "Esa hora ya no está libre. Elige otra."
-            | "That hour is no longer free. Choose another.";
-        Stands: "Tu cita anterior sigue igual." | "Your former appointment stands.";
-        Following: "Las citas siguientes de la serie se recorren igual."
-            | "The following visits of the series are shifted alike.";
-        With: "{} · matrícula {}" | "{} · practitioner {}";
-        First: "Tu primera cita ya está reservada." | "Your first appointment is booked.";
-        Start: "Buscar en otra parte" | "Look elsewhere";
+impl Part {
+    /// Every choice, in the order of the form.
+    pub const ALL: &[Self] = &[Self::Any, Self::Morning, Self::Afternoon, Self::Weekend];
+}
+
+impl From<Part> for Message {
+    fn from(part: Part) -> Self {
+        match part {
+            Part::Any => t!("web-soon-possible"),
+            Part::Morning => t!("web-morning-before-14-00"),
+            Part::Afternoon => t!("web-afternoon-14-00"),
+            Part::Weekend => t!("web-weekend"),
+        }
     }
 }
 
@@ -79,7 +72,7 @@ pub fn by_other_clocks(
         return String::new();
     }
     let own = visit.when(time, &here.time_zone);
-    format!(", {}", visit.fill(Text::Here, &[&visit.clocks(zone), &own]))
+    format!(", {}", t!(visit, "web-clocks-own", clocks = visit.clocks(zone), own))
 }
 
 /// Days with room, each leading to its hours.
@@ -87,8 +80,8 @@ pub fn days(visit: &Visit<'_>, asked: &Fields, days: &[v1::FreeDay]) -> Markup {
     forms::choices(days.iter().map(|day| {
         let name = capital(&visit.day_of(day.start_time, &day.time_zone));
         let label = match day.free {
-            1 => visit.fill(Text::One, &[&name]),
-            free => visit.fill(Text::Free, &[&name, &free]),
+            1 => t!(visit, "web-1-free", name),
+            free => t!(visit, "web-name-free", name, free),
         };
         (label, asked.clone().with("day", &day.date).to("hours"))
     }))
@@ -130,11 +123,11 @@ pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answe
     };
     let body = html! {
         @if visit.fields.has("taken") {
-            (forms::alarm(visit.say(Text::Taken)))
-            @if asked.has("move") { p { (visit.say(Text::Stands)) } }
-            @if asked.has("second") { p { (visit.say(Text::First)) } }
+            (forms::alarm(t!(visit, "web-hour-no-longer-free")))
+            @if asked.has("move") { p { (t!(visit, "web-former-appointment-stands")) } }
+            @if asked.has("second") { p { (t!(visit, "web-first-appointment-booked")) } }
         }
-        @if asked.has("following") { p { (visit.say(Text::Following)) } }
+        @if asked.has("following") { p { (t!(visit, "web-following-visits-series")) } }
         p { (visit.kind(places::kind_at(&facility, &parent))) " · " (places::named(&facility)) }
         @if let Some(day) = day {
             p { strong { (capital(&visit.day(day))) } ", " (visit.clocks(shown)) }
@@ -147,15 +140,15 @@ pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answe
         }
         @if !found.next_page_token.is_empty() {
             @let to = asked.clone().with("from", &found.next_page_token).to("hours");
-            p { a href=(to) { (visit.say(Text::Later)) } }
+            p { a href=(to) { (t!(visit, "web-later")) } }
         } @else if found.days.is_empty() && found.slots.is_empty() {
-            p { (visit.say(Text::Full)) " " a href=(HOME) { (visit.say(Text::Start)) } }
+            p { (t!(visit, "web-no-place-left")) " " a href=(HOME) { (t!(visit, "web-look-elsewhere")) } }
         }
         @if day.is_some() {
-            p { a href=(asked.clone().with("day", "").to("hours")) { (visit.say(Text::OtherDay)) } }
+            p { a href=(asked.clone().with("day", "").to("hours")) { (t!(visit, "web-choose-another-day")) } }
         }
     };
-    visit.page(visit.say(if day.is_some() { Text::Hours } else { Text::Days }), body)
+    visit.page(visit.say(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
 }
 
 /// The fields that name a slot, and its label. Both name its practitioner if another slot in the
@@ -170,12 +163,15 @@ fn choice(visit: &Visit<'_>, all: &[v1::Slot], slot: &v1::Slot, hour: String) ->
     if !all.iter().any(is_parallel) {
         return (fields, label);
     }
-    (fields.with("by", slot.practitioner), visit.fill(Text::With, &[&label, &slot.practitioner]))
+    (
+        fields.with("by", slot.practitioner),
+        t!(visit, "web-label-practitioner", label, practitioner = slot.practitioner),
+    )
 }
 
 /// The slot that `service`, `start` and possibly `by` name: one with room, if there is one.
 pub async fn chosen(visit: &Visit<'_>) -> Result<v1::Slot, Failure> {
-    sought(visit).await?.ok_or_else(|| Failure::Wrong(visit.say(Text::Full).to_owned()))
+    sought(visit).await?.ok_or_else(|| Failure::Wrong(t!(visit, "web-no-place-left").to_owned()))
 }
 
 /// The same; none where the hours no longer have it.

@@ -3,22 +3,9 @@
 
 use crate::visit::Visit;
 use crate::when;
+use i18n::t;
 use ledger::model::Moment;
-use terminal::catalogue;
 use wire::v1::{CalendarEntry, Modality};
-
-catalogue! {
-    Text {
-        Summary: "Cita, folio {}" | "Appointment {}";
-        Video: "Cita por videollamada, folio {}" | "Appointment {} by video call";
-        VideoAtUnit: "Cita por videollamada en tu unidad, folio {}"
-            | "Appointment {} by video call at your clinic";
-        Telephone: "Cita por teléfono, folio {}" | "Appointment {} by telephone";
-        InPerson: "Cita presencial con el especialista, folio {}"
-            | "Appointment {} in person with the specialist";
-        Stranded: "Hay que cambiar la cita, folio {}" | "Appointment {} has to be moved";
-    }
-}
 
 /// Its media type.
 pub const KIND: &str = "text/calendar; charset=utf-8";
@@ -40,14 +27,15 @@ pub fn event(
     personal: bool,
 ) -> String {
     let summary = match it.modality() {
-        _ if it.stranded => Text::Stranded,
-        Modality::Unspecified => Text::Summary,
-        Modality::Video if personal && !it.from_home => Text::VideoAtUnit,
-        Modality::Video => Text::Video,
-        Modality::Telephone => Text::Telephone,
-        Modality::InPerson => Text::InPerson,
+        _ if it.stranded => t!(visit, "web-appointment-moved", id = it.id),
+        Modality::Unspecified => t!(visit, "web-appointment-id", id = it.id),
+        Modality::Video if personal && !it.from_home => {
+            t!(visit, "web-appointment-video-call-clinic", id = it.id)
+        }
+        Modality::Video => t!(visit, "web-appointment-video-call", id = it.id),
+        Modality::Telephone => t!(visit, "web-appointment-telephone", id = it.id),
+        Modality::InPerson => t!(visit, "web-appointment-person", id = it.id),
     };
-    let summary = visit.fill(summary, &[&it.id]);
     let head = lines(&[
         ("BEGIN", "VEVENT"),
         ("UID", &it.uid),

@@ -3,23 +3,12 @@
 use crate::visit::Visit;
 use crate::{forms, when};
 use client::records::{self, words};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use terminal::output::Cell;
 use wire::v1;
 use wire::v1::need::Kind as Needed;
 use wire::v1::service_kind::Kind;
-
-catalogue! {
-    Text {
-        Way: "a {} de camino ({})" | "{} away ({})";
-        Remote: "{}, a distancia" | "{}, remote";
-        NoTriage: "sin triage" | "no triage";
-        Heard: "reportó hace {}" | "reported {} ago";
-        Never: "nunca ha reportado" | "has never reported";
-        NoWay: "sin traslado" | "no travel";
-    }
-}
 
 /// What people call an institution, by its three letters or its resource name.
 pub fn institution(name: &str) -> &str {
@@ -62,7 +51,7 @@ impl Visit<'_> {
             None => String::new(),
             Some(Kind::Outpatient(specialty)) => self.title(words::specialty(specialty)),
             Some(Kind::Teleconsultation(specialty)) => {
-                self.fill(Text::Remote, &[&self.title(words::specialty(specialty))])
+                t!(self, "web-title-remote", title = self.title(words::specialty(specialty)))
             }
             Some(Kind::Bed(bed)) => self
                 .title(Cell::List([vec![words::area(bed.area)], words::attributes(&bed)].concat())),
@@ -86,7 +75,7 @@ impl Visit<'_> {
         let word = words::triage(level);
         html! {
             span class={ "triage " (word.field()) } {
-                @if level == 0 { (self.say(Text::NoTriage)) } @else { (self.word(word)) }
+                @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.word(word)) }
             }
         }
     }
@@ -94,20 +83,20 @@ impl Visit<'_> {
     /// How far a place is.
     pub fn way(&self, place: &v1::Candidate) -> String {
         if is_remote(place.kind) {
-            return self.say(Text::NoWay).to_owned();
+            return t!(self, "web-no-travel").to_owned();
         }
         let time = when::length(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
         let metres = place.distance_metres.unwrap_or_default().into();
-        self.fill(Text::Way, &[&time, &self.word(Cell::Distance { metres })])
+        t!(self, "web-time-away-word", time, distance = self.word(Cell::Distance { metres }))
     }
 
     /// How old a ward's last report is, as an alarm where it is late.
     pub fn heard(&self, time: Option<prost_types::Timestamp>, freshness: v1::Freshness) -> Markup {
         html! {
             @if time.is_none() {
-                span.late { (self.say(Text::Never)) }
+                span.late { (t!(self, "web-never-reported")) }
             } @else {
-                (self.since(self.say(Text::Heard), time))
+                (self.since(|age| t!(self, "web-reported-ago", age), time))
                 @if freshness != v1::Freshness::Fresh {
                     " " span.late { (self.word(words::freshness(freshness.into()))) }
                 }

@@ -12,23 +12,12 @@ use crate::workplace::{ROOT, Workplace};
 use crate::{frame, settings, sign_in};
 use access::{Pkce, Provider, SignInError, Tokens, Unproven};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
+use i18n::t;
 use std::sync::{Arc, OnceLock};
-use terminal::catalogue;
 use tokio::sync::Semaphore;
 use tonic_types::StatusExt;
 use uuid::Uuid;
 use wire::v1::sign_in_request::Proof;
-
-catalogue! {
-    Text {
-        Failed: "{} no te dejó entrar, o no contesta. Inténtalo otra vez desde el inicio."
-            | "{} did not let you in, or does not answer. Try again from the start.";
-        Rejected: "{} no te dejó entrar. Inténtalo otra vez, o muestra su respuesta a soporte: {}"
-            | "{} did not let you in. Try again, or show its response to your help desk: {}";
-        NotBegun: "Esta entrada se canceló o no empezó en este navegador. Empieza desde el inicio."
-            | "This sign-in was cancelled, or did not begin in this browser. Begin at the start.";
-    }
-}
 
 const LLAVE_MX: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";
@@ -111,7 +100,8 @@ pub async fn back(visit: &Visit<'_>) -> Answer {
         return Err(failure(visit, name, &SignInError::refused(name, error, description)));
     }
     let workplace = Workplace::of(trip.text("workplace")).filter(|_| is_own && !code.is_empty());
-    let workplace = workplace.ok_or_else(|| Failure::Wrong(visit.say(Text::NotBegun).into()))?;
+    let workplace = workplace
+        .ok_or_else(|| Failure::Wrong(t!(visit, "web-sign-cancelled-not-begin").into()))?;
     if number == LLAVE_MX {
         let (proof, request_id) = (Some(Proof::LlaveMxCode(code)), Uuid::now_v7().to_string());
         let signed = ask!(visit, Access.sign_in(SignInRequest { proof, request_id }))?;
@@ -164,7 +154,7 @@ async fn at<T: Send + 'static>(
     let (index, known) = (number.wrapping_sub(1), configured(visit, number)?);
     // Counts against the budget of the visitor's address.
     sign_in::caller(visit, "").await?;
-    let failed = || Failure::Wrong(visit.fill(Text::Failed, &[&known.name]));
+    let failed = || Failure::Wrong(t!(visit, "web-not-let-answer", name = known.name));
     let Known { found, threads } = &visit.site.providers;
     let thread = Arc::clone(threads).try_acquire_owned().map_err(|_| failed())?;
     let (found, said) = (Arc::clone(found), known.clone());
@@ -192,7 +182,7 @@ fn configured<'a>(visit: &'a Visit<'_>, number: usize) -> Result<&'a settings::P
 /// Shows the provider's own error if it sent one. Network errors are only for the log.
 fn failure(visit: &Visit<'_>, name: &str, error: &SignInError) -> Failure {
     Failure::Wrong(match error {
-        SignInError::Refused { error, .. } => visit.fill(Text::Rejected, &[&name, error]),
-        _ => visit.fill(Text::Failed, &[&name]),
+        SignInError::Refused { error, .. } => t!(visit, "web-not-let", name, error),
+        _ => t!(visit, "web-not-let-answer", name),
     })
 }

@@ -7,29 +7,10 @@ use crate::fields::{Fields, with};
 use crate::visit::Visit;
 use crate::{events, forms, frame};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
+use i18n::t;
 use maud::html;
 use prost::Message;
-use terminal::catalogue;
 use wire::v1;
-
-catalogue! {
-    /// What is said of receipts.
-    Text {
-        Check: "Verificar un comprobante" | "Verify a receipt";
-        Label: "El texto del comprobante" | "The receipt's text";
-        File: "O elige su archivo" | "Or choose its file";
-        Go: "Verificar" | "Verify";
-        About: "Comprobante firmado. Guárdalo; para revisarlo, pega este texto en «{}»."
-            | "A signed receipt. Keep it; to check it, paste this text into “{}”.";
-        Unread: "Esto no es un comprobante, o le falta una parte. Pega el archivo completo."
-            | "This is no receipt, or a part is missing. Paste the whole file.";
-        Forged: "El comprobante NO es válido: fue alterado, o no es de este registro."
-            | "The receipt is NOT valid: it was changed, or is not of this journal.";
-        Holds: "El comprobante es válido: el asiento {} sigue en el registro, sin cambios."
-            | "The receipt is valid: entry {} is still in the journal, unchanged.";
-        Booking: "Folio {}, {}: {}." | "Number {}, {}: {}.";
-    }
-}
 
 /// What begins the line that holds the proof.
 const MARK: &str = "cupo-receipt-1:";
@@ -48,7 +29,10 @@ pub async fn download(visit: &Visit<'_>) -> Answer {
     let said = with("revision", revision)
         .with("id", visit.fields.text("id"))
         .with("proof", BASE64.encode(proof.encode_to_vec()));
-    let text = format!("{}\n\n{MARK}{said}\n", visit.fill(Text::About, &[&visit.say(Text::Check)]));
+    let text = format!(
+        "{}\n\n{MARK}{said}\n",
+        t!(visit, "web-signed-receipt", check = t!(visit, "web-verify-receipt"))
+    );
     frame::download("text/plain; charset=utf-8", &format!("cupo-{revision}.txt"), text)
 }
 
@@ -64,15 +48,15 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (verdict)
         form method="post" action="verify" {
-            label for="receipt" { (visit.say(Text::Label)) }
+            label for="receipt" { (t!(visit, "web-receipt-text")) }
             textarea id="receipt" name="receipt" rows="6" required {
                 (visit.fields.text("receipt"))
             }
-            label data-file { (visit.say(Text::File)) input type="file" accept=".txt"; }
-            p { button.main { (visit.say(Text::Go)) } }
+            label data-file { (t!(visit, "web-choose-file")) input type="file" accept=".txt"; }
+            p { button.main { (t!(visit, "web-verify")) } }
         }
     };
-    visit.page(visit.say(Text::Check), body)
+    visit.page(t!(visit, "web-verify-receipt"), body)
 }
 
 fn read(text: &str) -> Option<(u64, Option<u64>, v1::ProveResponse)> {
@@ -84,23 +68,27 @@ fn read(text: &str) -> Option<(u64, Option<u64>, v1::ProveResponse)> {
 }
 
 async fn judge(visit: &Visit<'_>) -> Result<String, Failure> {
-    let wrong = |text: Text| Failure::Wrong(visit.say(text).to_owned());
+    let wrong = |text: i18n::Message| Failure::Wrong(visit.say(text).to_owned());
     let read = read(visit.fields.text("receipt"));
-    let (revision, booking, proof) = read.ok_or_else(|| wrong(Text::Unread))?;
+    let (revision, booking, proof) =
+        read.ok_or_else(|| wrong(t!("web-no-receipt-part-missing")))?;
     if !client::proof::holds(&proof, revision, None) {
-        return Err(wrong(Text::Forged));
+        return Err(wrong(t!("web-receipt-not-valid")));
     }
     // Anybody can sign a journal of their own: it must be this one.
     let signed = proof.head.unwrap_or_default();
     let own = ask!(visit, Audit.get_head(GetHeadRequest { revision: Some(signed.revision) }))?;
     if own.head.is_none_or(|own| own.root != signed.root) {
-        return Err(wrong(Text::Forged));
+        return Err(wrong(t!("web-receipt-not-valid")));
     }
-    let holds = visit.fill(Text::Holds, &[&revision]);
+    let holds = t!(visit, "web-receipt-valid", revision);
     let Some(id) = booking else { return Ok(holds) };
     let all = events::of_booking(visit, id).await?;
     let event = all.iter().find(|one| one.revision == revision);
-    let event = event.ok_or_else(|| wrong(Text::Forged))?;
+    let event = event.ok_or_else(|| wrong(t!("web-receipt-not-valid")))?;
     let (when, what) = (visit.when(event.time, &event.time_zone), events::what(visit, event));
-    Ok(format!("{holds} {}", visit.fill(Text::Booking, &[&id, &when, &what.to_lowercase()])))
+    Ok(format!(
+        "{holds} {}",
+        t!(visit, "web-number-id-when", id, when, status = what.to_lowercase())
+    ))
 }

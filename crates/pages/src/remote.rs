@@ -6,25 +6,10 @@ use crate::fields::with;
 use crate::visit::Visit;
 use crate::{forms, frame, places, when};
 use client::records::schedules;
+use i18n::t;
 use maud::{Markup, html};
 use prost_types::Timestamp;
-use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status, Modality};
-
-catalogue! {
-    Text {
-        Held: "La consulta es {}" | "The consultation is held {}";
-        Join: "Entrar a la videollamada" | "Join the video call";
-        Call: "Por teléfono:" | "By telephone:";
-        Later: "Esta página dirá cómo conectarse ese día, de {} a {}, {}."
-            | "This page will say how to connect on that day, from {} to {}, {}.";
-        Over: "Ya pasó la hora de conectarse." | "The time to connect is over.";
-        Ask: "Llama a la unidad para saber cómo conectarte."
-            | "Call the facility to learn how to connect.";
-        Go: "Hay que ir a {}." | "It takes place at {}.";
-        Change: "Hacerla {}" | "Hold it {}";
-    }
-}
 
 /// One zone for each hour that Mexico's clocks show in winter.
 const ZONES: [&str; 4] =
@@ -49,14 +34,14 @@ pub async fn shown(visit: &Visit<'_>, booking: &Booking) -> Result<Markup, Failu
     let directory = visit.directory(remote.sides.iter().map(|one| &one.service).collect()).await?;
     let in_person = remote.sides.first().filter(|_| it.modality() == Modality::InPerson);
     Ok(html! {
-        h2 { (visit.fill(Text::Held, &[&visit.word(schedules::modality(it.modality))])) }
+        h2 { (t!(visit, "web-consultation-held", modality = visit.word(schedules::modality(it.modality)))) }
         @if remote.sides.len() > 1 { ul { @for side in &remote.sides { li {
             strong { (when::hour(side.start_time, &side.time_zone)) } ", "
             (visit.clocks(&side.time_zone)) ": " (visit.kind(side.kind)) " · "
             (places::named(directory.of(&side.service)))
         } } } }
         @if let Some(side) = in_person {
-            p { (visit.fill(Text::Go, &[&directory.of(&side.service).display_name])) }
+            p { (t!(visit, "web-takes-place", facility = directory.of(&side.service).display_name)) }
         } @else { (connection(visit, remote, booking.zone())) }
     })
 }
@@ -66,17 +51,17 @@ fn connection(visit: &Visit<'_>, remote: &v1::Teleconsultation, zone: &str) -> M
     html! {
         @if !remote.video_link.is_empty() {
             p { a.button.main href=(remote.video_link) rel="noreferrer" {
-                (visit.say(Text::Join))
+                (t!(visit, "web-join-video-call"))
             } }
         }
         @if !remote.telephone.is_empty() {
-            p { (visit.say(Text::Call)) " " (forms::telephone(&remote.telephone)) }
+            p { (t!(visit, "web-telephone")) " " (forms::telephone(&remote.telephone)) }
         } @else if !remote.has_contact {
-            p { (visit.say(Text::Ask)) }
+            p { (t!(visit, "web-call-facility-learn-how")) }
         } @else if when::moment(remote.close_time) <= visit.now {
-            p { (visit.say(Text::Over)) }
+            p { (t!(visit, "web-time-connect-over")) }
         } @else if remote.video_link.is_empty() {
-            p { (visit.fill(Text::Later, &[&from, &until, &visit.clocks(zone)])) }
+            p { (t!(visit, "web-page-say-how-connect", from, until, clocks = visit.clocks(zone))) }
         }
     }
 }
@@ -88,7 +73,7 @@ pub fn fall_backs(visit: &Visit<'_>, booking: &Booking) -> Markup {
     let stands = matches!(it.status(), Status::Booked | Status::Arrived);
     html! { @if booking.remote.is_some() && stands { div.actions {
         @for other in all.into_iter().filter(|other| *other != it.modality) {
-            @let label = visit.fill(Text::Change, &[&visit.word(schedules::modality(other))]);
+            @let label = t!(visit, "web-hold-modality", modality = visit.word(schedules::modality(other)));
             (forms::button("modality", with("id", it.id).with("modality", other), &label))
         }
     } } }

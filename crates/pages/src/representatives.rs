@@ -7,24 +7,10 @@ use crate::visit::Visit;
 use crate::{card, forms};
 use calendar::LocalDate;
 use client::records;
+use i18n::t;
 use maud::{Markup, html};
 use sha2::{Digest, Sha256};
-use terminal::catalogue;
 use wire::v1::{self, RepresentationKind as Kind};
-
-catalogue! {
-    Text {
-        Child: "Tu hija o hijo" | "Your child";
-        Ward: "La persona bajo tu tutela" | "Your ward";
-        Helped: "La persona a quien ayudas" | "The person whom you help";
-        Until: "{}, a tu cargo hasta {}" | "{}, in your care until {}";
-        Marked: "{} (clave {})" | "{} (code {})";
-        Ends: "Termina el {}." | "It ends on {}.";
-        End: "Terminar la representación" | "End the representation";
-        Sure: "Sí, terminarla. Para reanudarla hay que ir a la ventanilla"
-            | "Yes, end it. It can be resumed at the counter alone";
-    }
-}
 
 /// What stands for the two in an address; without both of their numbers it names nobody.
 pub fn key(one: &v1::Representation) -> String {
@@ -35,32 +21,32 @@ pub fn key(one: &v1::Representation) -> String {
 /// The person, as their representative knows them.
 pub fn person(visit: &Visit<'_>, one: &v1::Representation) -> String {
     let who = visit.say(match one.kind() {
-        Kind::Parent => Text::Child,
-        Kind::Guardian => Text::Ward,
-        Kind::Helper | Kind::Unspecified => Text::Helped,
+        Kind::Parent => t!("web-child"),
+        Kind::Guardian => t!("web-ward"),
+        Kind::Helper | Kind::Unspecified => t!("web-person-whom-help"),
     });
     // The year in which they come of age tells children apart.
     let who = match one.until_date.get(..4).filter(|_| one.kind() == Kind::Parent) {
         None => who.to_owned(),
-        Some(year) => visit.fill(Text::Until, &[&who, &year]),
+        Some(year) => t!(visit, "web-care-until", who, date = year),
     };
-    visit.fill(Text::Marked, &[&who, &card::mark(&one.person)])
+    t!(visit, "web-code-mark", who, mark = card::mark(&one.person))
 }
 
 /// The representative, as the person or a desk knows them.
 pub fn representative(visit: &Visit<'_>, one: &v1::Representation) -> String {
     let kind = visit.title(records::representation_kind(one.kind));
-    visit.fill(Text::Marked, &[&kind, &card::mark(&one.representative)])
+    t!(visit, "web-code-mark", who = kind, mark = card::mark(&one.representative))
 }
 
 /// One of them under a title, with the form `dismiss` that ends it.
 pub fn card(visit: &Visit<'_>, title: &str, one: &v1::Representation, fields: Fields) -> Markup {
     let until = LocalDate::parse(&one.until_date).map(|day| visit.day(day)).unwrap_or_default();
     html! { div.card {
-        p { strong { (title) } br; (visit.fill(Text::Ends, &[&until])) }
+        p { strong { (title) } br; (t!(visit, "web-ends-until", until)) }
         details {
-            summary { (visit.say(Text::End)) }
-            (forms::button("dismiss", fields.with("key", key(one)), visit.say(Text::Sure)))
+            summary { (t!(visit, "web-end-representation")) }
+            (forms::button("dismiss", fields.with("key", key(one)), t!(visit, "web-yes-end")))
         }
     } }
 }

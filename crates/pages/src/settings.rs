@@ -2,6 +2,7 @@
 
 use crate::limits::LOGO_BYTES_MAX;
 use crate::translation::Translation;
+use i18n::{Texts, t};
 use identity::{Issuer, PublishedKeys, Spanish, Verifier};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
@@ -62,10 +63,10 @@ impl Default for File {
 
 /// What is wrong with the settings of the pages, or with a file that they name.
 #[derive(Debug, thiserror::Error)]
-#[error("pages {}: {}", file.display(), problem[1])]
+#[error("pages {}: {}", file.display(), problem.en)]
 pub struct SettingsError {
     file: PathBuf,
-    problem: [String; 2],
+    problem: Texts<String>,
 }
 
 impl Explain for SettingsError {
@@ -74,19 +75,19 @@ impl Explain for SettingsError {
         Explanation::new(
             Exit::Usage,
             "PAGES",
-            [format!("las páginas no pueden usar {file}"), format!("the pages cannot use {file}")],
+            t!("config-pages-cannot-use", file),
             self.problem.clone(),
-            ["corrígelo; crates/pages/README.md lo explica", "fix it; see crates/pages/README.md"],
+            t!("config-fix-see-crates"),
         )
     }
 }
 
-fn wrong(file: &Path, problem: [impl ToString; 2]) -> SettingsError {
-    SettingsError { file: file.to_owned(), problem: problem.map(|text| text.to_string()) }
+fn wrong(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
+    SettingsError { file: file.to_owned(), problem: problem.into() }
 }
 
 fn text(file: &Path) -> Result<String, SettingsError> {
-    std::fs::read_to_string(file).map_err(|error| wrong(file, [&error; 2]))
+    std::fs::read_to_string(file).map_err(|error| wrong(file, i18n::io_error(&error)))
 }
 
 impl Settings {
@@ -95,27 +96,30 @@ impl Settings {
     /// # Errors
     /// One of them cannot be read or is wrong, or white text cannot be read on the colour.
     pub fn read(file: &Path) -> Result<Self, SettingsError> {
-        let mut said: File = toml::from_str(&text(file)?).map_err(|e| wrong(file, [&e; 2]))?;
+        let mut said: File = i18n::from_toml(&text(file)?, &[]).map_err(|why| wrong(file, why))?;
         if contrast(&said.colour).is_none_or(|contrast| contrast < 5.0) {
-            let es = "colour se escribe #1f3a4d, y es oscuro: contraste de 5 o más con el blanco";
-            let en = "colour is written #1f3a4d, and is dark: a contrast of 5 or more with white";
-            return Err(wrong(file, [es, en]));
+            let texts = t!("config-colour-written-1f3a4d-dark");
+            return Err(wrong(file, texts));
         }
         let beside = |named: &Option<PathBuf>| named.as_ref().map(|one| file.with_file_name(one));
         said.trial_logins = beside(&said.trial_logins);
         let verifier = beside(&said.credential_keys).map(|file| {
             PublishedKeys::parse(&text(&file)?)
                 .map(|keys| Arc::new(Verifier::new(keys)))
-                .map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
+                .map_err(|e| wrong(&file, e.texts()))
         });
         let signer = beside(&said.credential_signing_key).map(|file| {
             let text = access::secret_text(&file).map_err(|e| wrong(&file, e.problem.texts()))?;
-            Issuer::parse(&text).map_err(|e| wrong(&file, [e.in_spanish(), e.to_string()]))
+            Issuer::parse(&text).map_err(|e| wrong(&file, e.texts()))
         });
         let logo = beside(&said.logo).map(|file| logo(&file)).transpose()?;
         let translations = said.translations.iter().map(|one| file.with_file_name(one));
         let translations = translations
-            .map(|file| Translation::parse(&text(&file)?).map_err(|why| wrong(&file, why)))
+            .map(|file| {
+                let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
+                let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };
+                parse(&text(&file)?).map_err(|why| wrong(&file, why))
+            })
             .collect::<Result<_, _>>()?;
         Ok(Self {
             translations,
@@ -146,11 +150,10 @@ impl Settings {
 }
 
 fn logo(file: &Path) -> Result<String, SettingsError> {
-    let bytes = file.metadata().map_err(|error| wrong(file, [&error; 2]))?.len();
+    let bytes = file.metadata().map_err(|error| wrong(file, i18n::io_error(&error)))?.len();
     let read = (bytes <= LOGO_BYTES_MAX).then(|| text(file).ok()).flatten();
     read.filter(|text| text.contains("<svg")).ok_or_else(|| {
-        let es = format!("logo es un SVG de hasta {LOGO_BYTES_MAX} bytes");
-        wrong(file, [es, format!("logo is an SVG of at most {LOGO_BYTES_MAX} bytes")])
+        wrong(file, t!("config-logo-svg-most-bytes", logo_bytes_max = LOGO_BYTES_MAX))
     })
 }
 

@@ -9,44 +9,17 @@ use crate::visit::Visit;
 use crate::workplace::{HOME, ROOT, Workplace};
 use crate::{frame, providers};
 use http::{HeaderValue, Response};
+use i18n::t;
 use maud::html;
-use terminal::catalogue;
 use tonic::Code;
 use tonic::body::Body;
 use wire::v1::{self, CallerProof};
-
-catalogue! {
-    Text {
-        Front: "Hay cupo" | "There is room";
-        About: "Camas, citas y teleconsultas en hospitales y clínicas públicos."
-            | "Beds, appointments and teleconsultations in public hospitals and clinics.";
-        Trial: "Esto es una demostración: entra con cualquier papel."
-            | "This is a demo: come in with any role.";
-        SignIn: "Entrar" | "Sign in";
-        Ended: "Tu sesión terminó. Entra otra vez para seguir donde estabas."
-            | "Your login has ended. Sign in again to go on where you were.";
-        With: "Entrar con {}" | "Sign in with {}";
-        Try: "Entrar a la demostración" | "Enter the demo";
-        Token: "Clave de acceso" | "Access token";
-        TokenHint: "Pega la que te dio quien opera el servicio."
-            | "Paste the one that the service's operator gave you.";
-        NoAccount: "¿No tienes cuenta? Pide tu cita en la ventanilla de tu clínica o por teléfono."
-            | "No account? Ask for your appointment at your clinic's counter or by telephone.";
-        OtherRole: "Este acceso no es para «{}». Elige tu lugar de trabajo en la portada."
-            | "This login is not for “{}”. Choose your workplace on the front page.";
-        TooLong: "La clave pasa de {} letras, y el navegador no la guarda. Pide una más corta."
-            | "The token has more than {} characters, too many for a browser. Get a shorter one.";
-        Where: "¿Dónde trabajas hoy?" | "Where do you work today?";
-        Clues: "CLUES del establecimiento" | "The facility's CLUES";
-        CluesHint: "Once letras y números, como OCIMB000011." | "Eleven characters: OCIMB000011.";
-    }
-}
 
 /// The front page: the five workplaces.
 pub async fn front(visit: &Visit<'_>) -> Answer {
     let is_trial = trial_token(visit, Workplace::Citizen).await.is_some();
     let body = html! {
-        p { (visit.say(Text::About)) @if is_trial { " " (visit.say(Text::Trial)) } }
+        p { (t!(visit, "web-login-beds-appointments-teleconsultations")) @if is_trial { " " (t!(visit, "web-login-demo-come-role")) } }
         @if is_trial {
             ul.choices { @for one in Workplace::ALL {
                 li { (forms::button(&(one.path() + "sign-in"), with("trial", 1), visit.say(*one))) }
@@ -55,7 +28,7 @@ pub async fn front(visit: &Visit<'_>) -> Answer {
             (forms::choices(Workplace::ALL.iter().map(|one| (visit.say(*one), one.path()))))
         }
     };
-    visit.page(visit.say(Text::Front), body)
+    visit.page(t!(visit, "web-login-room"), body)
 }
 
 /// Finds out who visits. Whoever may not go on to their page gets another answer.
@@ -120,24 +93,25 @@ async fn page(visit: &Visit<'_>, workplace: Workplace, wrong: Option<&str>) -> A
     let next = visit.fields.only(&["next"]);
     let is_trial = trial_token(visit, workplace).await.is_some();
     let offered = providers::offered(visit, workplace).await;
-    let (label, hint) = (visit.say(Text::Token), visit.say(Text::TokenHint));
-    let button = visit.say(Text::SignIn);
+    let (label, hint) =
+        (t!(visit, "web-login-access-token"), t!(visit, "web-login-paste-service-operator"));
+    let button = t!(visit, "web-login-sign");
     let token = Line { name: "token", label, hint, value: "", wrong, button };
     let body = html! {
-        @if visit.fields.has("ended") { (forms::alarm(visit.say(Text::Ended))) }
+        @if visit.fields.has("ended") { (forms::alarm(t!(visit, "web-login-login-ended"))) }
         @if is_trial {
-            (forms::main_button("sign-in", next.clone().with("trial", 1), visit.say(Text::Try)))
+            (forms::main_button("sign-in", next.clone().with("trial", 1), t!(visit, "web-login-enter-demo")))
         }
         // Links, because a form may not lead to another site.
         @for (number, name) in &offered {
             @let to = next.clone().with("number", number).to("provider");
-            p { a.button.main href=(to) { (visit.fill(Text::With, &[name])) } }
+            p { a.button.main href=(to) { (t!(visit, "web-login-sign-name", name)) } }
         }
         details open[wrong.is_some() || offered.is_empty() && !is_trial] {
-            summary { (visit.fill(Text::With, &[&label.to_lowercase()])) }
+            summary { (t!(visit, "web-login-sign-name", name = label.to_lowercase())) }
             (forms::form("sign-in", next, html! { (token) }))
         }
-        @if workplace == Workplace::Citizen { p { (visit.say(Text::NoAccount)) } }
+        @if workplace == Workplace::Citizen { p { (t!(visit, "web-login-no-account")) } }
     };
     visit.page(button, body)
 }
@@ -156,10 +130,18 @@ async fn by_form(visit: &Visit<'_>, workplace: Workplace) -> Answer {
 /// Lets whom a token proves into a workplace, and on to a page of it.
 pub async fn enter(visit: &Visit<'_>, workplace: Workplace, token: &str, next: &str) -> Answer {
     if token.len() > COOKIE_BYTES_MAX {
-        return Err(Failure::Wrong(visit.fill(Text::TooLong, &[&COOKIE_BYTES_MAX])));
+        return Err(Failure::Wrong(t!(
+            visit,
+            "web-login-token-more-characters-too",
+            cookie_bytes_max = COOKIE_BYTES_MAX
+        )));
     }
     if !works_in(&caller(visit, token).await?, workplace) {
-        return Err(Failure::Wrong(visit.fill(Text::OtherRole, &[&visit.say(workplace)])));
+        return Err(Failure::Wrong(t!(
+            visit,
+            "web-login-login-not",
+            workplace = visit.say(workplace)
+        )));
     }
     for (name, value) in [("login", token), ("renewal", ""), ("facility", "")] {
         visit.keep(&workplace.path(), name, value);
@@ -191,8 +173,12 @@ async fn choose_facility(visit: &Visit<'_>) -> Answer {
             Err(failure) => wrong = Some(failure.told(visit)),
         }
     }
-    let (label, hint) = (visit.say(Text::Clues), visit.say(Text::CluesHint));
-    let (wrong, button) = (wrong.as_deref(), visit.say(Text::SignIn));
+    let (label, hint) =
+        (t!(visit, "web-login-facility-clues"), t!(visit, "web-login-eleven-characters"));
+    let (wrong, button) = (wrong.as_deref(), t!(visit, "web-login-sign"));
     let line = Line { name: "clues", label, hint, value, wrong, button };
-    visit.page(visit.say(Text::Where), forms::form(HOME, Fields::default(), html! { (line) }))
+    visit.page(
+        t!(visit, "web-login-where-work-today"),
+        forms::form(HOME, Fields::default(), html! { (line) }),
+    )
 }

@@ -3,40 +3,21 @@
 use crate::failure::Answer;
 use crate::visit::Visit;
 use crate::{forms, frame, icalendar};
+use i18n::t;
 use maud::html;
-use terminal::catalogue;
-
-catalogue! {
-    Text {
-        Title: "Las citas en tu calendario" | "Appointments in your calendar";
-        Name: "Citas" | "Appointments";
-        About: "El calendario de tu teléfono puede mostrar las citas y actualizarse solo."
-            | "Your telephone's calendar can show the appointments and keep itself up to date.";
-        Secret: "Quien tenga la dirección ve horas, folios y modalidad, nada más. No la compartas."
-            | "Anyone with the address sees times, numbers and modality. Keep it private.";
-        Replaces: "Con una dirección nueva, la anterior deja de servir."
-            | "With a new address the former one stops working.";
-        Share: "Crear una dirección" | "Make an address";
-        End: "Desactivar la dirección" | "End the address";
-        Ended: "La dirección ya no sirve." | "The address no longer works.";
-        Add: "Agregar a mi calendario" | "Add to my calendar";
-        Copy: "O pega esta dirección en tu calendario. Solo se muestra esta vez."
-            | "Or paste this address into your calendar. It is shown only this once.";
-    }
-}
 
 /// Offers to make an address, or to end it.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let named = visit.fields.only(&["service"]);
     let body = html! {
-        @if visit.fields.has("ended") { (forms::done(visit.say(Text::Ended))) }
-        p { (visit.say(Text::About)) " " (visit.say(Text::Replaces)) }
+        @if visit.fields.has("ended") { (forms::done(t!(visit, "web-address-no-longer-works"))) }
+        p { (t!(visit, "web-telephone-calendar-show")) " " (t!(visit, "web-new-address-former-stops")) }
         div.actions {
-            (forms::main_button("subscription", named.clone(), visit.say(Text::Share)))
-            (forms::button("subscription", named.with("end", 1), visit.say(Text::End)))
+            (forms::main_button("subscription", named.clone(), t!(visit, "web-make-address")))
+            (forms::button("subscription", named.with("end", 1), t!(visit, "web-end-address")))
         }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-appointments-calendar"), body)
 }
 
 /// Does either.
@@ -49,12 +30,12 @@ pub async fn change(visit: &Visit<'_>) -> Answer {
     let path = change!(visit, Access.share_calendar(ShareCalendarRequest { service }))?.path;
     let address = format!("://{}{path}&lang={}", visit.host(), visit.language.code());
     let body = html! {
-        p { a.button.main href={ "webcal" (address) } { (visit.say(Text::Add)) } }
-        p { (visit.say(Text::Copy)) }
+        p { a.button.main href={ "webcal" (address) } { (t!(visit, "web-add-my-calendar")) } }
+        p { (t!(visit, "web-paste-address-into")) }
         pre { (visit.scheme()) (address) }
-        p { (visit.say(Text::Secret)) }
+        p { (t!(visit, "web-anyone-address-sees-times")) }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-appointments-calendar"), body)
 }
 
 /// The calendar of a `secret`. It names no facility either: other people's servers fetch it.
@@ -62,7 +43,9 @@ pub async fn feed(visit: &Visit<'_>) -> Answer {
     let found =
         ask!(visit, Access.get_calendar(GetCalendarRequest { secret: visit.needs("secret")? }))?;
     let events = found.entries.iter().map(|one| icalendar::event(visit, one, &[], found.personal));
-    let properties =
-        [("X-WR-CALNAME", visit.say(Text::Name)), ("REFRESH-INTERVAL;VALUE=DURATION", "PT1H")];
+    let properties = [
+        ("X-WR-CALNAME", t!(visit, "web-appointments")),
+        ("REFRESH-INTERVAL;VALUE=DURATION", "PT1H"),
+    ];
     Ok(frame::content(icalendar::KIND, icalendar::whole(&properties, &events.collect::<String>())))
 }

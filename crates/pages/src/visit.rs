@@ -10,25 +10,18 @@ use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderValue, Method, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
+use i18n::{Arguments, Localize, Message, t};
 use ledger::model::Moment;
 use std::fmt::Display;
 use std::net::IpAddr;
 use std::str::FromStr;
 use std::sync::{Mutex, OnceLock, PoisonError};
-use terminal::catalogue;
-use terminal::language::{Language, Texts};
+use terminal::language::Language;
 use terminal::output::Cell;
 use tonic::body::Body;
 use tonic::service::Routes;
 use uuid::Uuid;
 use wire::v1;
-
-catalogue! {
-    Text {
-        Unread: "El formulario llegó cortado o pasa de {} bytes. Acórtalo y envíalo otra vez."
-            | "The form was cut off, or has more than {} bytes. Shorten it and send it again.";
-    }
-}
 
 /// One request.
 pub struct Visit<'a> {
@@ -121,9 +114,19 @@ impl<'a> Visit<'a> {
         let form = match read.await {
             Ok(Ok(form)) => form,
             Ok(Err(error)) if error.is::<LengthLimitError>() => {
-                return Err(Failure::FormTooLarge(self.fill(Text::Unread, &[&FORM_BYTES_MAX])));
+                return Err(Failure::FormTooLarge(t!(
+                    self,
+                    "web-form-cut-off-more",
+                    form_bytes_max = FORM_BYTES_MAX
+                )));
             }
-            _ => return Err(Failure::Wrong(self.fill(Text::Unread, &[&FORM_BYTES_MAX]))),
+            _ => {
+                return Err(Failure::Wrong(t!(
+                    self,
+                    "web-form-cut-off-more",
+                    form_bytes_max = FORM_BYTES_MAX
+                )));
+            }
         };
         self.fields = Fields::read(&form.to_bytes());
         Ok(())
@@ -208,21 +211,15 @@ impl<'a> Visit<'a> {
     }
 
     /// A text in their language.
-    pub fn say(&self, text: impl Into<Texts<&'static str>>) -> &'static str {
-        let text = text.into().into_language(self.language);
-        self.translation.and_then(|own| own.of(text)).unwrap_or(text)
-    }
-
-    /// The same with a value for each `{}`.
-    pub fn fill(&self, text: impl Into<Texts<&'static str>>, values: &[&dyn Display]) -> String {
-        let text = self.say(text);
-        debug_assert_eq!(text.matches("{}").count(), values.len(), "{text}");
-        let values = values.iter().map(ToString::to_string).chain([String::new()]);
-        text.split("{}").zip(values).map(|(before, value)| format!("{before}{value}")).collect()
+    pub fn say(&self, message: impl Into<Message>) -> &'static str {
+        self.localize(message.into())
     }
 
     /// A value as the command line's tables show it.
     pub fn word(&self, cell: Cell) -> String {
+        if let Cell::Word { names, .. } = cell {
+            return self.say(names).to_owned();
+        }
         let word = cell.human(self.language);
         self.translation
             .and_then(|own| own.of(&word).or(own.of(&capital(&word))))
@@ -232,6 +229,20 @@ impl<'a> Visit<'a> {
     /// The same at the beginning of a line.
     pub fn title(&self, cell: Cell) -> String {
         capital(&self.word(cell))
+    }
+}
+
+impl Localize for Visit<'_> {
+    fn localize(&self, message: Message) -> &'static str {
+        let translated = self.translation.and_then(|own| own.bundle.text(message.id()));
+        translated.unwrap_or_else(|| self.language.localize(message))
+    }
+
+    fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String {
+        let translated = self
+            .translation
+            .and_then(|own| own.bundle.format(message.id(), arguments, self.language));
+        translated.unwrap_or_else(|| self.language.localize_with(message, arguments))
     }
 }
 

@@ -3,22 +3,11 @@
 use crate::visit::Visit;
 use calendar::{Local, LocalDate, Zone};
 use client::records;
+use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
 use prost_types::Timestamp;
-use terminal::catalogue;
 use terminal::output::Cell;
-
-catalogue! {
-    Text {
-        Months: "enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre \
-                 diciembre"
-            | "January February March April May June July August September October November \
-               December";
-        Day: "{} {} de {}" | "{} {} {}";
-        Year: "{} de {}" | "{} {}";
-    }
-}
 
 /// Seconds of a day on which clocks do not change.
 pub const DAY_SECONDS: u64 = 86_400;
@@ -65,11 +54,12 @@ impl Visit<'_> {
             date.to_string().split('-').filter_map(|part| part.parse().ok()).collect()
         };
         let [year, month, day] = parts(date)[..] else { return date.to_string() };
-        let month = self.say(Text::Months).split(' ').nth(month - 1).unwrap_or_default();
+        let month =
+            t!(self, "web-january-february-march").split(' ').nth(month - 1).unwrap_or_default();
         let weekday = self.word(records::weekday(date.weekday() as i32 + 1));
-        let day = self.fill(Text::Day, &[&weekday, &day, &month]);
+        let day = t!(self, "web-weekday-day-month", weekday, day, month);
         let is_this_year = parts(Zone::CAPITAL.local(self.now).date).first() == Some(&year);
-        if is_this_year { day } else { self.fill(Text::Year, &[&day, &year]) }
+        if is_this_year { day } else { t!(self, "web-day-year", day, year) }
     }
 
     /// The day of a time.
@@ -94,8 +84,9 @@ impl Visit<'_> {
     }
 
     /// A text with `{}` for how long ago something was. The script lets it run on.
-    pub fn since(&self, text: &str, time: Option<Timestamp>) -> Markup {
-        let (before, after) = text.split_once("{}").unwrap_or((text, ""));
+    pub fn since(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
+        let text = text("{}");
+        let (before, after) = text.split_once("{}").unwrap_or((&text, ""));
         let (then, seconds) = (moment(time).seconds(), self.now.seconds_since(moment(time)));
         html! { (before) span data-since=(then) { (self.word(Cell::Age { seconds })) } (after) }
     }

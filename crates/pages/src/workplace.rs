@@ -1,16 +1,27 @@
 //! The five places to work. Each has its own directory of pages, and its own login.
 
-use terminal::catalogue;
+use i18n::{Message, t};
 use wire::v1::Role;
 
-catalogue! {
-    /// A place to work.
-    Workplace {
-        Citizen: "Mis citas" | "My appointments";
-        Desk: "Mesa de referencia" | "Referral desk";
-        Ward: "Camas del hospital" | "Ward";
-        Operations: "Sala de situación" | "Operations room";
-        Auditor: "Auditoría" | "Audit";
+/// A place to work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Workplace {
+    Citizen,
+    Desk,
+    Ward,
+    Operations,
+    Auditor,
+}
+
+impl From<Workplace> for Message {
+    fn from(value: Workplace) -> Self {
+        match value {
+            Workplace::Citizen => t!("web-workplace-citizen"),
+            Workplace::Desk => t!("web-workplace-desk"),
+            Workplace::Ward => t!("web-workplace-ward"),
+            Workplace::Operations => t!("web-workplace-operations"),
+            Workplace::Auditor => t!("web-workplace-auditor"),
+        }
     }
 }
 
@@ -21,6 +32,10 @@ pub const ROOT: &str = "/web/";
 pub const HOME: &str = "./";
 
 impl Workplace {
+    /// Every workplace.
+    pub const ALL: &[Self] =
+        &[Self::Citizen, Self::Desk, Self::Ward, Self::Operations, Self::Auditor];
+
     /// Its directory.
     pub const fn code(self) -> &'static str {
         match self {

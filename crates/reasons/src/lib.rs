@@ -7,15 +7,14 @@
 //! Invariants: numbers and names are those of `proto/cupo/v1/reason.proto` and never change their
 //! meaning; every text exists in both languages.
 //!
-//! Absent: every other room, and every dependency.
+//! Absent: every other crate except `i18n`.
 
 mod code;
 mod exit;
-mod language;
 mod reason;
 mod table;
 
 pub use code::Code;
 pub use exit::Exit;
-pub use language::{Language, Texts};
+pub use i18n::{Language, Texts};
 pub use reason::{Facts, Reason, problem};

@@ -2,6 +2,7 @@
 
 use crate::Exit;
 use crate::language::{Language, Texts};
+use i18n::t;
 use std::io::{self, Write};
 use uuid::Uuid;
 
@@ -29,25 +30,20 @@ pub trait Explain {
 }
 
 impl Explanation {
-    /// An explanation by its texts, Spanish and English by turns.
+    /// An explanation by its texts.
     pub fn new(
         exit: Exit,
         reason: &str,
-        what: [impl Into<String>; 2],
-        why: [impl Into<String>; 2],
-        remedy: [impl Into<String>; 2],
+        what: impl Into<Texts<String>>,
+        why: impl Into<Texts<String>>,
+        remedy: impl Into<Texts<String>>,
     ) -> Self {
-        fn both([es, en]: [impl Into<String>; 2]) -> Texts<String> {
-            Texts { es: es.into(), en: en.into() }
-        }
-        // A cause often repeats what the system or a library said.
-        let Texts { es, en } = both(why);
         Self {
             exit,
             reason: reason.to_owned(),
-            what: both(what),
-            why: Texts { es: crate::spanish(&es), en },
-            remedy: both(remedy),
+            what: what.into(),
+            why: why.into(),
+            remedy: remedy.into(),
             request: None,
         }
     }
@@ -58,10 +54,13 @@ impl Explanation {
     /// The writer's.
     pub fn print(&self, mut out: impl Write, language: Language) -> io::Result<()> {
         let said = |texts: &Texts<String>| texts.clone().into_language(language);
-        let titles = match language {
-            Language::Es => ["error", "por qué", "qué hacer", "razón", "solicitud"],
-            Language::En => ["error", "why", "what to do", "reason", "request"],
-        };
+        let titles = [
+            t!(language, "output-error"),
+            t!(language, "output-why"),
+            t!(language, "output-what-to-do"),
+            t!(language, "output-reason"),
+            t!(language, "output-request"),
+        ];
         let request = self.request.map(|id| id.to_string()).unwrap_or_default();
         let texts =
             [said(&self.what), said(&self.why), said(&self.remedy), self.reason.clone(), request];

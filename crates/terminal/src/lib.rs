@@ -7,25 +7,20 @@
 //!
 //! Absent: what a text is about.
 
-mod catalogue;
 mod explanation;
 pub mod language;
 pub mod output;
-mod phrases;
 
 pub use explanation::{Explain, Explanation};
-pub use phrases::spanish;
 pub use reasons::Exit;
 
-use language::Texts;
+use i18n::Message;
 use std::fmt::Display;
 
-/// Says a text in the language of this process. It is given in both, Spanish first.
+/// Says a text in the language of this process.
 #[must_use]
-pub fn say(text: impl Into<Texts<&'static str>>) -> &'static str {
-    let texts = text.into();
-    debug_assert!(!texts.es.is_empty() && texts.es != texts.en, "{texts:?} was not translated");
-    texts.into_language(language::spoken())
+pub fn say(message: Message) -> &'static str {
+    message.into_language(language::spoken())
 }
 
 /// Prints to stderr. A closed stderr is nobody who could be told.

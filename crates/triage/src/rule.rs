@@ -1,6 +1,7 @@
 //! A rule: for whom, when, how urgent, and who says so.
 
 use crate::findings::{Consciousness, Measure, Sign};
+use i18n::Message;
 use ledger::model::Triage;
 
 /// A rule of the table. Its number is its place there.
@@ -18,7 +19,7 @@ pub struct Rule {
     /// it as one of the five levels.
     pub is_reference: bool,
     /// What it says.
-    pub words: Words,
+    pub words: Message,
 }
 
 /// Of whom a rule speaks.
@@ -128,13 +129,4 @@ impl Source {
             Self::Pain => "EVA/NRS",
         }
     }
-}
-
-/// A text in both languages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Words {
-    /// Spanish.
-    pub es: &'static str,
-    /// English.
-    pub en: &'static str,
 }

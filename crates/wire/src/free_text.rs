@@ -2,6 +2,7 @@
 //! anybody.
 
 use crate::input::{FieldError, Problem};
+use i18n::t;
 use ledger::model::Text;
 
 /// What each character of a CURP is: a letter, a digit, or either (RENAPO's rule, 2018).
@@ -22,14 +23,7 @@ pub fn read<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, Fie
     if holds_identifier(given) {
         return Err(FieldError::new(
             field,
-            Problem::Identifier {
-                es: "contiene lo que parece una CURP o un NSS, y queda escrito por años; \
-                     escríbalo sin identificar a nadie"
-                    .into(),
-                en: "holds what looks like a CURP or an NSS, and is kept for years; write it \
-                     without identifying anybody"
-                    .into(),
-            },
+            Problem::Identifier(t!("field-holds-looks-like-curp").into()),
         ));
     }
     Ok(text)

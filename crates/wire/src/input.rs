@@ -1,6 +1,7 @@
 //! What is wrong with a request: which field, which bound, what to do.
 
 use crate::limits::ECHO_BYTES_MAX;
+use i18n::{Texts, t};
 use ledger::Refusal;
 use ledger::model::{CluesError, TextError};
 use std::fmt;
@@ -86,26 +87,11 @@ pub enum Problem {
     /// Biometric data, which serve no purpose here.
     Biometric,
     /// An identifier that cannot be one, in both languages; the identifier itself is not repeated.
-    Identifier {
-        /// What is wrong, in Spanish.
-        es: String,
-        /// What is wrong, in English.
-        en: String,
-    },
+    Identifier(Texts<String>),
     /// Not what JSON, a path or a query has for it.
-    Json {
-        /// What it must be, in Spanish.
-        es: String,
-        /// What it must be, in English.
-        en: String,
-    },
+    Json(Texts<String>),
     /// It does not fit with something else that is said or kept.
-    Unfit {
-        /// With what, and what to do, in Spanish.
-        es: String,
-        /// The same in English.
-        en: String,
-    },
+    Unfit(Texts<String>),
     /// Something that an emergency may be no reason for: to be shown somebody's records.
     Emergency,
     /// A position that is not on the globe.
@@ -127,124 +113,39 @@ pub enum Problem {
 }
 
 impl Problem {
-    /// What is wrong, in English.
+    /// What is wrong.
     #[must_use]
-    pub fn en(&self) -> String {
+    pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Missing => "is missing; give it".into(),
-            Self::Name { pattern } => format!("must have the form {pattern}"),
-            Self::Clues(CluesError::Length { bytes }) => {
-                format!("has {bytes} characters, and a CLUES has 11; copy it whole")
-            }
+            Self::Missing => t!("field-missing-give").into(),
+            Self::Name { pattern } => t!("field-must-form", pattern),
+            Self::Clues(CluesError::Length { bytes }) => t!("field-characters-clues-11", bytes),
             Self::Clues(CluesError::Character { position }) => {
-                let kind = if *position < 5 { "a letter A-Z" } else { "a digit" };
-                format!("must have {kind} as character {}, as a CLUES has", position + 1)
+                let kind = if *position < 5 { t!("field-letter-z") } else { t!("field-digit") };
+                t!("field-must-character-clues", kind, position = position + 1)
             }
-            Self::Institution => "must be an institution's three letters, such as IMS".into(),
-            Self::ServiceCode => {
-                "must be 1 to 48 lower-case letters, digits and inner hyphens".into()
-            }
-            Self::Uuid => "must be a UUIDv7 in its text form of 36 characters".into(),
+            Self::Institution => t!("field-must-institution-three").into(),
+            Self::ServiceCode => t!("field-must-1-48-lower").into(),
+            Self::Uuid => t!("field-must-uuidv7-text-form").into(),
             Self::Text(TextError::TooLong { bytes, bytes_max }) => {
-                format!("has {bytes} bytes; at most {bytes_max} are allowed")
+                t!("field-bytes-most-allowed", bytes, bytes_max)
             }
-            Self::Text(TextError::ControlCharacter) => {
-                "holds a control character; remove it".into()
-            }
-            Self::Range { given, min, max } => format!("is {given}; give {min} to {max}"),
-            Self::Count { given, max } => format!("has {given} items; give at most {max}"),
-            Self::Choice { given } => {
-                format!("is {given}, which is none of the published numbers of this field")
-            }
-            Self::Person { bytes } => {
-                format!("must be 16 bytes that are not all zero; it has {bytes}")
-            }
-            Self::Time => "must be a time from 1970 to 9999".into(),
-            Self::Length => "must be a length of time from 0 s to 10,000 years".into(),
-            Self::Date => "must be a day as YYYY-MM-DD, from 2000-01-01 to 2179-06-05".into(),
-            Self::Biometric => {
-                "holds biometric data, which serve no purpose here; leave it out".into()
-            }
-            Self::Identifier { en, .. } | Self::Json { en, .. } | Self::Unfit { en, .. } => {
-                en.clone()
-            }
-            Self::Emergency => {
-                "holds disclose, and an emergency is a reason for care alone; leave it out".into()
-            }
-            Self::Position => {
-                "must be degrees on the globe: latitude -90 to 90, longitude -180 to 180".into()
-            }
-            Self::Zone => "must be the IANA name of a time zone, such as America/Tijuana".into(),
-            Self::OtherFacility => {
-                "belongs to another facility than the one this stream was opened for".into()
-            }
-            Self::Beside { other } => format!("is given beside {other}; give one of the two"),
-            Self::NotIncreasing { before } => {
-                format!("must be greater than the item's before it, which is {before}")
-            }
-        }
-    }
-
-    /// What is wrong, in Spanish.
-    #[must_use]
-    pub fn es(&self) -> String {
-        match self {
-            Self::Missing => "falta; indícalo".into(),
-            Self::Name { pattern } => format!("debe tener la forma {pattern}"),
-            Self::Clues(CluesError::Length { bytes }) => {
-                format!("tiene {bytes} caracteres, y una CLUES tiene 11; cópiala completa")
-            }
-            Self::Clues(CluesError::Character { position }) => {
-                let kind = if *position < 5 { "una letra A-Z" } else { "un dígito" };
-                format!("debe llevar {kind} en el carácter {}, como toda CLUES", position + 1)
-            }
-            Self::Institution => "debe llevar las tres letras de una institución, como IMS".into(),
-            Self::ServiceCode => {
-                "debe llevar de 1 a 48 letras minúsculas, dígitos y guiones interiores".into()
-            }
-            Self::Uuid => "debe ser un UUIDv7 en su forma de texto de 36 caracteres".into(),
-            Self::Text(TextError::TooLong { bytes, bytes_max }) => {
-                format!("tiene {bytes} bytes; se permiten {bytes_max} como máximo")
-            }
-            Self::Text(TextError::ControlCharacter) => {
-                "contiene un carácter de control; quítalo".into()
-            }
-            Self::Range { given, min, max } => format!("es {given}; indica de {min} a {max}"),
-            Self::Count { given, max } => {
-                format!("tiene {given} elementos; indica {max} como máximo")
-            }
-            Self::Choice { given } => {
-                format!("es {given}, que no es ninguno de los números publicados de este campo")
-            }
-            Self::Person { bytes } => {
-                format!("debe llevar 16 bytes que no sean todos cero; tiene {bytes}")
-            }
-            Self::Time => "debe ser una fecha de 1970 a 9999".into(),
-            Self::Length => "debe ser un lapso de 0 s a 10,000 años".into(),
-            Self::Date => "debe ser un día como AAAA-MM-DD, de 2000-01-01 a 2179-06-05".into(),
-            Self::Biometric => {
-                "contiene datos biométricos, que aquí no sirven para nada; omítelo".into()
-            }
-            Self::Identifier { es, .. } | Self::Json { es, .. } | Self::Unfit { es, .. } => {
-                es.clone()
-            }
-            Self::Emergency => {
-                "incluye mostrar datos (disclose), y una urgencia solo justifica atender; quítalo"
-                    .into()
-            }
-            Self::Position => {
-                "debe llevar grados del globo: latitud -90 a 90, longitud -180 a 180".into()
-            }
-            Self::Zone => {
-                "debe ser el nombre IANA de una zona horaria, como America/Tijuana".into()
-            }
-            Self::OtherFacility => {
-                "es de otro establecimiento que aquel para el que se abrió este canal".into()
-            }
-            Self::Beside { other } => format!("se dio junto con {other}; indica uno de los dos"),
-            Self::NotIncreasing { before } => {
-                format!("debe ser mayor que el del elemento anterior, que es {before}")
-            }
+            Self::Text(TextError::ControlCharacter) => t!("field-holds-control-character").into(),
+            Self::Range { given, min, max } => t!("field-given-give-min", given, min, max),
+            Self::Count { given, max } => t!("field-items-give-most", given, max),
+            Self::Choice { given } => t!("field-none-published-numbers", given),
+            Self::Person { bytes } => t!("field-must-16-bytes-not", bytes),
+            Self::Time => t!("field-must-time-1970-9999").into(),
+            Self::Length => t!("field-must-length-time-0").into(),
+            Self::Date => t!("field-must-day-yyyy-mm").into(),
+            Self::Biometric => t!("field-holds-biometric-data-serve").into(),
+            Self::Identifier(texts) | Self::Json(texts) | Self::Unfit(texts) => texts.clone(),
+            Self::Emergency => t!("field-holds-disclose-emergency").into(),
+            Self::Position => t!("field-must-degrees-globe").into(),
+            Self::Zone => t!("field-must-iana-name-time").into(),
+            Self::OtherFacility => t!("field-belongs-another-facility").into(),
+            Self::Beside { other } => t!("field-given-beside", other),
+            Self::NotIncreasing { before } => t!("field-must-greater-item-before", before),
         }
     }
 }
@@ -305,7 +206,7 @@ impl From<FieldError> for InputError {
 
 impl fmt::Display for FieldError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.field, self.problem.en())
+        write!(f, "{}: {}", self.field, self.problem.texts().en)
     }
 }
 

@@ -6,6 +6,7 @@ use crate::values::date::Order;
 use crate::values::date_list;
 use crate::values::error::{ValueError, wrong};
 use calendar::LocalDate;
+use i18n::t;
 use ledger::limits::{HOLIDAYS_MAX, NAME_BYTES_MAX};
 use std::iter::successors;
 use terminal::language::Texts;
@@ -111,10 +112,7 @@ fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> 
     }
     let source = if row.title().is_empty() { file_name } else { row.title() };
     let source = &source[..source.floor_char_boundary(NAME_BYTES_MAX)];
-    warnings.add(
-        format!("no hay columna «fuente»; se anota {source:?} como fuente"),
-        format!("there is no column `source`; {source:?} is recorded as the source"),
-    );
+    warnings.add(t!("input-no-column-source", source = format!("{source:?}")));
     source
 }
 
@@ -134,13 +132,12 @@ fn add(
         let holiday = day([&date.to_string(), row.of(Column::Name), source]);
         let holiday = holiday.map_err(|(place, error)| at(columns[place], &error))?;
         if days.iter().any(|known| known.date == holiday.date) {
-            let twice = wrong("este día ya está en otra línea", "this day is in another line too");
+            let twice = wrong(t!("input-day-another-line-too"));
             return Err(at(Column::Date, &twice));
         }
         if days.len() == HOLIDAYS_MAX {
-            let es = format!("caben {HOLIDAYS_MAX} días; quita los que ya pasaron");
-            let en = format!("there is room for {HOLIDAYS_MAX} days; leave out past ones");
-            return Err(Texts { es, en });
+            let texts = t!("input-room-days", holidays_max = HOLIDAYS_MAX);
+            return Err(texts);
         }
         days.push(holiday);
     }
@@ -160,7 +157,7 @@ pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueErro
             "source" => 2,
             _ => 1,
         };
-        (place, ValueError(Texts { es: problem.es().into(), en: problem.en().into() }))
+        (place, ValueError::Formatted(problem.texts()))
     })?;
     Ok(holiday)
 }

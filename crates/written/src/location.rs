@@ -2,8 +2,7 @@
 
 use crate::import::position::{meant, micro_degrees};
 use crate::values::error::{ValueError, wrong};
-use std::borrow::Cow;
-use terminal::language::Texts;
+use i18n::t;
 
 /// A place in Mexico, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,10 +16,7 @@ pub struct Near {
 /// A position in Mexico, `LAT,LON` in degrees; a comma may stand for the point where something else
 /// stands between them. One elsewhere is refused with what was probably meant.
 pub fn near(text: &str) -> Result<Near, ValueError> {
-    const WRONG: ValueError = wrong(
-        "una posición se escribe 19.4326,-99.1332: grados al norte y al este",
-        "a position is written 19.4326,-99.1332: degrees north and east",
-    );
+    const WRONG: ValueError = wrong(t!("input-position-written-19-4326"));
     let apart = |part: char| part.is_whitespace() || matches!(part, ';' | '/');
     let mut parts: Vec<&str> = text.split(apart).filter(|part| !part.is_empty()).collect();
     if let [one] = parts[..] {
@@ -28,21 +24,13 @@ pub fn near(text: &str) -> Result<Near, ValueError> {
     }
     let [north, east] = parts[..] else { return Err(WRONG) };
     let degrees = |part: &str| micro_degrees(part.trim_end_matches(',')).ok_or(WRONG);
-    let (found, slip) = meant(degrees(north)?, degrees(east)?).ok_or_else(|| {
-        wrong(
-            "no está en México; se escribe 19.4326,-99.1332, con punto: grados al norte y al este",
-            "it is not in Mexico; it is written 19.4326,-99.1332, with a point: degrees north and \
-             east",
-        )
-    })?;
+    let (found, slip) =
+        meant(degrees(north)?, degrees(east)?).ok_or_else(|| wrong(t!("input-not-mexico")))?;
     let [latitude, longitude] =
         [found.latitude_e6, found.longitude_e6].map(|micros| f64::from(micros) / 1e6);
     if slip.is_none() {
         return Ok(Near { latitude, longitude });
     }
     let probably = format!("{latitude},{longitude}");
-    Err(ValueError(Texts {
-        es: Cow::Owned(format!("no está en México; quizá es {probably}")),
-        en: Cow::Owned(format!("it is not in Mexico; maybe it is {probably}")),
-    }))
+    Err(ValueError::Formatted(t!("input-not-mexico-maybe", probably)))
 }

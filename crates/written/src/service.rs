@@ -3,6 +3,7 @@
 use crate::plain::plain;
 use crate::table::Warnings;
 use crate::values;
+use i18n::t;
 use ledger::model::ServiceCode;
 
 /// Words that a name may have and its code may omit.
@@ -38,10 +39,7 @@ pub fn resolve<'a>(
     };
     let matches: Vec<_> = codes.into_iter().filter(|(_, code)| is_same(code)).collect();
     let [(name, code)] = matches[..] else { return None };
-    warnings.add(
-        format!("«{wanted}» se lee como el servicio {code}"),
-        format!("`{wanted}` is read as the service {code}"),
-    );
+    warnings.add(t!("input-read-service", wanted, code));
     Some(name)
 }
 

@@ -8,6 +8,7 @@ use crate::values::date::{Order, is_no_end, readings};
 use crate::values::error::{ValueError, wrong};
 use crate::values::{shift_hours, units};
 use client::records;
+use i18n::t;
 use ledger::model::Clues;
 use std::collections::BTreeMap;
 use terminal::language::Texts;
@@ -151,10 +152,7 @@ pub type Weeks = Vec<u32>;
 /// # Errors
 /// When one is none.
 pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
-    const NONE: ValueError = wrong(
-        "las semanas del mes son 1, 2, 3, 4 y «última», separadas por comas",
-        "the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas",
-    );
+    const NONE: ValueError = wrong(t!("input-weeks-month-1-2"));
     let week = |word: &str| match word {
         "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
         number => number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(NONE),
@@ -188,8 +186,7 @@ pub fn read_shifts(
         }
     })?;
     if shifts.is_empty() && faults.texts().en.is_empty() {
-        let none =
-            wrong("no hay turnos; escribe uno por fila", "there is no shift; give one a row");
+        let none = wrong(t!("input-no-shift"));
         faults.add(1, none.texts());
     }
     faults.unless(shifts)
@@ -198,9 +195,8 @@ pub fn read_shifts(
 fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String>> {
     let shift = Cells { of: &|column| row.of(column), order }.shift();
     let shift = shift.map_err(|(column, error)| at(column, &error))?;
-    wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| Texts {
-        es: format!("{field}: {}", problem.es()),
-        en: format!("{field}: {}", problem.en()),
+    wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
+        t!("input-field-problem-2", field, problem = problem.texts())
     })?;
     Ok(shift)
 }
@@ -283,10 +279,7 @@ impl<'a> Cells<'a> {
         let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
         // Beside them, the column may hold a label such as "matutino".
         if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
-            let differs = wrong(
-                "no coincide con las columnas desde y hasta; deja un solo horario",
-                "differs from the columns from and to; keep only one of them",
-            );
+            let differs = wrong(t!("input-differs-columns"));
             return Err((Column::Hours, differs));
         }
         Ok(span)
@@ -318,10 +311,7 @@ pub fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
     match units::count(text) {
         _ if text.is_empty() => Ok(0),
         Some(number) if number >= MIN => Ok(number),
-        _ => Err(ValueError(Texts {
-            es: format!("debe ser un número entero, {MIN} o más").into(),
-            en: format!("must be a whole number, {MIN} or more").into(),
-        })),
+        _ => Err(ValueError::Formatted(t!("input-must-whole-number-more", min = MIN))),
     }
 }
 
@@ -335,7 +325,7 @@ fn yes(text: &str) -> Result<bool, ValueError> {
         "SI" | "S" | "YES" | "Y" | "X" | "1" | "TRUE" | "VERDADERO" => Ok(true),
         "NO" | "N" | "0" | "FALSE" | "FALSO" => Ok(false),
         _ if text.is_empty() => Ok(false),
-        _ => Err(wrong("debe ser sí o no", "must be yes or no")),
+        _ => Err(wrong(t!("input-must-yes-no"))),
     }
 }
 

@@ -4,6 +4,7 @@
 use crate::http_client::Web;
 use crate::limits::{CODE_PATIENCE, POLL_PAUSE, PROVIDER_ERROR_CHARACTERS_MAX};
 use crate::{Pkce, Secret};
+use i18n::{Texts, t};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::thread;
@@ -52,24 +53,21 @@ pub struct Tokens {
 
 /// Why nobody is signed in.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.texts().en)]
 pub enum SignInError {
     /// The provider cannot be asked, or answers something else.
-    #[error("{0}")]
-    Unanswered(String),
+    Unanswered(Texts<String>),
     /// The provider offers no sign-in from another machine.
-    #[error("{issuer} offers no sign-in by code (RFC 8628)")]
     NoCodes {
         /// The provider.
         issuer: String,
     },
     /// The provider has no `authorization_endpoint`.
-    #[error("{issuer} offers no sign-in page (authorization_endpoint)")]
     NoPage {
         /// The provider.
         issuer: String,
     },
     /// The provider refused.
-    #[error("{issuer} says {error}")]
     Refused {
         /// The provider.
         issuer: String,
@@ -77,7 +75,6 @@ pub enum SignInError {
         error: String,
     },
     /// Nobody confirmed in time.
-    #[error("the code was not confirmed in time")]
     Expired,
 }
 
@@ -94,19 +91,14 @@ impl SignInError {
 
     /// In Spanish and in English.
     #[must_use]
-    pub fn texts(&self) -> [String; 2] {
-        let es = match self {
-            Self::Unanswered(detail) => format!("no se pudo consultar al proveedor ({detail})"),
-            Self::NoCodes { issuer } => {
-                format!("{issuer} no permite entrar con un código (RFC 8628)")
-            }
-            Self::NoPage { issuer } => {
-                format!("{issuer} no ofrece una página de acceso (authorization_endpoint)")
-            }
-            Self::Refused { issuer, error } => format!("{issuer} responde {error}"),
-            Self::Expired => "el código no se confirmó a tiempo".into(),
-        };
-        [es, self.to_string()]
+    pub fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Unanswered(detail) => t!("auth-provider-unreachable", detail),
+            Self::NoCodes { issuer } => t!("auth-offers-no-sign-code", issuer),
+            Self::NoPage { issuer } => t!("auth-offers-no-sign-page", issuer),
+            Self::Refused { issuer, error } => t!("auth-issuer-says-error", issuer, error),
+            Self::Expired => t!("auth-code-not-confirmed-time").into(),
+        }
     }
 }
 
@@ -234,7 +226,7 @@ impl Provider {
         form.push(("client_id", &self.client));
         let text = self.web.post(address, &form).map_err(SignInError::Unanswered)?;
         // The parser's complaint could repeat a token.
-        let strange = |_| SignInError::Unanswered(format!("{address}: no such answer"));
+        let strange = |_| SignInError::Unanswered(t!("auth-no-answer", address));
         serde_json::from_str(text.reveal()).map_err(strange)
     }
 

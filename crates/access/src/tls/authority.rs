@@ -2,6 +2,7 @@
 
 use crate::tls::files::{self, Problem};
 use crate::{Certificate, Certified, FileError, Void};
+use i18n::{Texts, t};
 use rcgen::{
     BasicConstraints, CertificateParams, CertificateRevocationListParams, DnType, DnValue,
     ExtendedKeyUsagePurpose, IsCa, Issuer, KeyIdMethod, KeyPair, KeyUsagePurpose,
@@ -133,10 +134,7 @@ impl Authority {
         let file = self.place(&certified);
         if !Self::DAYS.contains(&days) {
             let (least, most) = (Self::DAYS.start(), Self::DAYS.end());
-            let bounds = [
-                format!("vale de {least} a {most} días, no {days}"),
-                format!("it is valid for {least} to {most} days, not {days}"),
-            ];
+            let bounds = t!("auth-valid-days-not", least, most, days);
             return Err(Problem::Impossible(bounds).of(&file));
         }
         let key_file = file.with_extension("key");
@@ -174,10 +172,7 @@ impl Authority {
         }
         let count = revoked.len() - before;
         if count == 0 {
-            let nothing = [
-                format!("no hay certificado de {certified} por revocar"),
-                format!("there is no certificate of {certified} to revoke"),
-            ];
+            let nothing = t!("auth-no-certificate-revoke", certified);
             return Err(Problem::Impossible(nothing).of(&self.directory));
         }
         self.write_revoked(revoked)?;
@@ -338,5 +333,5 @@ fn key(file: &Path) -> Result<KeyPair, FileError> {
 }
 
 fn impossible(file: &Path, error: &rcgen::Error) -> FileError {
-    Problem::Impossible([error.to_string(), error.to_string()]).of(file)
+    Problem::Impossible(Texts::same(error)).of(file)
 }

@@ -7,6 +7,7 @@ use crate::tls::{HTTP_2, Tls, provider};
 use crate::{Certified, PublicCertificate, Void};
 use http::Uri;
 use hyper_util::rt::TokioIo;
+use i18n::Texts;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::{ClientConfig, ProtocolVersion, RootCertStore};
 use std::fmt;
@@ -149,7 +150,7 @@ impl Outgoing {
         };
         let config = ClientConfig::builder_with_provider(provider())
             .with_safe_default_protocol_versions()
-            .map_err(|error| Problem::Impossible([error.to_string(), error.to_string()]))
+            .map_err(|error| Problem::Impossible(Texts::same(error)))
             .map_err(|problem| problem.of(Path::new("TLS")))?
             .with_root_certificates(roots);
         let mut config = match own {

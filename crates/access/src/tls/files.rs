@@ -1,5 +1,6 @@
 //! Files of certificates and keys, in PEM.
 
+use i18n::{Texts, t};
 use rustls::pki_types::pem::{self, PemObject};
 use std::fmt;
 use std::fs::{File, OpenOptions};
@@ -17,7 +18,7 @@ const FORBIDDEN_MODE: u32 = 0o037;
 
 /// A file of certificates that cannot be used.
 #[derive(Debug, thiserror::Error)]
-#[error("{}: {}", file.display(), problem.texts()[1])]
+#[error("{}: {}", file.display(), problem.texts().en)]
 pub struct FileError {
     /// Which.
     pub file: PathBuf,
@@ -49,32 +50,29 @@ pub enum Problem {
         wanted: String,
     },
     /// Something that was asked for cannot stand in a certificate.
-    Impossible([String; 2]),
+    Impossible(Texts<String>),
+}
+
+impl FileError {
+    /// The file and its problem, in every language.
+    pub(crate) fn texts(&self) -> Texts<String> {
+        self.problem.texts().map(|problem| format!("{}: {problem}", self.file.display()))
+    }
 }
 
 impl Problem {
     /// In Spanish and in English.
     #[must_use]
-    pub fn texts(&self) -> [String; 2] {
+    pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::System(error) => [error.to_string(), error.to_string()],
-            Self::OthersRead { mode } => [
-                format!("con permisos {mode:o} otros lo pueden leer o cambiar (chmod 600 o 440)"),
-                format!("mode {mode:o} lets others read or change it (chmod 600 or 440)"),
-            ],
-            Self::Empty => [
-                "no contiene lo que debe, en PEM".to_owned(),
-                "it does not hold what it should, in PEM".to_owned(),
-            ],
-            Self::OtherKey => [
-                "la llave es de otro certificado".to_owned(),
-                "the key is another certificate's".to_owned(),
-            ],
-            Self::Void(void) => void.texts().map(str::to_owned),
-            Self::OtherName { found, wanted } => [
-                format!("es de {found}, y debe ser de {wanted}"),
-                format!("it is for {found}, and should be for {wanted}"),
-            ],
+            Self::System(error) => i18n::io_error(error),
+            Self::OthersRead { mode } => {
+                t!("auth-mode-lets-others-read", mode = format!("{mode:o}"))
+            }
+            Self::Empty => t!("auth-not-hold-should-pem").into(),
+            Self::OtherKey => t!("auth-key-another-certificate").into(),
+            Self::Void(void) => void.texts().into(),
+            Self::OtherName { found, wanted } => t!("auth-found-should-wanted", found, wanted),
             Self::Impossible(what) => what.clone(),
         }
     }

@@ -12,6 +12,7 @@ pub(crate) mod trust;
 use crate::tls::files::Problem;
 use crate::tls::trust::{Trust, Usage, Verifier};
 use crate::{Certificate, Certified, FileError, TlsFiles, Void};
+use i18n::t;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
 use rustls::version::{TLS12, TLS13};
@@ -83,17 +84,14 @@ impl Tls {
         let Loaded { own, trust, .. } = Loaded::new(files, &contents, node)?;
         let chain: Vec<CertificateDer<'static>> = files::items(file, &contents.certificate)?;
         if trust.judge(&chain, Usage::Calling, UnixTime::now()).is_err() {
-            let es = "no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth";
-            let en = "it cannot connect to other nodes: issue it with serverAuth and clientAuth";
-            return Err(Problem::Impossible([es, en].map(str::to_owned)).of(file));
+            let texts = t!("auth-cannot-connect-other-nodes");
+            return Err(Problem::Impossible(texts.into()).of(file));
         }
         let leaf = chain.first().and_then(|first| EndEntityCert::try_from(first).ok());
         match address.zip(leaf) {
             Some((ip, leaf)) if leaf.verify_is_valid_for_subject_name(&ip.into()).is_err() => {
-                let es = format!("no vale para la dirección del nodo: expídelo con --address {ip}");
-                let en =
-                    format!("it is not valid for the node's address: issue it with --address {ip}");
-                Err(Problem::Impossible([es, en]).of(file))
+                let texts = t!("auth-not-valid-node-address", ip);
+                Err(Problem::Impossible(texts).of(file))
             }
             _ => Ok(own),
         }

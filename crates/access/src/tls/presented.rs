@@ -2,6 +2,7 @@
 
 use crate::tls::files::{self, FileError, Problem};
 use crate::{Certificate, Certified};
+use i18n::{Message, t};
 use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::{AlertDescription, CertificateError};
 use sha2::{Digest, Sha256};
@@ -47,21 +48,21 @@ impl Void {
 
     /// In Spanish and in English, to follow "the certificate is refused: ".
     #[must_use]
-    pub const fn texts(self) -> [&'static str; 2] {
+    pub const fn texts(self) -> Message {
         match self {
-            Self::Malformed => ["está dañado", "it is damaged"],
-            Self::Expired => ["ya venció", "it has expired"],
-            Self::Early => ["todavía no vale", "it is not valid yet"],
-            Self::Revoked => ["fue revocado", "it was revoked"],
+            Self::Malformed => t!("auth-damaged"),
+            Self::Expired => t!("auth-expired"),
+            Self::Early => t!("auth-not-valid-yet"),
+            Self::Revoked => t!("auth-revoked"),
             Self::UnknownAuthority => {
-                ["lo expidió una autoridad desconocida", "an unknown authority issued it"]
+                t!("auth-unknown-authority-issued")
             }
-            Self::OtherUse => ["no es para este uso", "it is not for this use"],
-            Self::OtherAddress => ["es de otra dirección", "it is for another address"],
+            Self::OtherUse => t!("auth-not-use"),
+            Self::OtherAddress => t!("auth-another-address"),
             Self::OtherCluster => {
-                ["no nombra a nadie de este clúster", "it names nobody of this cluster"]
+                t!("auth-names-nobody-cluster")
             }
-            Self::Missing => ["no lo hay", "there is none"],
+            Self::Missing => t!("auth-none"),
         }
     }
 

@@ -8,6 +8,7 @@ use crate::tls::files::{self, Problem};
 use crate::tls::presented::until;
 use crate::tls::{DAY, LOOK_INTERVAL, WARNED_DAYS, provider};
 use crate::{FileError, Void};
+use i18n::t;
 use rustls::ServerConfig;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::{ClientHello, ResolvesServerCert};
@@ -65,9 +66,8 @@ impl Loaded {
         let first = chain.first().ok_or_else(|| Problem::Empty.of(certificate))?;
         let leaf = EndEntityCert::try_from(first).map_err(|error| invalid(error.into()))?;
         if leaf.valid_dns_names().next().is_none() {
-            let es = "su primer certificado no incluye ningún nombre DNS (subjectAltName)";
-            let en = "its first certificate has no DNS name (subjectAltName)";
-            return Err(Problem::Impossible([es, en].map(str::to_owned)).of(certificate));
+            let texts = t!("auth-first-certificate-no-dns");
+            return Err(Problem::Impossible(texts.into()).of(certificate));
         }
         let until = until(&leaf).map_err(invalid)?;
         let keys: Vec<PrivateKeyDer<'static>> = files::items(key, &files::read_secret(key)?)?;

@@ -4,6 +4,7 @@
 use crate::tls::Tls;
 use crate::tls::trust::Usage;
 use crate::{Certificate, Void};
+use i18n::{Texts, t};
 use rustls::pki_types::CertificateDer;
 use std::error::Error;
 use std::io;
@@ -16,7 +17,7 @@ use tokio_rustls::TlsStream;
 
 /// Why there is no secured connection, or no longer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.texts()[1])]
+#[error("{}", self.texts().en)]
 pub enum Unsecured {
     /// The other end's certificate is refused.
     Theirs(Void),
@@ -36,27 +37,18 @@ pub enum Unsecured {
 impl Unsecured {
     /// In Spanish and in English.
     #[must_use]
-    pub fn texts(&self) -> [String; 2] {
+    pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Theirs(void) => {
-                let [es, en] = void.texts();
-                [
-                    format!("se rechaza su certificado: {es}"),
-                    format!("its certificate is refused: {en}"),
-                ]
+                let texts = void.texts();
+                t!("auth-certificate-refused", detail = texts)
             }
             Self::Ours(void) => {
-                let [es, en] = void.texts();
-                [
-                    format!("rechaza el certificado que se le presenta: {es}"),
-                    format!("it refuses the certificate that it is shown: {en}"),
-                ]
+                let texts = void.texts();
+                t!("auth-refuses-certificate-shown", detail = texts)
             }
-            Self::Plain => ["no habla TLS".to_owned(), "it speaks no TLS".to_owned()],
-            Self::OtherNode { found, wanted } => [
-                format!("ahí está {found}, no el nodo {wanted}"),
-                format!("{found} is there, not node {wanted}"),
-            ],
+            Self::Plain => t!("auth-speaks-no-tls").into(),
+            Self::OtherNode { found, wanted } => t!("auth-not-node", found, wanted),
         }
     }
 
@@ -72,7 +64,7 @@ impl Unsecured {
     /// What these English words say: within HTTP/2 only words are left of an error.
     fn of_words(words: &str) -> Option<Self> {
         let mut all = Void::ALL.into_iter().flat_map(|void| [Self::Ours(void), Self::Theirs(void)]);
-        all.find(|one| words.contains(&one.texts()[1]))
+        all.find(|one| words.contains(&one.texts().en))
     }
 
     /// What is behind an error of a connection; nothing where it is about something else.

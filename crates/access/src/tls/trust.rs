@@ -127,7 +127,8 @@ impl Verifier {
         self.trust.judge(&chain, usage, now).map(drop).map_err(|void| {
             let named = Certificate::from_der(own).ok();
             let named = named.map(|certificate| certificate.certified.to_string());
-            let (named, why) = (named.unwrap_or_default(), void.texts()[1]);
+            let (named, why) =
+                (named.unwrap_or_default(), void.texts().into_language(i18n::Language::En));
             let mut refused = self.trust.refused.lock().unwrap_or_else(PoisonError::into_inner);
             if refused.len() < REFUSED_MAX && refused.insert(format!("{named} {why}")) {
                 tracing::warn!(named, why, "a certificate is refused");

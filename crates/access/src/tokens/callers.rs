@@ -6,6 +6,7 @@ use crate::tokens::cryptography::ALGORITHMS;
 use crate::tokens::issuer::OWN;
 use crate::tokens::keyring::{Keyring, Source};
 use crate::tokens::remembered::Remembered;
+use i18n::{Message, Texts, t};
 use jsonwebtoken::Algorithm;
 use ledger::model::{InstitutionCode, Role};
 use serde::de::Error as _;
@@ -95,9 +96,13 @@ impl TryFrom<String> for Word {
     type Error = &'static str;
 
     fn try_from(word: String) -> Result<Self, Self::Error> {
-        Role::parse(&word).map(Self).ok_or("a role is desk, facility, citizen, operator or auditor")
+        Role::parse(&word).map(Self).ok_or_else(|| BAD_ROLE.into_language(i18n::Language::En))
     }
 }
+
+const BAD_ROLE: Message = t!("auth-role-desk-facility-citizen");
+const BAD_INSTITUTION: Message = t!("auth-institution-three-letters");
+const BAD_AUDIENCE: Message = t!("auth-audience-must-non-empty");
 
 fn every_algorithm() -> Vec<Algorithm> {
     ALGORITHMS.to_vec()
@@ -105,7 +110,8 @@ fn every_algorithm() -> Vec<Algorithm> {
 
 fn institution<'de, D: Deserializer<'de>>(from: D) -> Result<Option<InstitutionCode>, D::Error> {
     let code = InstitutionCode::parse(&String::deserialize(from)?);
-    code.map(Some).ok_or_else(|| D::Error::custom("an institution is three letters: IMS"))
+    code.map(Some)
+        .ok_or_else(|| D::Error::custom(BAD_INSTITUTION.into_language(i18n::Language::En)))
 }
 
 fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
@@ -121,7 +127,7 @@ fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error
         Err(_) => Vec::new(),
     };
     if audiences.is_empty() || audiences.iter().any(String::is_empty) {
-        return Err(D::Error::custom("audience must be a non-empty string, or a list of them"));
+        return Err(D::Error::custom(BAD_AUDIENCE.into_language(i18n::Language::En)));
     }
     Ok(audiences)
 }
@@ -132,11 +138,11 @@ impl Callers {
     ///
     /// # Errors
     /// What is wrong with it, and where.
-    pub fn open(text: &str, cluster: &str, before: &Self) -> Result<Self, String> {
-        let file: File = toml::from_str(text).map_err(|error| error.to_string())?;
+    pub fn open(text: &str, cluster: &str, before: &Self) -> Result<Self, Texts<String>> {
+        let file: File = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
         if file.issuer.len() > ISSUERS_MAX {
-            return Err(format!("at most {ISSUERS_MAX} issuers are taken"));
+            return Err(t!("auth-most-issuers-taken", issuers_max = ISSUERS_MAX));
         }
         let mut issuers: Vec<(Issuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
         for mut issuer in file.issuer {
@@ -144,9 +150,11 @@ impl Callers {
                 issuer.audiences.push(audience.clone());
             }
             let name = &issuer.issuer;
-            let wrong = |problem: String| format!("issuer {name:?}: {problem}");
+            let wrong = |problem: Texts<String>| {
+                t!("auth-issuer-name-problem", name = format!("{name:?}"), problem)
+            };
             if issuers.iter().any(|(other, _)| other.issuer == *name) {
-                return Err(wrong("it stands there twice".to_owned()));
+                return Err(wrong(t!("auth-stands-twice").into()));
             }
             let source = issuer.source().map_err(wrong)?;
             let known = before.issuers.iter().map(|(_, known)| known);
@@ -156,7 +164,8 @@ impl Callers {
             };
             issuers.push((issuer, keyring));
         }
-        let wrong = |problem| format!("[citizens]: {problem}");
+        let wrong =
+            |problem: Texts<String>| problem.map(|problem| format!("[citizens]: {problem}"));
         let citizens = file.citizens.map(Citizens::open).transpose().map_err(wrong)?.map(Arc::new);
         let (trust_loopback, remembered) = (file.trust_loopback, Remembered::default());
         Ok(Self { trust_loopback, issuers, citizens, remembered })
@@ -170,10 +179,14 @@ impl Issuer {
     }
 
     /// Where its keys are, if its section is one that can be kept.
-    fn source(&self) -> Result<Source, String> {
+    fn source(&self) -> Result<Source, Texts<String>> {
         let weak = self.algorithms.iter().find(|one| !ALGORITHMS.contains(one));
         if let Some(weak) = weak {
-            return Err(format!("{weak:?} is not taken; algorithms are among {ALGORITHMS:?}"));
+            return Err(t!(
+                "auth-not-taken",
+                weak = format!("{weak:?}"),
+                algorithms = format!("{ALGORITHMS:?}")
+            ));
         }
         let authorities = self.authorities.clone();
         let source = match &self.keys {
@@ -184,7 +197,7 @@ impl Issuer {
             None if self.issuer.contains("://") && !self.is_own() => {
                 Source::Published { issuer: self.issuer.clone(), authorities }
             }
-            None => return Err("say where its `keys` are: a file or an https address".to_owned()),
+            None => return Err(t!("auth-say-where-keys").into()),
         };
         source.check()?;
         Ok(source)

@@ -7,6 +7,7 @@ use crate::limits::SIGN_INS_MAX;
 use crate::oidc::llave_mx::{Account, LlaveMx, NotSignedIn};
 use crate::tls::files::secret_text;
 use crate::tokens::issuer::{Issuer, IssuerError, Login};
+use i18n::{Texts, t};
 use ledger::model::{Author, PersonId, Role};
 use serde::Deserialize;
 use std::path::PathBuf;
@@ -50,12 +51,11 @@ pub struct Citizens {
 }
 
 impl Citizens {
-    pub(crate) fn open(settings: Settings) -> Result<Self, String> {
-        let issuer =
-            Issuer::parse(&secret_text(&settings.keys).map_err(|error| error.to_string())?);
-        let issuer = issuer.map_err(|error| error.to_string())?.for_citizens();
+    pub(crate) fn open(settings: Settings) -> Result<Self, Texts<String>> {
+        let issuer = Issuer::parse(&secret_text(&settings.keys).map_err(|error| error.texts())?);
+        let issuer = issuer.map_err(|error| error.texts())?.for_citizens();
         if !(1..=24).contains(&settings.hours) {
-            return Err("hours must be 1 to 24".to_owned());
+            return Err(t!("auth-hours-must-1-24").into());
         }
         let llave_mx = settings.llave_mx.map(|file| {
             // The rest of the complaint could repeat a password.
@@ -64,14 +64,14 @@ impl Citizens {
                 let said = error.message().split(", expected").next().unwrap_or_default();
                 let said =
                     if known.iter().any(|known| said.starts_with(known)) { said } else { "" };
-                format!("{}: it does not say how to ask Llave MX: {said}", file.display())
+                t!("auth-not-say-how", file = file.display(), said)
             };
             let llave_mx: LlaveMx =
-                toml::from_str(&secret_text(&file).map_err(|error| error.to_string())?)
+                toml::from_str(&secret_text(&file).map_err(|error| error.texts())?)
                     .map_err(wrong)?;
             let web = Web::new(settings.authorities.as_deref(), &llave_mx.token)?;
             web.agent(&llave_mx.person)?;
-            Ok::<_, String>(Arc::new((llave_mx, web)))
+            Ok::<_, Texts<String>>(Arc::new((llave_mx, web)))
         });
         let lasts = Duration::from_secs(settings.hours * 60 * 60);
         let asking = Semaphore::new(SIGN_INS_MAX);

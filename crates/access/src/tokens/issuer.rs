@@ -6,6 +6,7 @@ use crate::limits::{ANSWER_BYTES_MAX, OWN_KEYS_MAX, TOKEN_BYTES_MAX, TOKEN_SECON
 use crate::tokens::cryptography;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use i18n::{Texts, t};
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse, ThumbprintHash};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, get_current_timestamp};
 use ledger::model::{Author, Clues, InstitutionCode, PersonId};
@@ -57,65 +58,42 @@ pub struct Login {
 
 /// Why there is no such issuer or token. Nothing of a secret is repeated.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.texts().en)]
 pub enum IssuerError {
     /// The file is none of an issuer.
-    #[error(
-        "line {line} of the issuer's key file cannot be read; it holds `cluster` and for each key \
-         `[[key]]` with `version` and `secret`"
-    )]
     Malformed {
         /// The line, from 1.
         line: usize,
     },
     /// The keys are too few, too many or the same.
-    #[error(
-        "an issuer has 1 to {OWN_KEYS_MAX} keys, each with a version of its own from 1 to 255 and \
-         32 random bytes in base64 (`openssl rand -base64 32`)"
-    )]
     Keys,
     /// No version is left for a new key.
-    #[error("version 255 was the last; make a new issuer")]
     Versions,
     /// A cluster's name is none.
-    #[error("a cluster's name has 1 to 64 letters, digits and hyphens")]
     Cluster,
     /// It would hold for too long, or not at all.
-    #[error("a token holds for a second to {} hours", TOKEN_SECONDS_MAX / 3600)]
     Life,
     /// The number is one that other issuers' people get.
-    #[error("numbers of people are below {NAMED_ELSEWHERE}")]
     Number,
     /// The system has no randomness.
-    #[error("the system gives no random bytes")]
     NoRandomness,
 }
 
 impl IssuerError {
     /// In Spanish and in English.
     #[must_use]
-    pub fn texts(&self) -> [String; 2] {
-        let es = match self {
-            Self::Malformed { line } => format!(
-                "no se entiende la línea {line}; el archivo del emisor lleva `cluster` y, por \
-                 cada llave, `[[key]]` con `version` y `secret`"
-            ),
-            Self::Keys => format!(
-                "un emisor tiene de 1 a {OWN_KEYS_MAX} llaves, cada una con su versión de 1 a 255 \
-                 y 32 bytes al azar en base64 (`openssl rand -base64 32`)"
-            ),
-            Self::Versions => "la versión 255 fue la última; crea otro emisor".into(),
-            Self::Cluster => {
-                "el nombre de un clúster tiene de 1 a 64 letras, dígitos y guiones".into()
-            }
+    pub fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Malformed { line } => t!("auth-line-issuer-key-file", line),
+            Self::Keys => t!("auth-issuer-1-keys-each", own_keys_max = OWN_KEYS_MAX),
+            Self::Versions => t!("auth-version-255-last").into(),
+            Self::Cluster => t!("auth-cluster-name-1-64").into(),
             Self::Life => {
-                format!("un token vale de un segundo a {} horas", TOKEN_SECONDS_MAX / 3600)
+                t!("auth-token-holds-second-hours", hours = TOKEN_SECONDS_MAX / 3600)
             }
-            Self::Number => {
-                format!("los números de las personas son menores que {NAMED_ELSEWHERE}")
-            }
-            Self::NoRandomness => "el sistema no da bytes al azar".into(),
-        };
-        [es, self.to_string()]
+            Self::Number => t!("auth-numbers-people-below", named_elsewhere = NAMED_ELSEWHERE),
+            Self::NoRandomness => t!("auth-system-gives-no-random").into(),
+        }
     }
 }
 

@@ -5,10 +5,11 @@ use crate::tokens::callers::{Callers, Issuer};
 use crate::tokens::issuer::{OF_CITIZENS, OWN};
 use crate::tokens::keyring::Source;
 use crate::tokens::keys::Keys;
+use i18n::{Texts, t};
 use jsonwebtoken::Algorithm;
 
 /// Checks everything that needs no network.
-pub(crate) fn settings(callers: &Callers) -> Result<(), String> {
+pub(crate) fn settings(callers: &Callers) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
         own_audience(issuer).map_err(|problem| named(issuer, &problem))?;
         if matches!(keyring.source, Source::File(_)) {
@@ -19,7 +20,7 @@ pub(crate) fn settings(callers: &Callers) -> Result<(), String> {
 }
 
 /// Fetches and checks the keys that issuers publish at an address.
-pub(crate) fn remote_keys(callers: &Callers) -> Result<(), String> {
+pub(crate) fn remote_keys(callers: &Callers) -> Result<(), Texts<String>> {
     for (issuer, keyring) in &callers.issuers {
         if !matches!(keyring.source, Source::File(_)) {
             let keys = keyring.source.read().and_then(|text| Keys::parse(&text));
@@ -30,42 +31,43 @@ pub(crate) fn remote_keys(callers: &Callers) -> Result<(), String> {
     Ok(())
 }
 
-fn named(issuer: &Issuer, problem: &str) -> String {
-    format!("issuer {:?}: {problem}", issuer.issuer)
+fn named(issuer: &Issuer, problem: &Texts<String>) -> Texts<String> {
+    t!("auth-issuer-name-problem", name = format!("{:?}", issuer.issuer), problem)
 }
 
 /// cupo's own issuer always sets `aud` to the cluster in its name.
-fn own_audience(issuer: &Issuer) -> Result<(), String> {
+fn own_audience(issuer: &Issuer) -> Result<(), Texts<String>> {
     let Some(name) = issuer.issuer.strip_prefix(OWN) else { return Ok(()) };
     let (cluster, accepted) = (name.trim_end_matches(OF_CITIZENS), &issuer.audiences);
     if accepted.iter().any(|audience| audience == cluster) {
         return Ok(());
     }
-    Err(format!(
-        "its tokens have the audience {cluster:?}, but only {accepted:?} is accepted; correct its \
-         name, or set its `audience`"
+    Err(t!(
+        "auth-tokens-audience-but-only",
+        cluster = format!("{cluster:?}"),
+        accepted = format!("{accepted:?}")
     ))
 }
 
-fn usable_key(issuer: &Issuer, keys: &Keys) -> Result<(), String> {
+fn usable_key(issuer: &Issuer, keys: &Keys) -> Result<(), Texts<String>> {
     let algorithms = &issuer.algorithms;
     if algorithms.iter().any(|algorithm| keys.suiting(None, *algorithm).next().is_some()) {
         return Ok(());
     }
-    Err(format!("none of its keys is for {algorithms:?}; correct `algorithms` or `keys`"))
+    Err(t!("auth-none-keys", algorithms = format!("{algorithms:?}")))
 }
 
 /// The node must accept the tokens that it gives to citizens.
-fn citizen_issuer(callers: &Callers, citizens: &Citizens) -> Result<(), String> {
+fn citizen_issuer(callers: &Callers, citizens: &Citizens) -> Result<(), Texts<String>> {
     let (name, key) = (citizens.issuer().name(), citizens.issuer().key_id());
     let Some((issuer, keyring)) = callers.issuers.iter().find(|(one, _)| one.issuer == name) else {
-        return Err(format!("[citizens] signs as {name:?}; add an [[issuer]] with that name"));
+        return Err(t!("auth-citizens-signs", name = format!("{name:?}")));
     };
     let is_missing = matches!(keyring.source, Source::File(_))
         && keyring.keys().suiting(key.as_deref(), Algorithm::EdDSA).next().is_none();
     if is_missing {
-        let problem = "its `keys` lack the key of [citizens]; run `cupo token keys publish` again";
-        return Err(named(issuer, problem));
+        let problem = t!("auth-keys-lack-key-citizens").into();
+        return Err(named(issuer, &problem));
     }
     Ok(())
 }
@@ -92,7 +94,9 @@ mod tests {
         }
         let file = folder.path().join("callers.toml");
         std::fs::write(&file, text).expect("a writable directory");
-        Logins::open(&file, "three")?.check_issuers()
+        Logins::open(&file, "three")
+            .and_then(|logins| logins.check_issuers())
+            .map_err(|error| error.en)
     }
 
     #[test]

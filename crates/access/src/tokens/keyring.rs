@@ -4,6 +4,7 @@
 use crate::http_client::{self, Web};
 use crate::limits::{FILE_INTERVAL, FILE_PAUSE, KEYS_INTERVAL, KEYS_PATIENCE, KEYS_PAUSE};
 use crate::tokens::keys::Keys;
+use i18n::Texts;
 use jsonwebtoken::Algorithm;
 use serde::Deserialize;
 use std::io;
@@ -51,7 +52,7 @@ impl Source {
     ///
     /// # Errors
     /// Why not.
-    pub fn check(&self) -> Result<(), String> {
+    pub fn check(&self) -> Result<(), Texts<String>> {
         match self {
             Self::File(_) => Ok(()),
             Self::Address { address, authorities }
@@ -62,7 +63,7 @@ impl Source {
     }
 
     /// Reads or fetches the key set.
-    pub fn read(&self) -> Result<String, String> {
+    pub fn read(&self) -> Result<String, Texts<String>> {
         match self {
             Self::File(file) => http_client::file(file),
             Self::Address { address, authorities } => {
@@ -90,12 +91,14 @@ impl Keyring {
     ///
     /// # Errors
     /// What is wrong with the file, or that there is no thread.
-    pub fn open(source: Source) -> Result<Self, String> {
-        let mut read = Err(String::new());
+    pub fn open(source: Source) -> Result<Self, Texts<String>> {
+        let mut read = Err(Texts::default());
         let mut first = Known::default();
         if let Source::File(file) = &source {
             let text = source.read()?;
-            let wrong = |problem| format!("{}: {problem}", file.display());
+            let wrong = |problem: Texts<String>| {
+                problem.map(|problem| format!("{}: {problem}", file.display()))
+            };
             first = Known { keys: Arc::new(Keys::parse(&text).map_err(wrong)?), asked: None };
             read = Ok(text);
         }
@@ -103,7 +106,7 @@ impl Keyring {
         let (wanted, asked) = sync_channel(1);
         let keeper = Keeper { source: source.clone(), read, known: sender, wanted: asked };
         let thread = thread::Builder::new().name("issuer-keys".to_owned());
-        let no_thread = |error: io::Error| error.to_string();
+        let no_thread = |error: io::Error| i18n::io_error(&error);
         thread.spawn(move || keeper.keep()).map_err(no_thread)?;
         Ok(Self { source, known, wanted })
     }
@@ -134,7 +137,7 @@ impl Keyring {
 struct Keeper {
     source: Source,
     /// What was read last, or why nothing was.
-    read: Result<String, String>,
+    read: Result<String, Texts<String>>,
     known: watch::Sender<Known>,
     wanted: Receiver<()>,
 }
@@ -179,7 +182,7 @@ impl Keeper {
             }
             Err(problem) => {
                 tracing::warn!(
-                    source = ?self.source, problem,
+                    source = ?self.source, problem = problem.en,
                     "the keys of an issuer of tokens cannot be read; those known before stay"
                 );
                 None

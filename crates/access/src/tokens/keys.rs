@@ -1,6 +1,7 @@
 //! The keys that an issuer publishes (RFC 7517).
 
 use crate::limits::KEYS_MAX;
+use i18n::{Texts, t};
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse};
 use jsonwebtoken::{Algorithm, DecodingKey};
 use serde::Deserialize;
@@ -29,14 +30,14 @@ impl Keys {
     ///
     /// # Errors
     /// What is wrong with it: it is no such set, is too long, or nothing is left.
-    pub fn parse(text: &str) -> Result<Self, String> {
-        let no_set = |error| format!("no set of keys (RFC 7517): {error}");
+    pub fn parse(text: &str) -> Result<Self, Texts<String>> {
+        let no_set = |error: serde_json::Error| t!("auth-no-set-keys-rfc", error);
         let published: Published = serde_json::from_str(text).map_err(no_set)?;
         let keys: Vec<Key> = published.keys.into_iter().filter_map(Key::read).collect();
         match keys.len() {
-            0 => Err("it has no key for signatures".to_owned()),
+            0 => Err(t!("auth-no-key-signatures").into()),
             1..=KEYS_MAX => Ok(Self(keys)),
-            many => Err(format!("it has {many} keys; at most {KEYS_MAX} are taken")),
+            many => Err(t!("auth-keys-most-taken", many, keys_max = KEYS_MAX)),
         }
     }
 

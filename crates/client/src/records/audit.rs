@@ -2,6 +2,7 @@
 
 use super::{code, events, permissions, times};
 use audit::{Report, hexadecimal};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -13,18 +14,18 @@ sheet! {
         let told = |of: fn(&v1::SignedHead) -> Cell| {
             answer.map_or(Cell::Nothing, |(head, _)| of(head))
         };
-        "address" "dirección" | "address" => Cell::text(address);
-        "node" "nodo" | "node" => told(|head| Cell::Number(head.node_id));
-        "jurisdiction" "jurisdicción" | "jurisdiction" =>
+        "address" t!("column-head-address") => Cell::text(address);
+        "node" t!("column-head-node") => told(|head| Cell::Number(head.node_id));
+        "jurisdiction" t!("column-head-jurisdiction") =>
             told(|head| Cell::text(&head.jurisdiction));
-        "revision" "revisión" | "revision" => told(|head| Cell::Number(head.revision));
-        "batches" "lotes" | "batches" => told(|head| Cell::Whole(head.batch_count));
-        "events" "hechos" | "events" => told(|head| Cell::Whole(head.event_count));
-        "root" "raíz" | "root" => told(|head| Cell::text(hexadecimal(&head.root)));
-        "key" "llave" | "key" => told(|head| Cell::text(hexadecimal(&head.public_key)));
-        "signed" "firmado" | "signed" =>
+        "revision" t!("column-head-revision") => told(|head| Cell::Number(head.revision));
+        "batches" t!("column-head-batches") => told(|head| Cell::Whole(head.batch_count));
+        "events" t!("column-head-events") => told(|head| Cell::Whole(head.event_count));
+        "root" t!("column-head-root") => told(|head| Cell::text(hexadecimal(&head.root)));
+        "key" t!("column-head-key") => told(|head| Cell::text(hexadecimal(&head.public_key)));
+        "signed" t!("column-head-signed") =>
             answer.map_or(Cell::Nothing, |(_, holds)| Cell::Flag(holds));
-        "problem" "problema" | "problem" => answer.map_or_else(Cell::text, |_| Cell::Nothing);
+        "problem" t!("column-head-problem") => answer.map_or_else(Cell::text, |_| Cell::Nothing);
     }
 }
 
@@ -33,15 +34,15 @@ sheet! {
     pub PROOF proof(proof: &v1::ProveResponse, holds: bool) {
         let head = proof.head.clone().unwrap_or_default();
         let hashes = proof.inclusion.len() + proof.consistency.len();
-        "first" "desde" | "from" => Cell::Number(proof.first);
-        "last" "hasta" | "to" => Cell::Number(proof.last);
-        "leaf" "hoja" | "leaf" => Cell::Number(proof.leaf);
-        "batches" "lotes" | "batches" => Cell::Whole(head.batch_count);
-        "bytes" "bytes de prueba" | "bytes of proof" => Cell::Whole(32 * hashes as u64);
-        "head_revision" "revisión firmada" | "signed revision" => Cell::Number(head.revision);
-        "root" "raíz" | "root" => Cell::text(hexadecimal(&head.root));
-        "key" "llave" | "key" => Cell::text(hexadecimal(&head.public_key));
-        "holds" "se cumple" | "holds" => Cell::Flag(holds);
+        "first" t!("column-proof-first") => Cell::Number(proof.first);
+        "last" t!("column-proof-last") => Cell::Number(proof.last);
+        "leaf" t!("column-proof-leaf") => Cell::Number(proof.leaf);
+        "batches" t!("column-proof-batches") => Cell::Whole(head.batch_count);
+        "bytes" t!("column-proof-bytes") => Cell::Whole(32 * hashes as u64);
+        "head_revision" t!("column-proof-head-revision") => Cell::Number(head.revision);
+        "root" t!("column-proof-root") => Cell::text(hexadecimal(&head.root));
+        "key" t!("column-proof-key") => Cell::text(hexadecimal(&head.public_key));
+        "holds" t!("column-proof-holds") => Cell::Flag(holds);
     }
 }
 
@@ -49,17 +50,17 @@ sheet! {
     /// An export that holds.
     pub EXPORT export(report: &Report) {
         let header = &report.header;
-        "cluster" "clúster" | "cluster" => Cell::text(&header.cluster);
-        "incarnation" "encarnación" | "incarnation" => Cell::Number(header.incarnation);
-        "node" "nodo" | "node" => Cell::Number(header.node);
-        "from" "de" | "from" => Cell::text(header.from.as_str());
-        "to" "a" | "to" => Cell::text(header.to.as_str());
-        "first" "desde" | "first" => Cell::Number(header.base.revision + 1);
-        "last" "hasta" | "last" => Cell::Number(header.last);
-        "batches" "lotes" | "batches" => Cell::Whole(report.batches);
-        "events" "hechos" | "events" => Cell::Whole(report.events);
-        "root" "raíz" | "root" => Cell::text(hexadecimal(&report.head.head.root));
-        "key" "llave" | "key" => Cell::text(hexadecimal(&header.key));
+        "cluster" t!("column-export-cluster") => Cell::text(&header.cluster);
+        "incarnation" t!("column-export-incarnation") => Cell::Number(header.incarnation);
+        "node" t!("column-export-node") => Cell::Number(header.node);
+        "from" t!("column-export-from") => Cell::text(header.from.as_str());
+        "to" t!("column-export-to") => Cell::text(header.to.as_str());
+        "first" t!("column-export-first") => Cell::Number(header.base.revision + 1);
+        "last" t!("column-export-last") => Cell::Number(header.last);
+        "batches" t!("column-export-batches") => Cell::Whole(report.batches);
+        "events" t!("column-export-events") => Cell::Whole(report.events);
+        "root" t!("column-export-root") => Cell::text(hexadecimal(&report.head.head.root));
+        "key" t!("column-export-key") => Cell::text(hexadecimal(&header.key));
     }
 }
 
@@ -74,25 +75,25 @@ sheet! {
             Some(Happening::Referral(change)) => (change.basis.as_ref(), None),
             _ => (None, None),
         };
-        "revision" "revisión" | "revision" => Cell::Number(event.revision);
-        "time" "hora" | "time" => times::moment(event.time.as_ref(), &event.time_zone);
-        "role" "papel" | "role" => author.map_or(Cell::Nothing, |author| {
+        "revision" t!("column-seen-revision") => Cell::Number(event.revision);
+        "time" t!("column-seen-time") => times::moment(event.time.as_ref(), &event.time_zone);
+        "role" t!("column-seen-role") => author.map_or(Cell::Nothing, |author| {
             Cell::text(author.role().as_str_name().trim_start_matches("ROLE_").to_ascii_lowercase())
         });
-        "author" "quién" | "who" =>
+        "author" t!("column-seen-author") =>
             author.map_or(Cell::Nothing, |author| Cell::Number(author.principal));
-        "kind" "qué" | "what" => told.kind;
-        "facility" "establecimiento" | "facility" => Cell::text(code(&event.facility));
-        "name" "registro" | "name" => told.name;
-        "purposes" "para" | "for" =>
+        "kind" t!("column-seen-kind") => told.kind;
+        "facility" t!("column-seen-facility") => Cell::text(code(&event.facility));
+        "name" t!("column-seen-name") => told.name;
+        "purposes" t!("column-seen-purposes") =>
             purposes.map_or(Cell::Nothing, |purposes| permissions::purposes(purposes));
-        "basis" "fundamento" | "basis" => basis.map_or(Cell::Nothing, |basis| {
+        "basis" t!("column-seen-basis") => basis.map_or(Cell::Nothing, |basis| {
             let kind = basis.kind().as_str_name().trim_start_matches("BASIS_KIND_");
             Cell::text(format!("{}:{}", kind.to_ascii_lowercase(), basis.reference))
         });
-        "policy" "política" | "policy" =>
+        "policy" t!("column-seen-policy") =>
             event.policy_version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
-        "works_at" "trabaja en" | "works at" => Cell::text(code(&event.author_facility));
+        "works_at" t!("column-seen-works-at") => Cell::text(code(&event.author_facility));
     }
 }
 

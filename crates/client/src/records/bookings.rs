@@ -2,6 +2,7 @@
 
 use super::schedules::{given, modality, practitioner};
 use super::{times, words};
+use i18n::t;
 use prost_types::Timestamp;
 use terminal::output::{Cell, Row};
 use terminal::sheet;
@@ -11,22 +12,22 @@ use wire::v1;
 sheet! {
     /// A place that was taken, its time in the zone of its facility.
     pub GRANT grant(granted: &v1::Grant, answer: &v1::GrantResponse, zone: &str) {
-        "name" "registro" | "name" => Cell::text(&granted.name);
-        "id" "número" | "number" => Cell::Number(granted.id);
-        "fencing" "resguardo" | "fencing" => Cell::Number(answer.fencing);
-        "place" "lugar" | "place" => Cell::text(&granted.place);
-        "expire_time" "vence" | "expires" => times::time(answer.expire_time.as_ref(), zone);
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
-        "in_the_way" "se encima con" | "in the way" => named(&answer.in_the_way);
+        "name" t!("column-grant-name") => Cell::text(&granted.name);
+        "id" t!("column-grant-id") => Cell::Number(granted.id);
+        "fencing" t!("column-grant-fencing") => Cell::Number(answer.fencing);
+        "place" t!("column-grant-place") => Cell::text(&granted.place);
+        "expire_time" t!("column-grant-expire-time") => times::time(answer.expire_time.as_ref(), zone);
+        "revision" t!("column-grant-revision") => Cell::Number(answer.revision);
+        "in_the_way" t!("column-grant-in-the-way") => named(&answer.in_the_way);
     }
 }
 
 sheet! {
     /// A hold that became a booking.
     pub CONFIRMED confirmed(name: &str, answer: &v1::ChangeResponse) {
-        "name" "nombre" | "name" => Cell::text(name);
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
-        "in_the_way" "se encima con" | "in the way" => named(&answer.in_the_way);
+        "name" t!("column-confirmed-name") => Cell::text(name);
+        "revision" t!("column-confirmed-revision") => Cell::Number(answer.revision);
+        "in_the_way" t!("column-confirmed-in-the-way") => named(&answer.in_the_way);
     }
 }
 
@@ -42,34 +43,34 @@ sheet! {
     /// A hold or booking, its times in the zone of its facility.
     pub COMMITMENT row(commitment: &v1::Commitment, told: fn(Option<&Timestamp>, &str) -> Cell) {
         let time = |time: &Option<Timestamp>| told(time.as_ref(), &commitment.time_zone);
-        "name" "registro" | "name" => Cell::text(&commitment.name);
-        "status" "estatus" | "status" => words::commitment_status(commitment.status);
-        "place" "lugar" | "place" => Cell::text(&commitment.place);
-        "overdue" "atrasado" | "overdue" => Cell::Flag(commitment.overdue);
-        "slot_start_time" "empieza" | "starts" => time(&commitment.slot_start_time);
-        "slot_end_time" "termina" | "ends" => time(&commitment.slot_end_time);
-        "deadline_time" "plazo" | "deadline" => time(&commitment.deadline_time);
-        "grant_time" "otorgado" | "granted" => time(&commitment.grant_time);
-        "end_time" "terminado" | "ended" => time(&commitment.end_time);
-        "person" "persona" | "person" => person(&commitment.person);
-        "overcapacity_reason" "sobrecupo" | "overcapacity" =>
+        "name" t!("column-commitment-name") => Cell::text(&commitment.name);
+        "status" t!("column-commitment-status") => words::commitment_status(commitment.status);
+        "place" t!("column-commitment-place") => Cell::text(&commitment.place);
+        "overdue" t!("column-commitment-overdue") => Cell::Flag(commitment.overdue);
+        "slot_start_time" t!("column-commitment-slot-start-time") => time(&commitment.slot_start_time);
+        "slot_end_time" t!("column-commitment-slot-end-time") => time(&commitment.slot_end_time);
+        "deadline_time" t!("column-commitment-deadline-time") => time(&commitment.deadline_time);
+        "grant_time" t!("column-commitment-grant-time") => time(&commitment.grant_time);
+        "end_time" t!("column-commitment-end-time") => time(&commitment.end_time);
+        "person" t!("column-commitment-person") => person(&commitment.person);
+        "overcapacity_reason" t!("column-commitment-overcapacity-reason") =>
             Cell::text(&commitment.overcapacity_reason);
-        "dispute_reason" "impugnación" | "dispute" => Cell::text(&commitment.dispute_reason);
-        "fencing" "resguardo" | "fencing" =>
+        "dispute_reason" t!("column-commitment-dispute-reason") => Cell::text(&commitment.dispute_reason);
+        "fencing" t!("column-commitment-fencing") =>
             if commitment.fencing == 0 { Cell::Nothing } else { Cell::Number(commitment.fencing) };
-        "undecided_time" "decide antes de" | "decides before" => time(&commitment.undecided_time);
+        "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
         // What its person says is entered with this; nobody else's word counts.
-        "decide_with" "se registra con" | "recorded with" =>
+        "decide_with" t!("column-commitment-decide-with") =>
             commitment.undecided_time.as_ref().map_or(Cell::Nothing, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
             });
-        "stranded" "sin lugar" | "stranded" => Cell::Flag(commitment.stranded);
-        "attending_time" "confirmó asistencia" | "attendance confirmed" =>
+        "stranded" t!("column-commitment-stranded") => Cell::Flag(commitment.stranded);
+        "attending_time" t!("column-commitment-attending-time") =>
             time(&commitment.attending_time);
-        "modality" "modalidad" | "modality" => given(modality, commitment.modality);
-        "practitioner" "matrícula" | "practitioner" => practitioner(commitment.practitioner);
-        "series" "serie" | "series" => Cell::text(&commitment.series);
-        "transferred_to" "ahora es" | "moved to" => Cell::text(&commitment.transferred_to);
+        "modality" t!("column-commitment-modality") => given(modality, commitment.modality);
+        "practitioner" t!("column-commitment-practitioner") => practitioner(commitment.practitioner);
+        "series" t!("column-commitment-series") => Cell::text(&commitment.series);
+        "transferred_to" t!("column-commitment-transferred-to") => Cell::text(&commitment.transferred_to);
     }
 }
 
@@ -80,14 +81,14 @@ sheet! {
         let booking = one.booking.clone().unwrap_or_default();
         let next = one.places.first();
         let time = |time: Option<&Timestamp>| times::time(time, &booking.time_zone);
-        "name" "registro" | "name" => Cell::text(&booking.name);
-        "slot_start_time" "empieza" | "starts" => time(booking.slot_start_time.as_ref());
-        "person" "persona" | "person" => person(&booking.person);
-        "next_place" "siguiente lugar" | "next place" =>
+        "name" t!("column-stranded-name") => Cell::text(&booking.name);
+        "slot_start_time" t!("column-stranded-slot-start-time") => time(booking.slot_start_time.as_ref());
+        "person" t!("column-stranded-person") => person(&booking.person);
+        "next_place" t!("column-stranded-next-place") =>
             next.map_or(Cell::Nothing, |slot| Cell::text(&slot.name));
-        "next_start_time" "empieza allá" | "starts there" =>
+        "next_start_time" t!("column-stranded-next-start-time") =>
             next.map_or(Cell::Nothing, |at| times::time(at.start_time.as_ref(), &at.time_zone));
-        "other_places" "otros" | "others" => Cell::Text(
+        "other_places" t!("column-stranded-other-places") => Cell::Text(
             one.places.iter().skip(1).map(|slot| &*slot.name).collect::<Vec<_>>().join(" "));
     }
 }

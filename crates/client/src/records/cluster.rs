@@ -1,6 +1,7 @@
 //! The members of the cluster and how each stands.
 
 use super::{times, words};
+use i18n::t;
 use terminal::language::{Language, Texts};
 use terminal::output::Cell;
 use terminal::sheet;
@@ -43,10 +44,7 @@ sheet! {
             Standing::Silent { member, heard } => (*member, None, Some(heard.clone())),
             Standing::Stranger { status } => (None, Some(*status), Some(stranger(status))),
             Standing::Unfounded { status } => {
-                let problem = Texts {
-                    es: "aún no hay clúster: cupo cluster init".to_owned(),
-                    en: "there is no cluster yet: cupo cluster init".to_owned(),
-                };
+                let problem = t!("output-no-cluster-yet").into();
                 (None, Some(*status), Some(problem))
             }
         };
@@ -54,31 +52,31 @@ sheet! {
         let told = |of: fn(&v1::GetStatusResponse) -> Cell| status.map_or(Cell::Nothing, of);
         let number = status.map(|status| status.node_id).or(member.map(|member| member.id));
         let votes = member.map(|member| member.voter).or(is_stranger.then_some(false));
-        "node" "nodo" | "node" => number.map_or(Cell::Nothing, Cell::Number);
-        "address" "dirección" | "address" => Cell::text(address);
-        "voter" "vota" | "votes" => votes.map_or(Cell::Nothing, Cell::Flag);
+        "node" t!("column-member-node") => number.map_or(Cell::Nothing, Cell::Number);
+        "address" t!("column-member-address") => Cell::text(address);
+        "voter" t!("column-member-voter") => votes.map_or(Cell::Nothing, Cell::Flag);
         // What a stranger believes of itself is no longer so.
-        "role" "papel" | "role" =>
+        "role" t!("column-member-role") =>
             if is_stranger { Cell::Nothing } else { told(|status| words::role(status.role)) };
-        "ready" "listo" | "ready" =>
+        "ready" t!("column-member-ready") =>
             if is_stranger { Cell::Flag(false) } else { told(|status| Cell::Flag(status.ready)) };
-        "leader" "dirige" | "leader" =>
+        "leader" t!("column-member-leader") =>
             told(|status| status.leader_id.map_or(Cell::Nothing, Cell::Number));
-        "term" "periodo" | "term" => told(|status| Cell::Number(status.term));
-        "revision" "revisión" | "revision" => told(|status| Cell::Number(status.revision));
-        "moment" "momento" | "moment" =>
+        "term" t!("column-member-term") => told(|status| Cell::Number(status.term));
+        "revision" t!("column-member-revision") => told(|status| Cell::Number(status.revision));
+        "moment" t!("column-member-moment") =>
             told(|status| times::moment(status.moment.as_ref(), times::NO_PLACE));
-        "facilities" "establecimientos" | "facilities" =>
+        "facilities" t!("column-member-facilities") =>
             told(|status| Cell::Whole(status.facility_count));
-        "live_commitments" "compromisos" | "commitments" =>
+        "live_commitments" t!("column-member-live-commitments") =>
             told(|status| Cell::Whole(status.live_commitment_count));
-        "digest" "huella" | "digest" =>
+        "digest" t!("column-member-digest") =>
             told(|status| Cell::text(status.digest.get(..16).unwrap_or(&status.digest)));
-        "problem" "problema" | "problem" =>
+        "problem" t!("column-member-problem") =>
             problem.map_or(Cell::Nothing, |texts| Cell::text(texts.into_language(language)));
         // Servers of the first release say nothing of levels.
-        "level" "nivel" | "level" => told(|status| Cell::Number(status.level.max(1).into()));
-        "known_level" "nivel que conoce" | "level known" =>
+        "level" t!("column-member-level") => told(|status| Cell::Number(status.level.max(1).into()));
+        "known_level" t!("column-member-known-level") =>
             told(|status| Cell::Number(status.known_level.max(1).into()));
     }
 }
@@ -88,12 +86,12 @@ sheet! {
     pub MEMBER_LEVEL member_level(member: &v1::MemberLevel, newest: u32) {
         let known = Some(member.known_level).filter(|level| *level > 0);
         let problem = Some(&member.problem).filter(|problem| !problem.is_empty());
-        "node" "nodo" | "node" => Cell::Number(member.id);
-        "address" "dirección" | "address" => Cell::text(&member.address);
-        "known_level" "nivel que conoce" | "level known" =>
+        "node" t!("column-member-level-node") => Cell::Number(member.id);
+        "address" t!("column-member-level-address") => Cell::text(&member.address);
+        "known_level" t!("column-member-level-known-level") =>
             known.map_or(Cell::Nothing, |level| Cell::Number(level.into()));
-        "ready" "listo" | "ready" => Cell::Flag(member.known_level >= newest);
-        "problem" "problema" | "problem" => problem.map_or(Cell::Nothing, Cell::text);
+        "ready" t!("column-member-level-ready") => Cell::Flag(member.known_level >= newest);
+        "problem" t!("column-member-level-problem") => problem.map_or(Cell::Nothing, Cell::text);
     }
 }
 
@@ -101,49 +99,48 @@ sheet! {
 fn ailing(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
     let ails = |figure: &str| status.figures.get(figure).is_some_and(|told| told == "true");
     let problems = [
-        (ails("disk.full"), ["disco casi lleno", "its disk is nearly full"]),
-        (ails("clock.off"), ["reloj desajustado", "its clock is wrong"]),
-        (ails("state.diverged"), ["estado distinto al de otro nodo", "its state differs"]),
-        (status.leader_id.is_none(), ["no hay mayoría", "there is no majority"]),
+        (ails("disk.full"), t!("output-disk-nearly-full")),
+        (ails("clock.off"), t!("output-clock-wrong")),
+        (ails("state.diverged"), t!("output-state-differs")),
+        (status.leader_id.is_none(), t!("output-no-majority")),
     ];
     let found = problems.iter().filter(|(is_so, _)| *is_so);
-    let found = found.map(|(_, texts)| texts.map(str::to_owned));
+    let found = found.map(|(_, texts)| Texts::from(*texts));
     let failures = status.task_failures.iter().filter(|one| one.node_id == status.node_id);
     let found: Vec<_> = found.chain(failures.map(task_failure)).collect();
-    let told = |at: usize| found.iter().map(|said| &*said[at]).collect::<Vec<_>>().join("; ");
-    (!found.is_empty()).then(|| Texts { es: told(0), en: told(1) })
+    let told = |language| {
+        found.iter().map(|said| said.get(language).as_str()).collect::<Vec<_>>().join("; ")
+    };
+    (!found.is_empty()).then(|| Texts::each(told))
 }
 
 /// Describes a failed background task in Spanish and English.
-fn task_failure(failure: &v1::TaskFailure) -> [String; 2] {
+fn task_failure(failure: &v1::TaskFailure) -> Texts<String> {
     let v1::TaskFailure { task, item, count, stalled, .. } = failure;
-    let [es, en] = match (stalled, item.is_empty()) {
-        (true, _) => ["no logra continuar".to_owned(), "is stalled".to_owned()],
-        (false, true) => ["falló".to_owned(), "failed".to_owned()],
-        (false, false) => [format!("falló en {item}"), format!("failed on {item}")],
+    let texts = match (stalled, item.is_empty()) {
+        (true, _) => t!("output-stalled").into(),
+        (false, true) => t!("output-failed").into(),
+        (false, false) => t!("output-failed-item", item),
     };
-    [
-        format!("la tarea {task} {es} (fallas: {count})"),
-        format!("task {task} {en} (failures: {count})"),
-    ]
+    t!("output-task-failures", task, state = texts, count)
 }
 
 /// Why a node that answers is no member.
 fn stranger(status: &v1::GetStatusResponse) -> Texts<String> {
-    let [es, en] = if status.revision > 0 || !status.members.is_empty() {
-        ["se sacó del clúster: detenlo", "was removed from the cluster: stop it"]
+    let texts = if status.revision > 0 || !status.members.is_empty() {
+        t!("output-removed-cluster")
     } else {
-        ["no es miembro: cupo cluster join", "is no member: cupo cluster join"]
+        t!("output-no-member")
     };
-    Texts { es: es.to_owned(), en: en.to_owned() }
+    texts.into()
 }
 
 sheet! {
     /// A member as the cluster names it.
     pub MEMBERSHIP membership(member: &v1::Member) {
-        "node" "nodo" | "node" => Cell::Number(member.id);
-        "address" "dirección" | "address" => Cell::text(&member.address);
-        "voter" "vota" | "votes" => Cell::Flag(member.voter);
+        "node" t!("column-membership-node") => Cell::Number(member.id);
+        "address" t!("column-membership-address") => Cell::text(&member.address);
+        "voter" t!("column-membership-voter") => Cell::Flag(member.voter);
     }
 }
 
@@ -154,10 +151,10 @@ sheet! {
             Ok(saved) => (Cell::Number(saved.revision), Cell::text(&saved.digest), Cell::Nothing),
             Err(problem) => (Cell::Nothing, Cell::Nothing, Cell::text(problem)),
         };
-        "address" "dirección" | "address" => Cell::text(address);
-        "revision" "revisión" | "revision" => revision;
-        "digest" "huella" | "digest" => digest;
-        "problem" "problema" | "problem" => problem;
+        "address" t!("column-snapshot-address") => Cell::text(address);
+        "revision" t!("column-snapshot-revision") => revision;
+        "digest" t!("column-snapshot-digest") => digest;
+        "problem" t!("column-snapshot-problem") => problem;
     }
 }
 
@@ -165,18 +162,18 @@ sheet! {
     /// A state that was verified, or why not.
     pub VERIFIED verified(address: &str, answer: Result<&v1::VerifySnapshotResponse, &str>) {
         let told = |of: fn(&v1::VerifySnapshotResponse) -> Cell| answer.map_or(Cell::Nothing, of);
-        "address" "dirección" | "address" => Cell::text(address);
-        "revision" "revisión" | "revision" => told(|found| Cell::Number(found.revision));
-        "equal" "igual" | "equal" => told(|found| Cell::Flag(found.equal));
-        "digest" "huella" | "digest" => told(|found| Cell::text(&found.digest));
-        "recomputed_digest" "recalculada" | "recomputed" =>
+        "address" t!("column-verified-address") => Cell::text(address);
+        "revision" t!("column-verified-revision") => told(|found| Cell::Number(found.revision));
+        "equal" t!("column-verified-equal") => told(|found| Cell::Flag(found.equal));
+        "digest" t!("column-verified-digest") => told(|found| Cell::text(&found.digest));
+        "recomputed_digest" t!("column-verified-recomputed-digest") =>
             told(|found| Cell::text(&found.recomputed_digest));
-        "checkpoint_bytes" "bytes leídos" | "bytes read" =>
+        "checkpoint_bytes" t!("column-verified-checkpoint-bytes") =>
             told(|found| Cell::Number(found.checkpoint_bytes));
         // A copy of a checkpoint has no journal.
-        "journal_revision" "bitácora hasta" | "journal up to" =>
+        "journal_revision" t!("column-verified-journal-revision") =>
             told(|found| nonzero(found.journal_revision));
-        "problem" "problema" | "problem" =>
+        "problem" t!("column-verified-problem") =>
             answer.map_or_else(Cell::text, |found| Cell::text(&found.damage));
     }
 }

@@ -1,6 +1,7 @@
 //! What happened.
 
 use super::{bookings, cluster_words, code, permissions, times, words};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -10,21 +11,21 @@ sheet! {
     /// An event of the facility with this zone; without one, an event among those of many.
     pub EVENT event(event: &v1::Event, zone: &str) {
         let told = told(event.happening.as_ref());
-        "revision" "revisión" | "revision" => Cell::Number(event.revision);
-        "time" "hora" | "time" => match zone {
+        "revision" t!("column-event-revision") => Cell::Number(event.revision);
+        "time" t!("column-event-time") => match zone {
             "" => times::moment(event.time.as_ref(), &event.time_zone),
             zone => times::time(event.time.as_ref(), zone),
         };
-        "kind" "qué" | "what" => told.kind;
-        "facility" "establecimiento" | "facility" => Cell::text(code(&event.facility));
-        "name" "registro" | "name" => told.name;
-        "status" "estatus" | "status" => told.status;
-        "place" "lugar" | "place" => told.place;
-        "available" "libres" | "free" => told.available;
-        "person" "persona" | "person" => told.person;
-        "reason" "razón" | "reason" => told.reason;
-        "author" "quién" | "who" => permissions::author(event.author.as_ref());
-        "works_at" "trabaja en" | "works at" => Cell::text(code(&event.author_facility));
+        "kind" t!("column-event-kind") => told.kind;
+        "facility" t!("column-event-facility") => Cell::text(code(&event.facility));
+        "name" t!("column-event-name") => told.name;
+        "status" t!("column-event-status") => told.status;
+        "place" t!("column-event-place") => told.place;
+        "available" t!("column-event-available") => told.available;
+        "person" t!("column-event-person") => told.person;
+        "reason" t!("column-event-reason") => told.reason;
+        "author" t!("column-event-author") => permissions::author(event.author.as_ref());
+        "works_at" t!("column-event-works-at") => Cell::text(code(&event.author_facility));
     }
 }
 

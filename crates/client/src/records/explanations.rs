@@ -5,6 +5,7 @@ use super::events::{EVENT, event};
 use super::places::{COST, EXCLUSION, cost, exclusion};
 use super::referrals::{DECISION_ROW, decision_row, records, within};
 use super::{times, words};
+use i18n::t;
 use terminal::output::{Cell, Row};
 use terminal::sheet;
 use wire::v1;
@@ -13,10 +14,10 @@ use wire::v1::event::Happening;
 sheet! {
     /// All that is known of a referral.
     pub EXPLANATION explanation(name: &str, story: &[v1::Event]) {
-        "name" "referencia" | "referral" => Cell::text(name);
-        "events" "qué pasó" | "what happened" =>
+        "name" t!("column-explanation-name") => Cell::text(name);
+        "events" t!("column-explanation-events") =>
             records(&EVENT, story.iter().map(|told| event(told, "")));
-        "decisions" "decisiones" | "decisions" =>
+        "decisions" t!("column-explanation-decisions") =>
             records(&DECISION, story.iter().filter(|told| decided(told).is_some()).map(decision));
     }
 }
@@ -34,20 +35,20 @@ sheet! {
     pub DECISION decision(told: &v1::Event) {
         let change = decided(told).cloned().unwrap_or_default();
         let why = change.decision.clone().unwrap_or_default();
-        "round" "ronda" | "round" => Cell::Number(change.round.into());
-        "revision" "según la revisión" | "by revision" => Cell::Number(why.revision);
-        "time" "hora" | "time" => times::moment(why.time.as_ref(), &told.time_zone);
-        "policy_version" "política" | "policy" =>
+        "round" t!("column-decision-round") => Cell::Number(change.round.into());
+        "revision" t!("column-decision-revision") => Cell::Number(why.revision);
+        "time" t!("column-decision-time") => times::moment(why.time.as_ref(), &told.time_zone);
+        "policy_version" t!("column-decision-policy-version") =>
             why.policy_version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
-        "emergency" "sólo el camino" | "way alone" => Cell::Flag(why.emergency);
-        "within_minutes" "se buscó a menos de (min)" | "searched within (min)" => within(&why);
-        "widened" "otra vez a todos" | "everybody again" => Cell::Flag(change.widened);
-        "offers" "ofertas" | "offers" => Cell::Whole(change.offers.into());
-        "check" "se sostiene" | "holds" => words::decision_check(why.check);
-        "candidates" "candidatos" | "candidates" =>
+        "emergency" t!("column-decision-emergency") => Cell::Flag(why.emergency);
+        "within_minutes" t!("column-decision-within-minutes") => within(&why);
+        "widened" t!("column-decision-widened") => Cell::Flag(change.widened);
+        "offers" t!("column-decision-offers") => Cell::Whole(change.offers.into());
+        "check" t!("column-decision-check") => words::decision_check(why.check);
+        "candidates" t!("column-decision-candidates") =>
             records(&DECISION_ROW, why.rows.iter().map(decision_row));
-        "costs" "costos" | "costs" => records(&COST, why.rows.iter().map(parts));
-        "excluded" "motivos de descarte" | "reasons left out" =>
+        "costs" t!("column-decision-costs") => records(&COST, why.rows.iter().map(parts));
+        "excluded" t!("column-decision-excluded") =>
             records(&EXCLUSION, why.exclusions.iter().map(exclusion));
     }
 }

@@ -1,6 +1,7 @@
 //! Facilities, their services and beds.
 
 use super::{code, times, words};
+use i18n::t;
 use ledger::model::Moment;
 use terminal::output::{Cell, Row};
 use terminal::sheet;
@@ -13,27 +14,27 @@ sheet! {
             let position = facility.position.as_ref();
             position.map_or(Cell::Nothing, |at| Cell::Decimal { value: of(at), places: 4 })
         };
-        "clues" "CLUES" | "CLUES" => Cell::text(code(&facility.name));
-        "display_name" "nombre" | "name" => Cell::text(&facility.display_name);
-        "institution" "institución" | "institution" => Cell::text(code(&facility.institution));
-        "level" "nivel" | "level" => words::level(facility.level);
-        "status" "estatus" | "status" => words::facility_status(facility.status);
-        "service_count" "servicios" | "services" => Cell::Whole(facility.services.len() as u64);
-        "latitude" "latitud" | "latitude" => degrees(|at| at.latitude);
-        "longitude" "longitud" | "longitude" => degrees(|at| at.longitude);
-        "time_zone" "zona" | "zone" => Cell::text(&facility.time_zone);
-        "telephone" "teléfono" | "telephone" => Cell::text(&facility.telephone);
-        "envelope_key" "llave para sobres" | "key for envelopes" =>
+        "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
+        "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
+        "institution" t!("column-facility-institution") => Cell::text(code(&facility.institution));
+        "level" t!("column-facility-level") => words::level(facility.level);
+        "status" t!("column-facility-status") => words::facility_status(facility.status);
+        "service_count" t!("column-facility-service-count") => Cell::Whole(facility.services.len() as u64);
+        "latitude" t!("column-facility-latitude") => degrees(|at| at.latitude);
+        "longitude" t!("column-facility-longitude") => degrees(|at| at.longitude);
+        "time_zone" t!("column-facility-time-zone") => Cell::text(&facility.time_zone);
+        "telephone" t!("column-facility-telephone") => Cell::text(&facility.telephone);
+        "envelope_key" t!("column-facility-envelope-key") =>
             Cell::text(facility.envelope_keys.first().map_or("", |newest| &newest.fingerprint));
-        "address" "domicilio" | "address" => Cell::text(&facility.address);
+        "address" t!("column-facility-address") => Cell::text(&facility.address);
     }
 }
 
 sheet! {
     /// A service by its name and kind.
     NAMED named(name: &str, kind: Option<&v1::ServiceKind>) {
-        "service" "servicio" | "service" => Cell::text(name);
-        "kind" "tipo" | "kind" => words::kind(kind);
+        "service" t!("column-named-service") => Cell::text(name);
+        "kind" t!("column-named-kind") => words::kind(kind);
     }
 }
 
@@ -41,7 +42,7 @@ sheet! {
     /// Whether a service takes commitments. Its row may stand beside its facility's, which has a
     /// status too.
     STATUS status(service: &v1::Service) {
-        "service_status" "estatus" | "status" => words::service_status(service.status);
+        "service_status" t!("column-status-service-status") => words::service_status(service.status);
     }
 }
 
@@ -50,10 +51,10 @@ sheet! {
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
         let said = |is_said: bool, cell: Cell| if is_said { cell } else { Cell::Nothing };
-        "sex" "solo para" | "only for" => said(intake.sex != 0, words::sex(intake.sex));
-        "reserved_beds" "para los suyos" | "for its own" =>
+        "sex" t!("column-intake-sex") => said(intake.sex != 0, words::sex(intake.sex));
+        "reserved_beds" t!("column-intake-reserved-beds") =>
             said(intake.reserved_beds > 0, Cell::Whole(intake.reserved_beds.into()));
-        "automatic" "acepta sin preguntar" | "accepts without asking" =>
+        "automatic" t!("column-intake-automatic") =>
             said(intake.automatic, Cell::Flag(true));
     }
 }
@@ -64,16 +65,16 @@ sheet! {
         let whole = |of: fn(&v1::Capacity) -> u32| {
             beds.map_or(Cell::Nothing, |beds| Cell::Whole(of(beds).into()))
         };
-        "available" "libres" | "free" => whole(|beds| beds.available);
-        "committed" "comprometidas" | "committed" => whole(|beds| beds.committed);
-        "overcommitted" "compromisos sin cama" | "overcommitted" =>
+        "available" t!("column-counts-available") => whole(|beds| beds.available);
+        "committed" t!("column-counts-committed") => whole(|beds| beds.committed);
+        "overcommitted" t!("column-counts-overcommitted") =>
             whole(|beds| beds.overcommitted);
-        "registered" "registradas" | "registered" => whole(|beds| beds.registered);
-        "registration" "cuenta" | "count" =>
+        "registered" t!("column-counts-registered") => whole(|beds| beds.registered);
+        "registration" t!("column-counts-registration") =>
             beds.map_or(Cell::Nothing, |beds| words::registration(beds.registration));
-        "freshness" "actualidad" | "freshness" =>
+        "freshness" t!("column-counts-freshness") =>
             beds.map_or(Cell::Nothing, |beds| words::freshness(beds.freshness));
-        "last_heard_seconds" "última noticia" | "last heard" =>
+        "last_heard_seconds" t!("column-counts-last-heard-seconds") =>
             times::age(beds.and_then(|beds| beds.heard_time.as_ref()), now);
     }
 }
@@ -116,7 +117,7 @@ sheet! {
 sheet! {
     /// The services of a facility, within its record.
     SERVICES services(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) {
-        "services" "servicios" | "services" =>
+        "services" t!("column-services-services") =>
             Cell::Records(OFFER.with(offers(facility, beds, now)));
     }
 }

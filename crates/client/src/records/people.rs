@@ -1,7 +1,7 @@
 //! People, what institutions say of them, and their credentials.
 
 use super::{bookings, words};
-use terminal::language::Texts;
+use i18n::t;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -19,18 +19,18 @@ sheet! {
                 words::credential_status(held.status),
             ],
         };
-        "number" "número" | "number" => bookings::person(&person.number);
-        "standing" "situación" | "standing" => words::standing(person.standing);
-        "institution_codes" "responden por él o ella" | "answer for them" =>
+        "number" t!("column-person-number") => bookings::person(&person.number);
+        "standing" t!("column-person-standing") => words::standing(person.standing);
+        "institution_codes" t!("column-person-institution-codes") =>
             texts(&person.institution_codes);
-        "affiliations" "afiliaciones" | "affiliations" =>
+        "affiliations" t!("column-person-affiliations") =>
             Cell::Records(AFFILIATION.with(affiliations));
-        "credential_generation" "credencial" | "credential" => generation;
-        "credential_status" "estatus de la credencial" | "credential status" => status;
-        "credential_until_date" "vence la credencial" | "credential ends" => until;
-        "links" "identificadores" | "identifiers" => Cell::Whole(person.links.into());
-        "merged_from" "unida de" | "merged from" => list(merged);
-        "representatives" "representantes" | "representatives" =>
+        "credential_generation" t!("column-person-credential-generation") => generation;
+        "credential_status" t!("column-person-credential-status") => status;
+        "credential_until_date" t!("column-person-credential-until-date") => until;
+        "links" t!("column-person-links") => Cell::Whole(person.links.into());
+        "merged_from" t!("column-person-merged-from") => list(merged);
+        "representatives" t!("column-person-representatives") =>
             Cell::Records(REPRESENTATION.with(person.representatives.iter().map(representation)));
     }
 }
@@ -38,21 +38,21 @@ sheet! {
 words::words! {
     /// As what somebody acts for another.
     representation_kind(v1::RepresentationKind) {
-        Unspecified: "unspecified", "sin decir" | "not said";
-        Parent: "parent", "madre o padre" | "parent";
-        Guardian: "guardian", "tutor" | "guardian";
-        Helper: "helper", "ayudante" | "helper";
+        Unspecified: "unspecified", t!("word-representation-kind-unspecified");
+        Parent: "parent", t!("word-representation-kind-parent");
+        Guardian: "guardian", t!("word-representation-kind-guardian");
+        Helper: "helper", t!("word-representation-kind-helper");
     }
 }
 
 sheet! {
     /// That one acts for another.
     REPRESENTATION representation(known: &v1::Representation) {
-        "representative" "representante" | "representative" =>
+        "representative" t!("column-representation-representative") =>
             bookings::person(&known.representative);
-        "kind" "como" | "as" => representation_kind(known.kind);
-        "person" "de" | "for" => bookings::person(&known.person);
-        "until_date" "hasta" | "until" => Cell::text(&known.until_date);
+        "kind" t!("column-representation-kind") => representation_kind(known.kind);
+        "person" t!("column-representation-person") => bookings::person(&known.person);
+        "until_date" t!("column-representation-until-date") => Cell::text(&known.until_date);
     }
 }
 
@@ -65,20 +65,20 @@ pub fn person_number(bytes: &[u8]) -> Cell {
 sheet! {
     /// An affiliation.
     AFFILIATION affiliation(said: &v1::Affiliation) {
-        "institution_code" "institución" | "institution" => Cell::text(&said.institution_code);
-        "coverage" "cobertura" | "coverage" => words::coverage(said.coverage);
-        "from_date" "desde" | "from" => Cell::text(&said.from_date);
-        "until_date" "hasta" | "until" => Cell::text(&said.until_date);
+        "institution_code" t!("column-affiliation-institution-code") => Cell::text(&said.institution_code);
+        "coverage" t!("column-affiliation-coverage") => words::coverage(said.coverage);
+        "from_date" t!("column-affiliation-from-date") => Cell::text(&said.from_date);
+        "until_date" t!("column-affiliation-until-date") => Cell::text(&said.until_date);
     }
 }
 
 sheet! {
     /// Where a feed stands.
     pub FEED feed(feed: &v1::Feed) {
-        "institution_code" "institución" | "institution" => Cell::text(&feed.institution_code);
-        "sequence" "última parte" | "last part" => Cell::Number(feed.sequence);
-        "age_seconds" "edad" | "age" => Cell::Age { seconds: feed.age_seconds };
-        "changed" "cambios" | "changes" => Cell::Whole(feed.changed);
+        "institution_code" t!("column-feed-institution-code") => Cell::text(&feed.institution_code);
+        "sequence" t!("column-feed-sequence") => Cell::Number(feed.sequence);
+        "age_seconds" t!("column-feed-age-seconds") => Cell::Age { seconds: feed.age_seconds };
+        "changed" t!("column-feed-changed") => Cell::Whole(feed.changed);
     }
 }
 
@@ -93,26 +93,26 @@ sheet! {
         let details = details.collect::<Vec<_>>();
         let basis = answer.basis.as_ref();
         let version = basis.and_then(|basis| basis.policy_version);
-        "permitted" "se permite" | "permitted" => Cell::Flag(answer.permitted);
-        "standing" "situación" | "standing" => said(answer.standing, words::standing);
-        "coverage" "afiliación aquí" | "affiliation here" => said(answer.coverage, words::coverage);
-        "basis" "fundamento" | "basis" =>
+        "permitted" t!("column-verified-person-permitted") => Cell::Flag(answer.permitted);
+        "standing" t!("column-verified-person-standing") => said(answer.standing, words::standing);
+        "coverage" t!("column-verified-person-coverage") => said(answer.coverage, words::coverage);
+        "basis" t!("column-verified-person-basis") =>
             basis.map_or(Cell::Nothing, |basis| words::basis_kind(basis.kind));
-        "reference" "número del fundamento" | "number of the basis" =>
+        "reference" t!("column-verified-person-reference") =>
             basis.map_or(Cell::Nothing, |basis| Cell::Number(basis.reference));
-        "policy_version" "política" | "policy" =>
+        "policy_version" t!("column-verified-person-policy-version") =>
             version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
-        "since_date" "desde" | "since" => Cell::text(&answer.since_date);
-        "reason" "razón" | "reason" => Cell::text(reason);
-        "metadata" "detalles" | "details" => texts(&details);
-        "credential_status" "credencial" | "credential" =>
+        "since_date" t!("column-verified-person-since-date") => Cell::text(&answer.since_date);
+        "reason" t!("column-verified-person-reason") => Cell::text(reason);
+        "metadata" t!("column-verified-person-metadata") => texts(&details);
+        "credential_status" t!("column-verified-person-credential-status") =>
             said(answer.credential, words::credential_status);
-        "credential_good" "vale la mostrada" | "the one shown is good" =>
+        "credential_good" t!("column-verified-person-credential-good") =>
             Cell::Flag(answer.credential_good);
-        "institution_codes" "responden" | "answer for them" => texts(&answer.institution_codes);
-        "number" "número" | "number" => bookings::person(&answer.number);
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
-        "staleness_milliseconds" "antigüedad (ms)" | "staleness (ms)" =>
+        "institution_codes" t!("column-verified-person-institution-codes") => texts(&answer.institution_codes);
+        "number" t!("column-verified-person-number") => bookings::person(&answer.number);
+        "revision" t!("column-verified-person-revision") => Cell::Number(answer.revision);
+        "staleness_milliseconds" t!("column-verified-person-staleness-milliseconds") =>
             Cell::Number(answer.staleness_milliseconds);
     }
 }
@@ -121,11 +121,11 @@ sheet! {
     /// A credential as it is now.
     pub CREDENTIAL credential(answer: &v1::ChangeCredentialResponse) {
         let held = answer.credential.clone().unwrap_or_default();
-        "number" "persona" | "person" => bookings::person(&answer.number);
-        "generation" "credencial" | "credential" => Cell::Number(held.generation.into());
-        "status" "estatus" | "status" => words::credential_status(held.status);
-        "until_date" "vence" | "ends" => Cell::text(&held.until_date);
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
+        "number" t!("column-credential-number") => bookings::person(&answer.number);
+        "generation" t!("column-credential-generation") => Cell::Number(held.generation.into());
+        "status" t!("column-credential-status") => words::credential_status(held.status);
+        "until_date" t!("column-credential-until-date") => Cell::text(&held.until_date);
+        "revision" t!("column-credential-revision") => Cell::Number(answer.revision);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::people::{list, texts};
 use super::{bookings, times, words};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -11,24 +12,24 @@ sheet! {
     pub CONSENT consent(consent: &v1::Consent) {
         let given = consent.given.unwrap_or_default();
         let [purposes, places, from, until] = scope(consent.scope.as_ref());
-        "id" "número" | "number" => Cell::Number(consent.id);
-        "purposes" "para" | "for" => purposes;
-        "institution_codes" "en" | "at" => places;
-        "from_time" "desde" | "from" => from;
-        "until_time" "hasta" | "until" => until;
-        "channel" "medio" | "channel" => words::channel(given.channel);
-        "witness" "testigo" | "witness" => given.witness.map_or(Cell::Nothing, Cell::Number);
-        "grant_time" "dado" | "granted" =>
+        "id" t!("column-consent-id") => Cell::Number(consent.id);
+        "purposes" t!("column-consent-purposes") => purposes;
+        "institution_codes" t!("column-consent-institution-codes") => places;
+        "from_time" t!("column-consent-from-time") => from;
+        "until_time" t!("column-consent-until-time") => until;
+        "channel" t!("column-consent-channel") => words::channel(given.channel);
+        "witness" t!("column-consent-witness") => given.witness.map_or(Cell::Nothing, Cell::Number);
+        "grant_time" t!("column-consent-grant-time") =>
             times::moment(consent.grant_time.as_ref(), times::NO_PLACE);
-        "revoke_time" "retirado" | "revoked" =>
+        "revoke_time" t!("column-consent-revoke-time") =>
             times::moment(consent.revoke_time.as_ref(), times::NO_PLACE);
-        "commitments" "sostiene" | "holds up" => texts(&consent.commitments);
-        "evidence" "evidencia" | "evidence" => words::evidence(consent.evidence);
-        "recorded_by" "registró" | "recorded by" => author(consent.recorded_by.as_ref());
-        "countersigned_by" "refrendó" | "countersigned by" =>
+        "commitments" t!("column-consent-commitments") => texts(&consent.commitments);
+        "evidence" t!("column-consent-evidence") => words::evidence(consent.evidence);
+        "recorded_by" t!("column-consent-recorded-by") => author(consent.recorded_by.as_ref());
+        "countersigned_by" t!("column-consent-countersigned-by") =>
             author(consent.countersigned_by.as_ref());
-        "used" "agotado" | "used up" => Cell::Flag(consent.used);
-        "dispute_time" "no reconocido" | "disputed" =>
+        "used" t!("column-consent-used") => Cell::Flag(consent.used);
+        "dispute_time" t!("column-consent-dispute-time") =>
             times::moment(consent.dispute_time.as_ref(), times::NO_PLACE);
     }
 }
@@ -37,17 +38,17 @@ sheet! {
     /// A disputed consent, as an auditor reads it.
     pub CONSENT_DISPUTE consent_dispute(consent: &v1::Consent) {
         let witness = consent.given.and_then(|given| given.witness);
-        "id" "consentimiento" | "consent" => Cell::Number(consent.id);
-        "person" "persona" | "person" => bookings::person(&consent.person);
-        "evidence" "evidencia" | "evidence" => words::evidence(consent.evidence);
-        "recorded_by" "registró" | "recorded by" => author(consent.recorded_by.as_ref());
-        "recorded_at" "en" | "at" => Cell::text(&consent.recorded_at);
-        "witness" "testigo" | "witness" => witness.map_or(Cell::Nothing, Cell::Number);
-        "countersigned_by" "refrendó" | "countersigned by" =>
+        "id" t!("column-consent-dispute-id") => Cell::Number(consent.id);
+        "person" t!("column-consent-dispute-person") => bookings::person(&consent.person);
+        "evidence" t!("column-consent-dispute-evidence") => words::evidence(consent.evidence);
+        "recorded_by" t!("column-consent-dispute-recorded-by") => author(consent.recorded_by.as_ref());
+        "recorded_at" t!("column-consent-dispute-recorded-at") => Cell::text(&consent.recorded_at);
+        "witness" t!("column-consent-dispute-witness") => witness.map_or(Cell::Nothing, Cell::Number);
+        "countersigned_by" t!("column-consent-dispute-countersigned-by") =>
             author(consent.countersigned_by.as_ref());
-        "grant_time" "dado" | "granted" =>
+        "grant_time" t!("column-consent-dispute-grant-time") =>
             times::moment(consent.grant_time.as_ref(), times::NO_PLACE);
-        "dispute_time" "no reconocido" | "disputed" =>
+        "dispute_time" t!("column-consent-dispute-dispute-time") =>
             times::moment(consent.dispute_time.as_ref(), times::NO_PLACE);
     }
 }
@@ -55,14 +56,14 @@ sheet! {
 sheet! {
     /// A request for a permission.
     pub CONSENT_REQUEST consent_request(asked: &v1::ConsentRequest) {
-        "id" "número" | "number" => Cell::Number(asked.id);
-        "purposes" "para" | "for" => purposes(&asked.purposes);
-        "institution_codes" "en" | "at" => texts(&asked.institution_codes);
-        "through_time" "última cita" | "last visit" =>
+        "id" t!("column-consent-request-id") => Cell::Number(asked.id);
+        "purposes" t!("column-consent-request-purposes") => purposes(&asked.purposes);
+        "institution_codes" t!("column-consent-request-institution-codes") => texts(&asked.institution_codes);
+        "through_time" t!("column-consent-request-through-time") =>
             times::moment(asked.through_time.as_ref(), &asked.time_zone);
-        "deadline_time" "plazo" | "deadline" =>
+        "deadline_time" t!("column-consent-request-deadline-time") =>
             times::moment(asked.deadline_time.as_ref(), &asked.time_zone);
-        "holds" "apartados" | "holds" => texts(&asked.holds);
+        "holds" t!("column-consent-request-holds") => texts(&asked.holds);
     }
 }
 
@@ -70,31 +71,31 @@ sheet! {
     /// A judicial order.
     pub ORDER order(order: &v1::Order) {
         let [purposes, places, from, until] = scope(order.scope.as_ref());
-        "id" "número" | "number" => Cell::Number(order.id);
-        "person" "persona" | "person" => bookings::person(&order.person);
-        "purposes" "para" | "for" => purposes;
-        "institution_codes" "en" | "at" => places;
-        "from_time" "desde" | "from" => from;
-        "until_time" "hasta" | "until" => until;
-        "issuer" "juzgado" | "court" => Cell::text(&order.issuer);
-        "case_number" "expediente" | "case" => Cell::text(&order.case_number);
-        "entered_by" "registrada por" | "entered by" => author(order.entered_by.as_ref());
-        "countersigned_by" "refrendada por" | "countersigned by" =>
+        "id" t!("column-order-id") => Cell::Number(order.id);
+        "person" t!("column-order-person") => bookings::person(&order.person);
+        "purposes" t!("column-order-purposes") => purposes;
+        "institution_codes" t!("column-order-institution-codes") => places;
+        "from_time" t!("column-order-from-time") => from;
+        "until_time" t!("column-order-until-time") => until;
+        "issuer" t!("column-order-issuer") => Cell::text(&order.issuer);
+        "case_number" t!("column-order-case-number") => Cell::text(&order.case_number);
+        "entered_by" t!("column-order-entered-by") => author(order.entered_by.as_ref());
+        "countersigned_by" t!("column-order-countersigned-by") =>
             author(order.countersigned_by.as_ref());
-        "end_time" "terminada" | "ended" => times::moment(order.end_time.as_ref(), times::NO_PLACE);
+        "end_time" t!("column-order-end-time") => times::moment(order.end_time.as_ref(), times::NO_PLACE);
     }
 }
 
 sheet! {
     /// What must still be justified.
     pub JUSTIFICATION justification(owed: &v1::Justification) {
-        "id" "número" | "number" => Cell::Number(owed.id);
-        "person" "persona" | "person" => bookings::person(&owed.person);
-        "commitment_id" "apartado o reserva" | "hold or booking" =>
+        "id" t!("column-justification-id") => Cell::Number(owed.id);
+        "person" t!("column-justification-person") => bookings::person(&owed.person);
+        "commitment_id" t!("column-justification-commitment-id") =>
             Cell::Number(owed.commitment_id);
-        "author" "quién" | "who" => author(owed.author.as_ref());
-        "due_time" "plazo" | "due" => times::moment(owed.due_time.as_ref(), times::NO_PLACE);
-        "overdue" "atrasada" | "overdue" => Cell::Flag(owed.overdue);
+        "author" t!("column-justification-author") => author(owed.author.as_ref());
+        "due_time" t!("column-justification-due-time") => times::moment(owed.due_time.as_ref(), times::NO_PLACE);
+        "overdue" t!("column-justification-overdue") => Cell::Flag(owed.overdue);
     }
 }
 

@@ -4,8 +4,8 @@ use super::referrals::records;
 use super::schedules::{given, quota};
 use super::slots::{FREE_DAY, free_day};
 use super::{code, times, words};
+use i18n::t;
 use ledger::model::Moment;
-use terminal::language::Texts;
 use terminal::output::{Cell, Row};
 use terminal::sheet;
 use wire::v1;
@@ -14,16 +14,16 @@ sheet! {
     /// A cost part by part, in minutes of travel.
     pub COST cost(found: &v1::Candidate) {
         let cost = found.cost.unwrap_or_default();
-        "place" "lugar" | "place" => Cell::text(&found.place);
-        "total_minutes" "total" | "total" => minutes(cost.total_seconds);
-        "way_minutes" "camino" | "way" => minutes(cost.way_seconds);
-        "wait_minutes" "espera" | "wait" => minutes(cost.wait_seconds);
-        "load_minutes" "carga" | "load" => minutes(cost.load_seconds);
-        "age_minutes" "antigüedad" | "age" => minutes(cost.age_seconds);
-        "broken_minutes" "rechazos" | "refusals" => minutes(cost.broken_seconds);
-        "divergence_minutes" "divergencia" | "divergence" => minutes(cost.divergence_seconds);
-        "crossing_minutes" "cruce" | "crossing" => minutes(cost.crossing_seconds);
-        "newcomer_minutes" "sin expediente" | "newcomer" => minutes(cost.newcomer_seconds);
+        "place" t!("column-cost-place") => Cell::text(&found.place);
+        "total_minutes" t!("column-cost-total-minutes") => minutes(cost.total_seconds);
+        "way_minutes" t!("column-cost-way-minutes") => minutes(cost.way_seconds);
+        "wait_minutes" t!("column-cost-wait-minutes") => minutes(cost.wait_seconds);
+        "load_minutes" t!("column-cost-load-minutes") => minutes(cost.load_seconds);
+        "age_minutes" t!("column-cost-age-minutes") => minutes(cost.age_seconds);
+        "broken_minutes" t!("column-cost-broken-minutes") => minutes(cost.broken_seconds);
+        "divergence_minutes" t!("column-cost-divergence-minutes") => minutes(cost.divergence_seconds);
+        "crossing_minutes" t!("column-cost-crossing-minutes") => minutes(cost.crossing_seconds);
+        "newcomer_minutes" t!("column-cost-newcomer-minutes") => minutes(cost.newcomer_seconds);
     }
 }
 
@@ -34,12 +34,12 @@ pub(super) fn minutes(seconds: u32) -> Cell {
 sheet! {
     /// What would change the answer: a remedy and the place it would give.
     pub REMEDY remedy(what: Cell, place: &v1::Candidate) {
-        "remedy" "con" | "with" => what;
-        "place" "lugar" | "place" => Cell::text(&place.place);
-        "distance_metres" "distancia" | "distance" => distance(place.distance_metres);
-        "cost_minutes" "puntaje (minutos)" | "cost (min)" =>
+        "remedy" t!("column-remedy-remedy") => what;
+        "place" t!("column-remedy-place") => Cell::text(&place.place);
+        "distance_metres" t!("column-remedy-distance-metres") => distance(place.distance_metres);
+        "cost_minutes" t!("column-remedy-cost-minutes") =>
             minutes(place.cost.unwrap_or_default().total_seconds);
-        "start_time" "empieza" | "starts" =>
+        "start_time" t!("column-remedy-start-time") =>
             times::time(place.start_time.as_ref(), &place.time_zone);
     }
 }
@@ -52,20 +52,15 @@ fn distance(metres: Option<u32>) -> Cell {
 #[must_use]
 pub fn remedies(found: &v1::Remedies) -> Vec<Row<REMEDY>> {
     let all = [
-        ("permission", "consentimiento de la persona", "the person's permission", &found.permitted),
-        ("distance", "más distancia", "more distance", &found.farther),
-        ("time", "más tiempo", "more time", &found.later),
-        ("no-isolation", "cama sin aislamiento", "no isolation", &found.without_isolation),
-        (
-            "neither",
-            "cama sin aislamiento ni ventilador",
-            "neither isolation nor ventilator",
-            &found.without_both,
-        ),
-        ("no-ventilator", "cama sin ventilador", "no ventilator", &found.without_ventilator),
+        ("permission", t!("output-person-permission"), &found.permitted),
+        ("distance", t!("output-more-distance"), &found.farther),
+        ("time", t!("output-more-time"), &found.later),
+        ("no-isolation", t!("output-no-isolation"), &found.without_isolation),
+        ("neither", t!("output-neither-isolation-nor"), &found.without_both),
+        ("no-ventilator", t!("output-no-ventilator"), &found.without_ventilator),
     ];
-    let some = all.into_iter().filter_map(|(code, es, en, place)| {
-        Some(remedy(Cell::Word { code, names: Texts { es, en } }, place.as_ref()?))
+    let some = all.into_iter().filter_map(|(code, texts, place)| {
+        Some(remedy(Cell::Word { code, names: texts }, place.as_ref()?))
     });
     some.collect()
 }
@@ -74,34 +69,34 @@ sheet! {
     /// A place, seen at this moment.
     pub PLACE place(found: &v1::Candidate, now: Moment) {
         let slot = found.start_time.is_some();
-        "place" "lugar" | "place" => Cell::text(&found.place);
-        "display_name" "establecimiento" | "facility" => Cell::text(&found.facility_display_name);
-        "institution" "institución" | "institution" => Cell::text(code(&found.institution));
-        "kind" "tipo" | "kind" => words::kind(found.kind.as_ref());
-        "distance_metres" "distancia" | "distance" =>
+        "place" t!("column-place-place") => Cell::text(&found.place);
+        "display_name" t!("column-place-display-name") => Cell::text(&found.facility_display_name);
+        "institution" t!("column-place-institution") => Cell::text(code(&found.institution));
+        "kind" t!("column-place-kind") => words::kind(found.kind.as_ref());
+        "distance_metres" t!("column-place-distance-metres") =>
             distance(found.distance_metres);
-        "free" "libres" | "free" => Cell::Whole(found.free.into());
-        "last_heard_seconds" "última noticia" | "last heard" =>
+        "free" t!("column-place-free") => Cell::Whole(found.free.into());
+        "last_heard_seconds" t!("column-place-last-heard-seconds") =>
             times::age(found.heard_time.as_ref(), now);
-        "freshness" "actualidad" | "freshness" =>
+        "freshness" t!("column-place-freshness") =>
             if slot { Cell::Nothing } else { words::freshness(found.freshness) };
-        "start_time" "empieza" | "starts" =>
+        "start_time" t!("column-place-start-time") =>
             times::time(found.start_time.as_ref(), &found.time_zone);
-        "end_time" "termina" | "ends" => times::time(found.end_time.as_ref(), &found.time_zone);
-        "cost_minutes" "puntaje (minutos)" | "cost (min)" =>
+        "end_time" t!("column-place-end-time") => times::time(found.end_time.as_ref(), &found.time_zone);
+        "cost_minutes" t!("column-place-cost-minutes") =>
             minutes(found.cost.unwrap_or_default().total_seconds);
-        "basis" "fundamento" | "by right" =>
+        "basis" t!("column-place-basis") =>
             if found.basis == 0 { Cell::Nothing } else { words::basis_kind(found.basis) };
-        "days" "días con lugares" | "days with room" =>
+        "days" t!("column-place-days") =>
             records(&FREE_DAY, found.days.iter().map(free_day));
-        "quota" "para" | "kept for" => given(quota, found.quota);
+        "quota" t!("column-place-quota") => given(quota, found.quota);
     }
 }
 
 sheet! {
     /// Services that were left out for one reason.
     pub EXCLUSION exclusion(left: &v1::Exclusion) {
-        "excluded" "descartados" | "left out" => Cell::Whole(left.count.into());
-        "why" "por qué" | "why" => words::exclusion_reason(left.reason);
+        "excluded" t!("column-exclusion-excluded") => Cell::Whole(left.count.into());
+        "why" t!("column-exclusion-why") => words::exclusion_reason(left.reason);
     }
 }

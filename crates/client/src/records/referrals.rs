@@ -2,6 +2,7 @@
 
 use super::places::{EXCLUSION, REMEDY, exclusion, minutes, remedies};
 use super::{bookings, code, times, words};
+use i18n::t;
 use prost_types::Timestamp;
 use terminal::language::{Language, Texts};
 use terminal::output::{Cell, Row, Sheet};
@@ -13,40 +14,40 @@ sheet! {
     pub REFERRAL referral(found: &v1::Referral, language: Language) {
         let time = |time: &Option<Timestamp>| times::moment(time.as_ref(), &found.time_zone);
         let why = found.decision.clone().unwrap_or_default();
-        "name" "referencia" | "referral" => Cell::text(&found.name);
-        "need" "se necesita" | "needed" => needed(found.need.as_ref());
-        "stage" "etapa" | "stage" => words::referral_stage(found.stage);
-        "close_reason" "por qué se cerró" | "why closed" =>
+        "name" t!("column-referral-name") => Cell::text(&found.name);
+        "need" t!("column-referral-need") => needed(found.need.as_ref());
+        "stage" t!("column-referral-stage") => words::referral_stage(found.stage);
+        "close_reason" t!("column-referral-close-reason") =>
             said(found.close_reason, words::close_reason);
-        "triage" "triage" | "triage" => said(found.triage, words::triage);
-        "suggestion" "sugerencia" | "suggestion" => level(found.suggestion.as_ref());
-        "rules_version" "versión de las reglas" | "version of the rules" =>
+        "triage" t!("column-referral-triage") => said(found.triage, words::triage);
+        "suggestion" t!("column-referral-suggestion") => level(found.suggestion.as_ref());
+        "rules_version" t!("column-referral-rules-version") =>
             rules_version(found.suggestion.as_ref());
-        "urgency" "urgencia" | "urgency" => said(found.urgency, words::triage);
-        "owner" "a quién le toca" | "whose turn" => said(found.owner, words::referral_owner);
-        "owner_facility" "en" | "at" => Cell::text(code(&found.owner_facility));
-        "origin" "origen" | "origin" => Cell::text(code(&found.origin));
-        "person" "persona" | "person" => bookings::person(&found.person);
-        "known_at" "con expediente en" | "known at" => Cell::text(code(&found.known_at));
-        "request_time" "solicitada" | "requested" => time(&found.request_time);
-        "since_time" "desde" | "since" => time(&found.since_time);
-        "deadline_time" "plazo" | "deadline" => time(&found.deadline_time);
-        "escalate_time" "se agotó" | "ran out" => time(&found.escalate_time);
-        "expected_time" "se espera" | "expected" => time(&found.expected_time);
-        "commitment" "lugar" | "place" => Cell::text(&found.commitment);
-        "queue_position" "delante en la fila" | "before in the queue" =>
+        "urgency" t!("column-referral-urgency") => said(found.urgency, words::triage);
+        "owner" t!("column-referral-owner") => said(found.owner, words::referral_owner);
+        "owner_facility" t!("column-referral-owner-facility") => Cell::text(code(&found.owner_facility));
+        "origin" t!("column-referral-origin") => Cell::text(code(&found.origin));
+        "person" t!("column-referral-person") => bookings::person(&found.person);
+        "known_at" t!("column-referral-known-at") => Cell::text(code(&found.known_at));
+        "request_time" t!("column-referral-request-time") => time(&found.request_time);
+        "since_time" t!("column-referral-since-time") => time(&found.since_time);
+        "deadline_time" t!("column-referral-deadline-time") => time(&found.deadline_time);
+        "escalate_time" t!("column-referral-escalate-time") => time(&found.escalate_time);
+        "expected_time" t!("column-referral-expected-time") => time(&found.expected_time);
+        "commitment" t!("column-referral-commitment") => Cell::text(&found.commitment);
+        "queue_position" t!("column-referral-queue-position") =>
             found.queue_position.map_or(Cell::Nothing, Cell::Whole);
-        "waits_for" "espera a" | "waits for" => Cell::text(&found.waits_for);
-        "round" "ronda" | "round" => Cell::Number(found.round.into());
-        "offers" "ofertas" | "offers" => records(&MADE_OFFER, found.offers.iter().map(made_offer));
-        "within_minutes" "se buscó a menos de (min)" | "searched within (min)" => within(&why);
-        "candidates" "candidatos" | "candidates" =>
+        "waits_for" t!("column-referral-waits-for") => Cell::text(&found.waits_for);
+        "round" t!("column-referral-round") => Cell::Number(found.round.into());
+        "offers" t!("column-referral-offers") => records(&MADE_OFFER, found.offers.iter().map(made_offer));
+        "within_minutes" t!("column-referral-within-minutes") => within(&why);
+        "candidates" t!("column-referral-candidates") =>
             records(&DECISION_ROW, why.rows.iter().map(decision_row));
-        "excluded" "motivos de descarte" | "reasons left out" =>
+        "excluded" t!("column-referral-excluded") =>
             records(&EXCLUSION, why.exclusions.iter().map(exclusion));
-        "reasons" "por qué la sugerencia" | "why the suggestion" =>
+        "reasons" t!("column-referral-reasons") =>
             records(&TRIAGE_RULE, triage_rules(found.suggestion.as_ref(), language));
-        "in_the_way" "se encima con" | "in the way" => bookings::named(&found.in_the_way);
+        "in_the_way" t!("column-referral-in-the-way") => bookings::named(&found.in_the_way);
     }
 }
 
@@ -97,20 +98,20 @@ sheet! {
         instead: Option<&v1::Remedies>,
         language: Language
     ) {
-        "name" "referencia" | "referral" => Cell::text(&answer.name);
-        "stage" "etapa" | "stage" => words::referral_stage(answer.stage);
-        "commitment" "lugar" | "place" => Cell::text(&answer.commitment);
-        "round" "ronda" | "round" => Cell::Number(answer.round.into());
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
-        "suggestion" "sugerencia" | "suggestion" => level(answer.suggestion.as_ref());
-        "reasons" "por qué la sugerencia" | "why the suggestion" =>
+        "name" t!("column-referral-change-name") => Cell::text(&answer.name);
+        "stage" t!("column-referral-change-stage") => words::referral_stage(answer.stage);
+        "commitment" t!("column-referral-change-commitment") => Cell::text(&answer.commitment);
+        "round" t!("column-referral-change-round") => Cell::Number(answer.round.into());
+        "revision" t!("column-referral-change-revision") => Cell::Number(answer.revision);
+        "suggestion" t!("column-referral-change-suggestion") => level(answer.suggestion.as_ref());
+        "reasons" t!("column-referral-change-reasons") =>
             records(&TRIAGE_RULE, triage_rules(answer.suggestion.as_ref(), language));
-        "others" "otras abiertas" | "other open ones" => bookings::named(&answer.others);
-        "nowhere" "no existe en el país" | "nowhere in the country" =>
+        "others" t!("column-referral-change-others") => bookings::named(&answer.others);
+        "nowhere" t!("column-referral-change-nowhere") =>
             instead.map_or(Cell::Nothing, |instead| Cell::Flag(instead.nowhere));
-        "instead" "lo que sí hay" | "what there is" =>
+        "instead" t!("column-referral-change-instead") =>
             records(&REMEDY, instead.map(remedies).unwrap_or_default());
-        "in_the_way" "se encima con" | "in the way" => bookings::named(&answer.in_the_way);
+        "in_the_way" t!("column-referral-change-in-the-way") => bookings::named(&answer.in_the_way);
     }
 }
 
@@ -118,10 +119,10 @@ sheet! {
     /// What the triage rules suggest, in this language.
     pub SUGGESTED suggested(answer: &v1::SuggestTriageResponse, language: Language) {
         let suggestion = answer.suggestion.as_ref();
-        "suggestion" "sugerencia" | "suggestion" => level(suggestion);
-        "rules_version" "versión de las reglas" | "version of the rules" =>
+        "suggestion" t!("column-suggested-suggestion") => level(suggestion);
+        "rules_version" t!("column-suggested-rules-version") =>
             Cell::Number(answer.rules_version.into());
-        "reasons" "por qué la sugerencia" | "why the suggestion" =>
+        "reasons" t!("column-suggested-reasons") =>
             records(&TRIAGE_RULE, triage_rules(suggestion, language));
     }
 }
@@ -138,13 +139,13 @@ sheet! {
     /// A triage rule that spoke; by its number alone where the server has other rules.
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
         let told = |of: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Nothing, of);
-        "number" "regla" | "rule" => Cell::Number(number.into());
-        "triage" "sugiere" | "suggests" => told(|rule| said(rule.triage, words::triage));
-        "says" "porque" | "because" => rule.map_or(Cell::Nothing, |rule| {
+        "number" t!("column-triage-rule-number") => Cell::Number(number.into());
+        "triage" t!("column-triage-rule-triage") => told(|rule| said(rule.triage, words::triage));
+        "says" t!("column-triage-rule-says") => rule.map_or(Cell::Nothing, |rule| {
             Cell::text(Texts { es: &rule.spanish, en: &rule.english }.into_language(language))
         });
-        "source" "fuente" | "source" => told(|rule| Cell::text(&rule.source));
-        "reference" "valor de referencia" | "reference value" =>
+        "source" t!("column-triage-rule-source") => told(|rule| Cell::text(&rule.source));
+        "reference" t!("column-triage-rule-reference") =>
             told(|rule| Cell::Flag(rule.reference));
     }
 }
@@ -164,14 +165,14 @@ pub fn triage_rules(
 sheet! {
     /// An offer.
     pub MADE_OFFER made_offer(offer: &v1::Offer) {
-        "number" "oferta" | "offer" => Cell::Number(offer.number.into());
-        "place" "lugar" | "place" => Cell::text(&offer.place);
-        "kind" "cómo" | "how" => words::offer_kind(offer.kind);
-        "answer" "respuesta" | "answer" => words::offer_answer(offer.answer);
-        "refusal" "por qué no" | "why not" => said(offer.refusal, words::offer_refusal);
-        "deadline_time" "plazo" | "deadline" =>
+        "number" t!("column-made-offer-number") => Cell::Number(offer.number.into());
+        "place" t!("column-made-offer-place") => Cell::text(&offer.place);
+        "kind" t!("column-made-offer-kind") => words::offer_kind(offer.kind);
+        "answer" t!("column-made-offer-answer") => words::offer_answer(offer.answer);
+        "refusal" t!("column-made-offer-refusal") => said(offer.refusal, words::offer_refusal);
+        "deadline_time" t!("column-made-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
-        "basis" "fundamento" | "by right" =>
+        "basis" t!("column-made-offer-basis") =>
             said(offer.basis.as_ref().map_or(0, |basis| basis.kind), words::basis_kind);
     }
 }
@@ -180,14 +181,14 @@ sheet! {
     /// What a facility has to answer.
     pub ASKED_OFFER asked_offer(asked: &v1::AskedOffer) {
         let offer = asked.offer.clone().unwrap_or_default();
-        "referral" "referencia" | "referral" => Cell::text(&asked.referral);
-        "offer" "oferta" | "offer" => Cell::Number(offer.number.into());
-        "need" "se necesita" | "needed" => needed(asked.need.as_ref());
-        "urgency" "urgencia" | "urgency" => said(asked.urgency, words::triage);
-        "origin" "origen" | "origin" => Cell::text(code(&asked.origin));
-        "place" "lugar" | "place" => Cell::text(&offer.place);
-        "kind" "cómo" | "how" => words::offer_kind(offer.kind);
-        "deadline_time" "plazo" | "deadline" =>
+        "referral" t!("column-asked-offer-referral") => Cell::text(&asked.referral);
+        "offer" t!("column-asked-offer-offer") => Cell::Number(offer.number.into());
+        "need" t!("column-asked-offer-need") => needed(asked.need.as_ref());
+        "urgency" t!("column-asked-offer-urgency") => said(asked.urgency, words::triage);
+        "origin" t!("column-asked-offer-origin") => Cell::text(code(&asked.origin));
+        "place" t!("column-asked-offer-place") => Cell::text(&offer.place);
+        "kind" t!("column-asked-offer-kind") => words::offer_kind(offer.kind);
+        "deadline_time" t!("column-asked-offer-deadline-time") =>
             times::moment(offer.deadline_time.as_ref(), &offer.time_zone);
     }
 }
@@ -195,18 +196,18 @@ sheet! {
 sheet! {
     /// A candidate and what its cost was made of.
     pub DECISION_ROW decision_row(row: &v1::DecisionRow) {
-        "service" "servicio" | "service" => Cell::text(&row.service);
-        "cost_minutes" "puntaje (minutos)" | "cost (min)" => minutes(row.total_seconds);
-        "distance_metres" "distancia" | "distance" =>
+        "service" t!("column-decision-row-service") => Cell::text(&row.service);
+        "cost_minutes" t!("column-decision-row-cost-minutes") => minutes(row.total_seconds);
+        "distance_metres" t!("column-decision-row-distance-metres") =>
             Cell::Distance { metres: row.distance_metres.into() };
-        "way_minutes" "camino (min)" | "way (min)" => minutes(row.way_seconds);
-        "wait_minutes" "espera (min)" | "wait (min)" => minutes(row.wait_seconds);
-        "load_permille" "carga (‰)" | "load (‰)" => Cell::Whole(row.load_permille.into());
-        "heard_seconds" "última noticia" | "last heard" =>
+        "way_minutes" t!("column-decision-row-way-minutes") => minutes(row.way_seconds);
+        "wait_minutes" t!("column-decision-row-wait-minutes") => minutes(row.wait_seconds);
+        "load_permille" t!("column-decision-row-load-permille") => Cell::Whole(row.load_permille.into());
+        "heard_seconds" t!("column-decision-row-heard-seconds") =>
             Cell::Age { seconds: row.heard_seconds.into() };
-        "broken" "rechazos" | "refusals" => Cell::Whole(row.broken.into());
-        "divergence" "divergencia" | "divergence" => Cell::Whole(row.divergence.into());
-        "crossing" "cruce" | "crossing" => Cell::Flag(row.crossing);
-        "known" "con expediente" | "known" => Cell::Flag(row.known);
+        "broken" t!("column-decision-row-broken") => Cell::Whole(row.broken.into());
+        "divergence" t!("column-decision-row-divergence") => Cell::Whole(row.divergence.into());
+        "crossing" t!("column-decision-row-crossing") => Cell::Flag(row.crossing);
+        "known" t!("column-decision-row-known") => Cell::Flag(row.known);
     }
 }

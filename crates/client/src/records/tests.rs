@@ -179,7 +179,7 @@ fn a_need_is_told_in_the_words_of_a_service() {
 fn an_unknown_number_is_shown_as_one() {
     assert_eq!(words::commitment_status(999), Cell::Text("999?".into()));
     let known = words::commitment_status(v1::CommitmentStatus::NoShow.into());
-    let names = Texts { es: "no llegó", en: "no show" };
+    let names = i18n::t!("word-commitment-status-no-show");
     assert_eq!(known, Cell::Word { code: "no_show", names });
 }
 

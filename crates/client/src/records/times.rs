@@ -3,6 +3,7 @@
 //! There is no way to show people UTC: a column says whose clocks, or that there is [`NO_PLACE`].
 
 use calendar::{LocalDate, Zone, rfc3339};
+use i18n::t;
 use ledger::model::Moment;
 use prost_types::Timestamp;
 use terminal::language::Texts;
@@ -65,13 +66,13 @@ pub fn clocks(zone: &str) -> Texts<String> {
         ("Jua", "Juá"),
         ("Bahia", "Bahía de"),
     ];
-    let [es, en] = match Zone::parse(zone).unwrap_or(Zone::CAPITAL) {
-        Zone::CAPITAL => ["la Ciudad de México", "Mexico City"].map(String::from),
+    let texts = match Zone::parse(zone).unwrap_or(Zone::CAPITAL) {
+        Zone::CAPITAL => t!("output-mexico-city").into(),
         zone => {
             let city = super::code(zone.name()).replace('_', " ");
             let city = accents.iter().fold(city, |city, (bare, right)| city.replace(bare, right));
-            [city.clone(), city]
+            Texts::same(city)
         }
     };
-    Texts { es: format!("hora de {es}"), en: format!("{en} time") }
+    t!("output-detail-time", city = texts)
 }

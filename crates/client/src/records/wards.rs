@@ -1,6 +1,7 @@
 //! What wards counted, in the columns in which it is counted again.
 
 use super::{code, times, words};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::sheet;
 use wire::v1;
@@ -13,23 +14,23 @@ sheet! {
             beds.beds.as_ref().map_or(Cell::Nothing, |counted| Cell::Whole(of(counted).into()))
         };
         let facility = beds.name.split("/services/").next().unwrap_or_default();
-        "clues" "CLUES" | "CLUES" => Cell::text(code(facility));
-        "service" "servicio" | "service" => Cell::text(code(&beds.name));
-        "free" "libres" | "free" => count(|beds| beds.free);
-        "occupied" "ocupadas" | "occupied" => count(|beds| beds.occupied);
-        "dirty" "sucias" | "dirty" => count(|beds| beds.dirty);
-        "cleaning" "en limpieza" | "cleaning" => count(|beds| beds.cleaning);
-        "out_of_order" "descompuestas" | "out of order" => count(|beds| beds.out_of_order);
-        "open" "habilitadas" | "open" => count(|beds| beds.open);
-        "blocked" "bloqueadas" | "blocked" => count(|beds| beds.blocked);
-        "surge" "de contingencia" | "surge" => count(|beds| beds.surge);
-        "closed" "cerradas" | "closed" => count(|beds| beds.closed);
-        "available" "disponibles" | "available" =>
+        "clues" t!("column-ward-clues") => Cell::text(code(facility));
+        "service" t!("column-ward-service") => Cell::text(code(&beds.name));
+        "free" t!("column-ward-free") => count(|beds| beds.free);
+        "occupied" t!("column-ward-occupied") => count(|beds| beds.occupied);
+        "dirty" t!("column-ward-dirty") => count(|beds| beds.dirty);
+        "cleaning" t!("column-ward-cleaning") => count(|beds| beds.cleaning);
+        "out_of_order" t!("column-ward-out-of-order") => count(|beds| beds.out_of_order);
+        "open" t!("column-ward-open") => count(|beds| beds.open);
+        "blocked" t!("column-ward-blocked") => count(|beds| beds.blocked);
+        "surge" t!("column-ward-surge") => count(|beds| beds.surge);
+        "closed" t!("column-ward-closed") => count(|beds| beds.closed);
+        "available" t!("column-ward-available") =>
             beds.reported_available.map_or(Cell::Nothing, |number| Cell::Whole(number.into()));
-        "bookable" "para reservar" | "bookable" => Cell::Whole(beds.available.into());
-        "committed" "comprometidas" | "committed" => Cell::Whole(beds.committed.into());
-        "freshness" "actualidad" | "freshness" => words::freshness(beds.freshness);
-        "last_counted_time" "última cuenta" | "last count" =>
+        "bookable" t!("column-ward-bookable") => Cell::Whole(beds.available.into());
+        "committed" t!("column-ward-committed") => Cell::Whole(beds.committed.into());
+        "freshness" t!("column-ward-freshness") => words::freshness(beds.freshness);
+        "last_counted_time" t!("column-ward-last-counted-time") =>
             times::time(beds.counted_time.as_ref().or(beds.heard_time.as_ref()), zone);
     }
 }

@@ -10,16 +10,16 @@ pub use mistake::Mistake;
 pub use usage::translated_help;
 
 use crate::commands::{Command, Common};
-use crate::messages::Help;
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
+use i18n::t;
 use terminal::say;
 
 /// The whole command line.
 #[derive(Debug, Parser)]
 #[command(
     name = "cupo",
-    about = say(Help::About),
-    after_help = say(Help::ExitCodes),
+    about = say(t!("help-find-book-beds")),
+    after_help = say(t!("help-exit-codes-0-done")),
     disable_help_flag = true,
     disable_help_subcommand = true,
     disable_version_flag = true,
@@ -31,7 +31,7 @@ pub struct Arguments {
     #[command(flatten)]
     pub common: Common,
     #[arg(short = 'V', long, action = ArgAction::Version,
-        help = say(["Muestra solo la versión", "Show only the version"]))]
+        help = say(t!("help-version")))]
     pub version: Option<bool>,
     /// What is to be done.
     #[command(subcommand)]
@@ -68,25 +68,25 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, Mistake> {
 fn translated(command: clap::Command) -> clap::Command {
     let template = format!(
         "{{about-with-newline}}\n{}: {{usage}}\n\n{{all-args}}{{after-help}}",
-        say(Help::Usage)
+        say(t!("help-usage"))
     );
     let command = command
         .help_template(template)
-        .subcommand_help_heading(say(Help::Commands))
+        .subcommand_help_heading(say(t!("help-commands")))
         .max_term_width(100)
         .disable_help_subcommand(true)
         .mut_args(|argument| {
             let heading = match (argument.is_positional(), argument.is_global_set()) {
-                (true, _) => Help::Arguments,
-                (false, false) => Help::Options,
-                (false, true) => Help::CommonOptions,
+                (true, _) => t!("help-arguments"),
+                (false, false) => t!("help-options"),
+                (false, true) => t!("help-options-every-command"),
             };
             // `--beds -1` is a number out of its bounds, not an option nobody knows.
             let takes_values = argument.get_action().takes_values();
             argument.help_heading(say(heading)).allow_negative_numbers(takes_values)
         });
     let command = if command.has_subcommands() {
-        command.subcommand_value_name(say(Help::CommandName))
+        command.subcommand_value_name(say(t!("help-command")))
     } else {
         command
     };

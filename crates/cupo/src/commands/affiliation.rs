@@ -4,6 +4,7 @@ use super::{Context, Failure};
 use crate::files;
 use clap::{Args, Subcommand};
 use client::records;
+use i18n::t;
 use ledger::limits::FEED_LINES_MAX;
 use std::path::PathBuf;
 use terminal::output::{Cell, progress};
@@ -21,15 +22,9 @@ use written::values::choices;
 /// What institutions say of whom they answer for.
 #[derive(Debug, Subcommand)]
 pub enum Affiliation {
-    #[command(about = say([
-        "Envía las afiliaciones de una institución, en partes numeradas",
-        "Send an institution's affiliations, in numbered parts",
-    ]))]
+    #[command(about = say(t!("help-affiliation-feed")))]
     Feed(AffiliationFeed),
-    #[command(about = say([
-        "Muestra la última parte que envió cada institución, y cuándo",
-        "Show the last part that each institution sent, and when",
-    ]))]
+    #[command(about = say(t!("help-affiliation-list")))]
     List,
 }
 
@@ -37,22 +32,13 @@ pub enum Affiliation {
 #[derive(Clone, Debug, Args)]
 pub struct AffiliationFeed {
     #[arg(value_name = "CSV",
-        help = say([
-            "Tabla (.xlsx o CSV) con curp o number, coverage, from y until; - para stdin",
-            "Table (.xlsx or CSV) with curp or number, coverage, from and until; - for stdin",
-        ]))]
+        help = say(t!("help-affiliation-feed-file")))]
     pub file: PathBuf,
     #[arg(long, value_parser = choices::institution, value_name = "IMS",
-        help = say([
-            "La institución que las envía, solo las suyas",
-            "The institution that sends them, only its own",
-        ]))]
+        help = say(t!("help-affiliation-feed-institution")))]
     pub institution: String,
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
-        help = say([
-            "Número de la primera parte del archivo [si falta: la siguiente]",
-            "Number of the file's first part [default: the next one]",
-        ]))]
+        help = say(t!("help-affiliation-feed-from-part")))]
     pub from_part: Option<u64>,
 }
 
@@ -60,14 +46,14 @@ sheet! {
     /// What came of a file of so many lines, whose first part has this number.
     SUMMARY summary(institution: &str, lines: usize, first: u64, sent: &Sent) {
         let last = first + sent.parts.saturating_sub(1);
-        "institution_code" "institución" | "institution" => Cell::text(institution);
-        "lines" "renglones" | "lines" => Cell::Whole(lines as u64);
-        "first_part" "primera parte" | "first part" => Cell::Number(first);
-        "last_part" "última parte" | "last part" => Cell::Number(last);
-        "skipped_parts" "partes ya enviadas" | "parts sent before" => Cell::Whole(sent.skipped);
-        "changed" "cambiaron" | "changed" => Cell::Whole(sent.changed);
-        "unknown" "desconocidas" | "unknown" => Cell::Whole(sent.unknown);
-        "revision" "revisión" | "revision" => Cell::Number(sent.revision);
+        "institution_code" t!("column-summary-institution-code") => Cell::text(institution);
+        "lines" t!("column-summary-lines") => Cell::Whole(lines as u64);
+        "first_part" t!("column-summary-first-part") => Cell::Number(first);
+        "last_part" t!("column-summary-last-part") => Cell::Number(last);
+        "skipped_parts" t!("column-summary-skipped-parts") => Cell::Whole(sent.skipped);
+        "changed" t!("column-summary-changed") => Cell::Whole(sent.changed);
+        "unknown" t!("column-summary-unknown") => Cell::Whole(sent.unknown);
+        "revision" t!("column-summary-revision") => Cell::Number(sent.revision);
     }
 }
 

@@ -5,11 +5,11 @@ use super::context::Common;
 use access::{Authority, Certificate, Certified, Issued, Problem};
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
+use i18n::t;
 use ledger::model::Clues;
 use prost_types::Timestamp;
 use std::io;
 use std::path::{Path, PathBuf};
-use terminal::language::Texts;
 use terminal::output::{Cell, Printer};
 use terminal::{Exit, language, say, sheet};
 use wire::v1::Author;
@@ -18,85 +18,58 @@ use written::values;
 /// Certificates by which nodes, hospitals' systems and programs prove who they are.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Certificates {
-    #[command(about = say([
-        "Crea la autoridad que expide los certificados de un clúster, una sola vez",
-        "Make the authority that issues a cluster's certificates, once",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-authority")))]
     Authority {
         #[arg(value_name = "CLUSTER", value_parser = cluster_name,
-            help = say(["Nombre del clúster (cluster.toml)", "The cluster's name (cluster.toml)"]))]
+            help = say(t!("help-certificate-authority-cluster")))]
         cluster: String,
         /// Where.
         #[command(flatten)]
         place: Place,
     },
-    #[command(about = say([
-        "Expide o renueva el certificado de un nodo",
-        "Issue or renew a node's certificate",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-node")))]
     Node {
         #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
-            help = say(["Número del nodo", "Number of the node"]))]
+            help = say(t!("help-certificate-node-node")))]
         node: u64,
         #[arg(long, value_name = "IP|HOST,…", value_delimiter = ',', required = true,
-            help = say([
-                "Direcciones IP y nombres con que se le llama",
-                "IP addresses and names by which it is called",
-            ]))]
+            help = say(t!("help-certificate-node-address")))]
         address: Vec<String>,
         /// For how long.
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say([
-        "Expide o renueva el certificado de los sistemas de un establecimiento",
-        "Issue or renew the certificate of a facility's systems",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-facility")))]
     Facility {
         #[arg(value_name = "CLUES", value_parser = values::clues,
-            help = say(["CLUES del establecimiento", "The facility's CLUES"]))]
+            help = say(t!("help-certificate-facility-clues")))]
         clues: Clues,
         /// For how long.
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say([
-        "Expide o renueva el certificado de una persona o un programa, como desk:17",
-        "Issue or renew the certificate of a person or a program, like desk:17",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-author")))]
     Author {
         #[arg(value_name = "ROLE:N", value_parser = values::author,
-            help = say([
-                "Su papel y número: desk, citizen, operator o auditor",
-                "Their role and number: desk, citizen, operator or auditor",
-            ]))]
+            help = say(t!("help-certificate-author-author")))]
         author: Author,
         /// For how long.
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say([
-        "Revoca los certificados de alguien; los nodos lo ven con el nuevo revoked.pem",
-        "Revoke somebody's certificates; nodes see it by the new revoked.pem",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-revoke")))]
     Revoke {
         #[arg(value_name = "WHO",
-            help = say([
-                "De quién: node:3, facility:OCIMB000011 u operator:1",
-                "Whose: node:3, facility:OCIMB000011 or operator:1",
-            ]))]
+            help = say(t!("help-certificate-revoke-whose")))]
         whose: String,
         /// Where.
         #[command(flatten)]
         place: Place,
     },
-    #[command(about = say([
-        "Muestra un certificado, o todos los vigentes de la autoridad",
-        "Show a certificate, or all that the authority issued and that have not expired",
-    ]))]
+    #[command(about = say(t!("help-certificate-certificates-show")))]
     Show {
         #[arg(value_name = "FILE",
-            help = say(["Archivo del certificado", "The certificate's file"]))]
+            help = say(t!("help-certificate-show-file")))]
         file: Option<PathBuf>,
         /// Where.
         #[command(flatten)]
@@ -108,10 +81,7 @@ pub enum Certificates {
 #[derive(Clone, Debug, Args)]
 pub struct Place {
     #[arg(long = "in", value_name = "DIR", default_value = "certificates",
-        help = say([
-            "Directorio de la autoridad; guárdalo fuera de los nodos",
-            "The authority's directory; keep it away from the nodes",
-        ]))]
+        help = say(t!("help-certificate-place-directory")))]
     pub directory: PathBuf,
 }
 
@@ -120,7 +90,7 @@ pub struct Place {
 pub struct Term {
     #[arg(long, value_name = "N", default_value_t = *Authority::DAYS.end(),
         value_parser = clap::value_parser!(u16).range(bounds()),
-        help = say(["Días que vale, de 7 a 365", "For how many days, from 7 to 365"]))]
+        help = say(t!("help-certificate-term-days")))]
     pub days: u16,
     /// Where.
     #[command(flatten)]
@@ -128,10 +98,7 @@ pub struct Term {
 }
 
 fn cluster_name(text: &str) -> Result<String, &'static str> {
-    let said = say([
-        "un nombre de clúster lleva de 1 a 32 letras minúsculas, dígitos y guiones",
-        "a cluster's name has 1 to 32 lower-case letters, digits and hyphens",
-    ]);
+    let said = say(t!("cli-cluster-name-1-32"));
     configuration::is_cluster_name(text).then(|| text.to_owned()).ok_or(said)
 }
 
@@ -142,19 +109,19 @@ fn bounds() -> std::ops::RangeInclusive<i64> {
 sheet! {
     /// An authority, by its files.
     AUTHORITY authority(made: &Authority) {
-        "cluster" "clúster" | "cluster" => Cell::text(made.cluster());
-        "authorities" "para todos" | "for everybody" => Cell::text(shown(&made.file()));
-        "revoked" "para los nodos" | "for nodes" => Cell::text(shown(&made.revoked_file()));
+        "cluster" t!("column-authority-cluster") => Cell::text(made.cluster());
+        "authorities" t!("column-authority-authorities") => Cell::text(shown(&made.file()));
+        "revoked" t!("column-authority-revoked") => Cell::text(shown(&made.revoked_file()));
     }
 }
 
 sheet! {
     /// A certificate.
     CERTIFICATE certificate(proven: &Certificate, is_revoked: bool, file: &Path) {
-        "name" "nombre" | "name" => Cell::text(proven.certified.to_string());
-        "until_time" "vale hasta" | "valid until" => until(proven.until);
-        "state" "estado" | "state" => state(proven, is_revoked);
-        "file" "archivo" | "file" => Cell::text(shown(file));
+        "name" t!("column-certificate-name") => Cell::text(proven.certified.to_string());
+        "until_time" t!("column-certificate-until-time") => until(proven.until);
+        "state" t!("column-certificate-state") => state(proven, is_revoked);
+        "file" t!("column-certificate-file") => Cell::text(shown(file));
     }
 }
 
@@ -208,10 +175,7 @@ pub(super) fn run(common: &Common, about: Certificates) -> Result<Exit, Failure>
 fn named(authority: &Authority, who: &str, directory: &Path) -> Result<Certified, ClientError> {
     let name = format!("cupo://{}/{}", authority.cluster(), who.replacen(':', "/", 1));
     name.parse().map_err(|()| {
-        let problem = Problem::Impossible([
-            format!("{who} no es node:3, facility:OCIMB000011 ni operator:1"),
-            format!("{who} is not node:3, facility:OCIMB000011 or operator:1"),
-        ]);
+        let problem = Problem::Impossible(t!("cli-not-node-3-facility", who));
         ClientError::from(problem.of(directory))
     })
 }
@@ -226,12 +190,12 @@ fn until(seconds: u64) -> Cell {
 }
 
 fn state(proven: &Certificate, is_revoked: bool) -> Cell {
-    let (code, es, en) = if is_revoked {
-        ("revoked", "revocado", "revoked")
+    let (code, texts) = if is_revoked {
+        ("revoked", t!("cli-revoked"))
     } else if proven.until < records::now().seconds() {
-        ("expired", "vencido", "expired")
+        ("expired", t!("cli-expired"))
     } else {
-        ("valid", "vigente", "valid")
+        ("valid", t!("cli-valid"))
     };
-    Cell::Word { code, names: Texts { es, en } }
+    Cell::Word { code, names: texts }
 }

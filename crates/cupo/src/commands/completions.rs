@@ -3,6 +3,7 @@
 use super::Failure;
 use clap::Args;
 use clap_complete::Shell;
+use i18n::t;
 use std::io;
 use std::io::Write;
 use terminal::{Exit, say};
@@ -10,7 +11,7 @@ use terminal::{Exit, say};
 /// A shell's completions.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Completions {
-    #[arg(value_enum, help = say(["Qué consola", "Which shell"]), hide_possible_values = true,
+    #[arg(value_enum, help = say(t!("help-completions-shell")), hide_possible_values = true,
         value_name = "bash|zsh|fish|powershell|elvish")]
     pub shell: Shell,
 }

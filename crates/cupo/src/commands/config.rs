@@ -6,6 +6,7 @@ use super::server::{NodeFiles, variables};
 use crate::messages::Notice;
 use clap::{Args, Subcommand};
 use configuration::{Configuration, ConfigurationError, Located};
+use i18n::t;
 use std::io;
 use terminal::output::{Cell, Printer};
 use terminal::{Exit, language, say, sheet};
@@ -13,15 +14,9 @@ use terminal::{Exit, language, say, sheet};
 /// A node's configuration.
 #[derive(Debug, Subcommand)]
 pub enum Config {
-    #[command(about = say([
-        "Revisa la configuración y muestra el origen de cada valor",
-        "Check the configuration and show the origin of each value",
-    ]), after_help = variables())]
+    #[command(about = say(t!("help-config-check")), after_help = variables())]
     Check(Check),
-    #[command(about = say([
-        "Con el nodo detenido, acepta los cambios de cluster.toml",
-        "With the node stopped, accept the changes in cluster.toml",
-    ]), after_help = variables())]
+    #[command(about = say(t!("help-config-adopt")), after_help = variables())]
     Adopt(NodeFiles),
 }
 
@@ -31,19 +26,16 @@ pub struct Check {
     #[command(flatten)]
     files: NodeFiles,
     #[arg(long,
-        help = say([
-            "No contacta a los proveedores de identidad",
-            "Do not contact the identity providers",
-        ]))]
+        help = say(t!("help-config-check-offline")))]
     offline: bool,
 }
 
 sheet! {
     /// A value with its origin.
     EXPLAINED explained(value: &Located) {
-        "key" "clave" | "key" => Cell::text(&value.key);
-        "value" "valor" | "value" => Cell::text(&value.value);
-        "origin" "origen" | "origin" => Cell::text(value.origin.to_string());
+        "key" t!("column-explained-key") => Cell::text(&value.key);
+        "value" t!("column-explained-value") => Cell::text(&value.value);
+        "origin" t!("column-explained-origin") => Cell::text(value.origin.to_string());
     }
 }
 

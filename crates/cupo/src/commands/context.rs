@@ -6,6 +6,7 @@ use crate::messages::Notice;
 use clap::{ArgAction, Args};
 use client::limits::PAGE_SIZE_MAX;
 use client::{Session, records};
+use i18n::t;
 use ledger::model::Clues;
 use std::io;
 use std::io::{BufWriter, Stdout};
@@ -22,84 +23,51 @@ use written::values::{self, choices};
 #[derive(Clone, Debug, Args)]
 pub struct Common {
     #[arg(short, long, global = true, value_enum, default_value_t, hide_default_value = true,
-        help = say(["Formato de los datos", "Format of the data"]), hide_possible_values = true,
+        help = say(t!("help-context-common-output")), hide_possible_values = true,
         value_name = "table|json|ndjson|csv")]
     pub output: Format,
     #[arg(long, global = true, value_parser = ["es", "en"], hide_possible_values = true,
         value_name = "es|en",
-        help = say(["Idioma: es o en", "Language: es or en"]))]
+        help = say(t!("help-context-common-lang")))]
     pub lang: Option<String>,
     #[arg(long, global = true, value_parser = values::duration, default_value = "10s",
         hide_default_value = true, value_name = "10s",
-        help = say([
-            "Tiempo máximo de cada solicitud: 500ms, 10s, 2m",
-            "Time limit of a request: 500ms, 10s, 2m",
-        ]))]
+        help = say(t!("help-context-common-timeout")))]
     pub timeout: Duration,
     #[arg(long, global = true, value_parser = values::request_id, value_name = "UUID",
-        help = say([
-            "Identificador (UUIDv7): si se repite, la solicitud se hace una sola vez",
-            "The request's id (UUIDv7): repeated under the same id, it is carried out once",
-        ]))]
+        help = say(t!("help-context-common-request-id")))]
     pub request_id: Option<Uuid>,
     #[arg(long, global = true, env = "CUPO_CONTEXT", hide_env = true, value_name = "NAME",
-        help = say([
-            "Contexto cuyas opciones valen si no se dan aquí [si falta: el actual]",
-            "The context whose options apply if not given here [default: the current one]",
-        ]))]
+        help = say(t!("help-context-common-context")))]
     pub context: Option<String>,
     #[arg(long, global = true, env = "CUPO_CLUSTER", hide_env = true,
         value_name = "HOST:PORT,…|FILE",
-        help = say([
-            "Servidores, separados por comas, o un cluster.toml",
-            "Servers, separated by commas, or a cluster.toml",
-        ]))]
+        help = say(t!("help-context-common-cluster")))]
     pub cluster: Option<String>,
     #[arg(long, global = true, env = "CUPO_AUTHORITY", hide_env = true, value_name = "FILE",
-        help = say([
-            "Conexión cifrada (TLS): archivo de la autoridad que certifica a los servidores",
-            "Encrypted connection (TLS): the file of the authority that certifies the servers",
-        ]))]
+        help = say(t!("help-context-common-authority")))]
     pub authority: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_CERTIFICATE", hide_env = true, value_name = "FILE",
-        help = say([
-            "Certificado que prueba quién lo pide; su llave, al lado, termina en .key",
-            "Certificate that proves who asks; its key, beside it, ends in .key",
-        ]))]
+        help = say(t!("help-context-common-certificate")))]
     pub certificate: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_AUTHOR", hide_env = true, value_parser = values::author,
         value_name = "ROLE:N",
-        help = say([
-            "Quién lo pide, como desk:17 u operator:1",
-            "Who asks, like desk:17 or operator:1",
-        ]))]
+        help = say(t!("help-context-common-author")))]
     pub author: Option<Author>,
     #[arg(long, global = true, env = "CUPO_INSTITUTION", hide_env = true, value_name = "IMS",
         value_parser = choices::institution,
-        help = say([
-            "Institución para la que se consultan los datos de una persona",
-            "The institution for which a person's data are looked up",
-        ]))]
+        help = say(t!("help-context-common-on-behalf-of")))]
     pub on_behalf_of: Option<String>,
     #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
         value_parser = values::clues,
-        help = say([
-            "Establecimiento donde trabaja quien lo pide; la persona lo ve en su bitácora",
-            "The facility where whoever asks works; the person sees it in their record",
-        ]))]
+        help = say(t!("help-context-common-at-facility")))]
     pub at_facility: Option<Clues>,
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
         value_parser = values::person,
-        help = say([
-            "Persona en cuyo nombre se pide: quien llama, está presente o es representada",
-            "The person in whose name it is asked: who calls, is present or is represented",
-        ]))]
+        help = say(t!("help-context-common-for-person")))]
     pub for_person: Option<Uuid>,
     #[arg(short, long, global = true, action = ArgAction::Help,
-        help = say([
-            "Muestra esta ayuda",
-            "Show this help",
-        ]))]
+        help = say(t!("help-context-common-help")))]
     pub help: Option<bool>,
 }
 
@@ -138,26 +106,26 @@ impl Common {
 pub struct Page {
     #[arg(long, default_value_t = 100, hide_default_value = true, value_name = "N",
         value_parser = clap::value_parser!(i32).range(1..=i64::from(PAGE_SIZE_MAX)),
-        help = say(["Cuántos por página", "How many on a page"]))]
+        help = say(t!("help-context-page-page-size")))]
     pub page_size: i32,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "TOKEN",
-        help = say(["La página siguiente", "The next page"]))]
+        help = say(t!("help-context-page-page-token")))]
     pub page_token: String,
 }
 
 sheet! {
     /// What was made or changed, by its number.
     NUMBERED numbered(id: u64, revision: u64) {
-        "id" "número" | "number" => Cell::Number(id);
-        "revision" "revisión" | "revision" => Cell::Number(revision);
+        "id" t!("column-numbered-id") => Cell::Number(id);
+        "revision" t!("column-numbered-revision") => Cell::Number(revision);
     }
 }
 
 sheet! {
     /// What was changed, by its name.
     CHANGED changed(name: &str, revision: u64) {
-        "name" "nombre" | "name" => Cell::text(name);
-        "revision" "revisión" | "revision" => Cell::Number(revision);
+        "name" t!("column-changed-name") => Cell::text(name);
+        "revision" t!("column-changed-revision") => Cell::Number(revision);
     }
 }
 
@@ -251,8 +219,8 @@ impl Context {
     }
 
     /// Tells people something, given in Spanish and in English, beside the data.
-    pub fn tell(&self, [es, en]: [String; 2]) {
-        terminal::tell(&Texts { es, en }.into_language(self.language));
+    pub fn tell(&self, texts: Texts<String>) {
+        terminal::tell(&texts.into_language(self.language));
     }
 
     /// Says whether there is more than was shown, or nothing at all.

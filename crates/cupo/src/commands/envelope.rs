@@ -3,11 +3,11 @@
 use super::credential::files::fresh;
 use super::{Context, Failure, PeopleError};
 use crate::files;
-use crate::messages::Help;
 use crate::paper::note;
 use crate::paper::note::Note;
 use clap::{Args, Subcommand};
 use client::ClientError;
+use i18n::t;
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
@@ -32,84 +32,57 @@ use zeroize::Zeroizing;
 /// What identifies a patient, sealed to one facility.
 #[derive(Debug, Subcommand)]
 pub enum Envelope {
-    #[command(subcommand, about = say(["Las llaves de un establecimiento", "A facility's keys"]))]
+    #[command(subcommand, about = say(t!("help-envelope-key")))]
     Key(EnvelopeKey),
-    #[command(about = say([
-        "Escribe una nota de traslado de ejemplo",
-        "Print a sample transfer note",
-    ]))]
+    #[command(about = say(t!("help-envelope-note-sample")))]
     NoteSample,
-    #[command(about = say([
-        "Cifra un archivo para el establecimiento de una reserva",
-        "Encrypt a file for a booking's facility",
-    ]))]
+    #[command(about = say(t!("help-envelope-seal")))]
     Seal {
         #[arg(value_name = "FILE|-",
-            help = say([
-                "Archivo que se cifra, hasta 16 KiB; - para stdin",
-                "The file to encrypt, up to 16 KiB; - for stdin",
-            ]))]
+            help = say(t!("help-envelope-seal-file")))]
         file: PathBuf,
         #[arg(long, value_name = "FILE",
-            help = say([
-                "Llave pública del establecimiento [si falta: la del catálogo]",
-                "The facility's public key [default: the one in the catalogue]",
-            ]))]
+            help = say(t!("help-envelope-seal-key")))]
         key: Option<PathBuf>,
         /// For what.
         #[command(flatten)]
         of: EnvelopeOf,
         #[arg(long,
-            help = say([
-                "Exige que sea una nota de traslado completa",
-                "Require a complete transfer note",
-            ]))]
+            help = say(t!("help-envelope-seal-note")))]
         note: bool,
-        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
         to: PathBuf,
     },
-    #[command(about = say([
-        "Adjunta un sobre cifrado a una reserva",
-        "Attach an encrypted envelope to a booking",
-    ]))]
+    #[command(about = say(t!("help-envelope-attach")))]
     Attach {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = say(Help::BookingId))]
+            help = say(t!("help-booking-number")))]
         booking: u64,
-        #[arg(value_name = "FILE|-", help = say(Help::SealedFile))]
+        #[arg(value_name = "FILE|-", help = say(t!("help-encrypted-envelope")))]
         file: PathBuf,
     },
-    #[command(about = say([
-        "Entrega el sobre de una reserva; la entrega queda en la bitácora",
-        "Get the envelope of a booking; the release is recorded",
-    ]))]
+    #[command(about = say(t!("help-envelope-release")))]
     Release {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = say(Help::BookingId))]
+            help = say(t!("help-booking-number")))]
         booking: u64,
-        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
         to: PathBuf,
     },
-    #[command(about = say([
-        "Descifra un sobre con la llave del establecimiento",
-        "Decrypt an envelope with the facility's key",
-    ]))]
+    #[command(about = say(t!("help-envelope-open")))]
     Open {
-        #[arg(value_name = "FILE|-", help = say(Help::SealedFile))]
+        #[arg(value_name = "FILE|-", help = say(t!("help-encrypted-envelope")))]
         file: PathBuf,
-        #[arg(long, value_name = "FILE", help = say(Help::FacilityKey))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-facility-secret-key")))]
         key: PathBuf,
         /// For what it was sealed.
         #[command(flatten)]
         of: EnvelopeOf,
     },
-    #[command(about = say([
-        "Destruye el sobre de una reserva",
-        "Destroy the envelope of a booking",
-    ]))]
+    #[command(about = say(t!("help-envelope-shred")))]
     Shred {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = say(Help::BookingId))]
+            help = say(t!("help-booking-number")))]
         booking: u64,
     },
 }
@@ -118,31 +91,25 @@ pub enum Envelope {
 #[derive(Clone, Copy, Debug, Args)]
 pub struct EnvelopeOf {
     #[arg(long, value_parser = values::commitment, value_name = "BOOKING",
-        help = say(Help::BookingId))]
+        help = say(t!("help-booking-number")))]
     pub booking: u64,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::OfPerson))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person")))]
     pub person: Uuid,
 }
 
 /// A facility's keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum EnvelopeKey {
-    #[command(about = say([
-        "Crea la llave secreta de un establecimiento",
-        "Make a facility's secret key",
-    ]))]
+    #[command(about = say(t!("help-envelope-key-new")))]
     New {
-        #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         facility: Clues,
-        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
         to: PathBuf,
     },
-    #[command(about = say([
-        "Publica la llave pública en el catálogo, y la escribe",
-        "Publish the public key in the catalogue, and print it",
-    ]))]
+    #[command(about = say(t!("help-envelope-key-publish")))]
     Publish {
-        #[arg(value_name = "FILE", help = say(Help::FacilityKey))]
+        #[arg(value_name = "FILE", help = say(t!("help-facility-secret-key")))]
         key: PathBuf,
     },
 }
@@ -150,9 +117,9 @@ pub enum EnvelopeKey {
 sheet! {
     /// An envelope of a booking; one that was only written to a file has no revision.
     SEALED written(name: &str, sha256: &[u8], revision: Option<u64>) {
-        "name" "nombre" | "name" => Cell::text(name);
-        "sha256" "SHA-256" | "SHA-256" => Cell::Text(audit::hexadecimal(sha256));
-        "revision" "revisión" | "revision" => revision.map_or(Cell::Nothing, Cell::Number);
+        "name" t!("column-sealed-name") => Cell::text(name);
+        "sha256" t!("column-sealed-sha256") => Cell::Text(audit::hexadecimal(sha256));
+        "revision" t!("column-sealed-revision") => revision.map_or(Cell::Nothing, Cell::Number);
     }
 }
 
@@ -306,11 +273,7 @@ fn secret(file: &Path) -> Result<FacilityKey, PeopleError> {
 }
 
 fn destination(of: &EnvelopeOf, facility: Clues) -> Result<Destination, PeopleError> {
-    let nobody = || {
-        PeopleError::impossible(
-            ["nadie tiene el número cero", "nobody has the number zero"].map(String::from),
-        )
-    };
+    let nobody = || PeopleError::impossible(t!("cli-nobody-number-zero"));
     let person = NonZeroU128::new(of.person.as_u128()).ok_or_else(nobody)?;
     let (commitment, person) = (CommitmentId(of.booking), PersonId(person));
     Ok(Destination { commitment, facility, person })

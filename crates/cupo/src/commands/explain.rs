@@ -5,6 +5,7 @@ use crate::limits::STORY_PAGES_MAX;
 use crate::messages::Notice;
 use client::limits::HISTORY_PAGE_MAX;
 use client::records;
+use i18n::t;
 use terminal::Exit;
 use terminal::output::Format;
 use wire::v1;
@@ -31,12 +32,7 @@ pub fn explained(text: &str) -> Result<Explained, ValueError> {
         Some(booking) => booking.ok().map(Explained::Booking),
         None => values::referral(text).ok().map(Explained::Referral),
     };
-    said.ok_or_else(|| {
-        wrong(
-            "se explica 1234 o referrals/1234, o bookings/1234",
-            "what is explained is 1234 or referrals/1234, or bookings/1234",
-        )
-    })
+    said.ok_or_else(|| wrong(t!("cli-explained-1234-referrals")))
 }
 
 /// Tells a referral's whole story from the journal, and of each decision what was known, what it

@@ -8,10 +8,10 @@ use super::snapshot::restore::RestoreRefusal;
 use client::ClientError;
 use configuration::ConfigurationError;
 use demo::DemoError;
+use i18n::t;
 use node::StartError;
 use node::restore::RestoreError;
 use std::io;
-use terminal::language::Texts;
 use terminal::{Exit, Explain, Explanation};
 use written::policy::PolicyFileError;
 use written::table::TableError;
@@ -93,20 +93,14 @@ impl Explain for Failure {
             Self::Taken { error, instead } => {
                 let places = instead.join(", ");
                 let mut explanation = error.explain();
-                explanation.remedy = Texts {
-                    es: format!("hay lugar en {places}; o busca otro: cupo place find"),
-                    en: format!("there is room at {places}; or look further: cupo place find"),
-                };
+                explanation.remedy = t!("cli-room-look-further", places);
                 explanation
             }
             Self::People(error) => error.explain(),
             Self::FeedCut { error, first } => {
                 let mut explanation = error.explain();
-                let Texts { es, en } = explanation.remedy;
-                explanation.remedy = Texts {
-                    es: format!("{es}; para seguir, la misma orden con --from-part {first}"),
-                    en: format!("{en}; to go on, the same command with --from-part {first}"),
-                };
+                let texts = explanation.remedy;
+                explanation.remedy = t!("cli-go-same-command", detail = texts, first);
                 explanation
             }
             Self::Policy(error) => error.explain(),
@@ -122,9 +116,9 @@ impl Explain for Failure {
             Self::Output(error) => Explanation::new(
                 Exit::Other,
                 "OUTPUT",
-                ["no pude escribir los datos", "the data could not be written"],
-                [error.to_string(), error.to_string()],
-                ["revisa a dónde va stdout", "check where stdout goes"],
+                t!("cli-data-could-not-written"),
+                i18n::error_chain(error),
+                t!("cli-check-where-stdout-goes"),
             ),
         }
     }

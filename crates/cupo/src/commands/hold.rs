@@ -5,28 +5,23 @@ use super::place::take;
 use super::place::take::{Fenced, HoldCreate, hold_seconds};
 use super::{Context, Failure};
 use clap::Subcommand;
+use i18n::t;
 use terminal::{Exit, say};
 
 /// Holds.
 #[derive(Debug, Subcommand)]
 pub enum Hold {
-    #[command(about = say([
-        "Aparta el primer lugar que tenga cupo",
-        "Hold the first place that has room",
-    ]))]
+    #[command(about = say(t!("help-hold-create")))]
     Create(HoldCreate),
-    #[command(about = say(["Libera un apartado", "Release a hold"]))]
+    #[command(about = say(t!("help-hold-release")))]
     Release(Fenced),
-    #[command(about = say(["Prolonga un apartado", "Extend a hold"]))]
+    #[command(about = say(t!("help-hold-extend")))]
     Extend {
         /// Which.
         #[command(flatten)]
         hold: Fenced,
         #[arg(long, default_value_t = 300, value_name = "N",
-            help = say([
-                "Segundos desde ahora, de 5 a 7200; en total 7200 desde que se apartó",
-                "Seconds from now, 5 to 7200; 7200 in all since it was held",
-            ]), value_parser = hold_seconds())]
+            help = say(t!("help-hold-extend-seconds")), value_parser = hold_seconds())]
         seconds: u32,
     },
 }

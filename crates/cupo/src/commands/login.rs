@@ -9,10 +9,10 @@ use access::limits::TOKEN_BYTES_MAX;
 use access::{Pkce, Provider, Said, Tokens};
 use clap::{Args, Subcommand};
 use client::records::{self, NO_PLACE};
+use i18n::t;
 use prost_types::Timestamp;
 use std::io;
 use std::path::{Path, PathBuf};
-use terminal::language::Texts;
 use terminal::output::{Cell, Printer};
 use terminal::{Exit, language, say, sheet};
 use written::values;
@@ -21,65 +21,41 @@ use written::values;
 #[derive(Clone, Debug, Args)]
 pub struct Login {
     #[arg(long, value_name = "URL", conflicts_with = "token",
-        help = say([
-            "El proveedor OpenID Connect de la institución [si falta: el de la vez anterior]",
-            "The institution's OpenID Connect provider [default: the one used before]",
-        ]))]
+        help = say(t!("help-login-issuer")))]
     pub issuer: Option<String>,
     #[arg(long, value_name = "ID", default_value = "cupo", hide_default_value = true,
         requires = "issuer",
-        help = say([
-            "Cómo llama el proveedor a este programa (client_id) [si falta: cupo]",
-            "What the provider calls this program (client_id) [default: cupo]",
-        ]))]
+        help = say(t!("help-login-client")))]
     pub client: String,
     #[arg(long, default_value = "openid", hide_default_value = true, requires = "issuer",
-        help = say([
-            "Qué se le pide al proveedor (scope) [si falta: openid]",
-            "What is asked of the provider (scope) [default: openid]",
-        ]))]
+        help = say(t!("help-login-scope")))]
     pub scope: String,
     #[arg(long, value_name = "URI", requires = "issuer",
-        help = say([
-            "Para qué servicio es el token, si el proveedor lo pide (RFC 8707)",
-            "The service the token is for, if the provider wants to know (RFC 8707)",
-        ]))]
+        help = say(t!("help-login-resource")))]
     pub resource: Option<String>,
     #[arg(long, value_name = "FILE|-",
-        help = say([
-            "Un token que ya se tiene; - para stdin",
-            "A token obtained otherwise; - for stdin",
-        ]))]
+        help = say(t!("help-login-token")))]
     pub token: Option<PathBuf>,
 }
 
 /// Named contexts.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Contextual {
-    #[command(about = say(["Lista los contextos", "List the contexts"]))]
+    #[command(about = say(t!("help-login-contextual-list")))]
     List,
-    #[command(about = say([
-        "Muestra un contexto [si falta: el actual]",
-        "Show a context [default: the current one]",
-    ]))]
+    #[command(about = say(t!("help-login-contextual-show")))]
     Show {
-        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        #[arg(value_name = "NAME", help = say(t!("help-login-show-name")))]
         name: Option<String>,
     },
-    #[command(about = say([
-        "Usa este contexto desde ahora, y guarda en él las opciones que se den",
-        "Use this context from now on, and keep in it the options that are given",
-    ]))]
+    #[command(about = say(t!("help-login-contextual-use")))]
     Use {
-        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        #[arg(value_name = "NAME", help = say(t!("help-login-use-name")))]
         name: String,
     },
-    #[command(about = say([
-        "Borra un contexto, con su sesión",
-        "Remove a context, with its login",
-    ]))]
+    #[command(about = say(t!("help-login-contextual-remove")))]
     Remove {
-        #[arg(value_name = "NAME", help = say(["Su nombre", "Its name"]))]
+        #[arg(value_name = "NAME", help = say(t!("help-login-remove-name")))]
         name: String,
     },
 }
@@ -93,17 +69,17 @@ sheet! {
             file.as_ref().map_or(Cell::Nothing, |file| Cell::text(file.display().to_string()))
         };
         let claim = |claim| said.as_ref().and_then(|said| said.text(claim));
-        "name" "nombre" | "name" => Cell::text(name);
-        "current" "actual" | "current" => Cell::Flag(is_current);
-        "cluster" "clúster" | "cluster" => text(&kept.cluster);
-        "authority" "autoridad" | "authority" => file(&kept.authority);
-        "certificate" "certificado" | "certificate" => file(&kept.certificate);
-        "author" "autor" | "author" => text(&kept.author);
-        "facility" "establecimiento" | "facility" => text(&kept.facility);
-        "on_behalf_of" "institución" | "institution" => text(&kept.on_behalf_of);
-        "issuer" "proveedor" | "provider" => claim("iss").map_or(Cell::Nothing, Cell::text);
-        "subject" "usuario" | "user" => claim("sub").map_or(Cell::Nothing, Cell::text);
-        "until_time" "hasta" | "until" => until(said.as_ref().and_then(Said::until));
+        "name" t!("column-context-name") => Cell::text(name);
+        "current" t!("column-context-current") => Cell::Flag(is_current);
+        "cluster" t!("column-context-cluster") => text(&kept.cluster);
+        "authority" t!("column-context-authority") => file(&kept.authority);
+        "certificate" t!("column-context-certificate") => file(&kept.certificate);
+        "author" t!("column-context-author") => text(&kept.author);
+        "facility" t!("column-context-facility") => text(&kept.facility);
+        "on_behalf_of" t!("column-context-on-behalf-of") => text(&kept.on_behalf_of);
+        "issuer" t!("column-context-issuer") => claim("iss").map_or(Cell::Nothing, Cell::text);
+        "subject" t!("column-context-subject") => claim("sub").map_or(Cell::Nothing, Cell::text);
+        "until_time" t!("column-context-until-time") => until(said.as_ref().and_then(Said::until));
     }
 }
 
@@ -151,8 +127,8 @@ fn brought(file: &Path) -> Result<Tokens, PeopleError> {
     let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
     match Said::read(&text) {
         Some(said) if said.until().is_some_and(|until| until <= records::now().seconds()) => {
-            let (es, en) = ("el token ya venció", "the token has expired");
-            Err(files::ill(file, Texts { es: es.into(), en: en.into() }))
+            let texts = t!("cli-token-expired");
+            Err(files::ill(file, texts.into()))
         }
         Some(_) => Ok(Tokens { access: text.into(), refresh: None }),
         None => Err(no_token(file)),
@@ -161,7 +137,7 @@ fn brought(file: &Path) -> Result<Tokens, PeopleError> {
 
 /// That a file holds no token.
 pub(super) fn no_token(file: &Path) -> PeopleError {
-    let problem = Texts { es: "no es un token (JWT)".into(), en: "it is no token (JWT)".into() };
+    let problem = t!("cli-no-token-jwt").into();
     files::ill(file, problem)
 }
 

@@ -66,6 +66,7 @@ use envelope::Envelope;
 use explain::Explained;
 use facility::Facility;
 use hold::Hold;
+use i18n::t;
 use login::{Contextual, Login};
 use order::{Justification, Order};
 use person::Person;
@@ -88,62 +89,38 @@ use terminal::{Exit, say};
 /// What is to be done.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    #[command(about = say([
-        "Pone en marcha tres servidores con hospitales de ejemplo",
-        "Start three servers with made-up hospitals",
-    ]))]
+    #[command(about = say(t!("help-demo")))]
     Demo(demo::Demo),
     /// Measurements.
-    #[command(subcommand, about = say(bench::Help::About))]
+    #[command(subcommand, about = say(t!("help-bench-measure-how-fast")))]
     Bench(bench::Bench),
-    #[command(subcommand, about = say(["Un servidor del clúster", "A server of the cluster"]))]
+    #[command(subcommand, about = say(t!("help-server")))]
     Server(Server),
     /// What is asked of a cluster.
     #[command(flatten)]
     Online(Question),
-    #[command(subcommand, about = say(["La configuración de un nodo", "A node's configuration"]))]
+    #[command(subcommand, about = say(t!("help-config")))]
     Config(Config),
-    #[command(about = say([
-        "Inicia sesión una vez, para los comandos que siguen",
-        "Sign in once, for the commands that follow",
-    ]))]
+    #[command(about = say(t!("help-login")))]
     Login(Login),
-    #[command(about = say(["Cierra la sesión", "Sign out"]))]
+    #[command(about = say(t!("help-logout")))]
     Logout,
-    #[command(subcommand, about = say([
-        "Contextos: opciones que se dicen una vez, con nombre",
-        "Contexts: options that are said once, under a name",
-    ]))]
+    #[command(subcommand, about = say(t!("help-context")))]
     Context(Contextual),
-    #[command(subcommand, about = say([
-        "Tokens de quien no tiene proveedor de identidad",
-        "Tokens for whoever has no identity provider",
-    ]))]
+    #[command(subcommand, about = say(t!("help-token")))]
     Token(Token),
-    #[command(subcommand, about = say([
-        "Los certificados con que nodos, hospitales y programas prueban quiénes son",
-        "The certificates by which nodes, hospitals and programs prove who they are",
-    ]))]
+    #[command(subcommand, about = say(t!("help-certificate")))]
     Certificate(Certificates),
-    #[command(about = say([
-        "Recuerda a las personas sus citas",
-        "Remind people of their appointments",
-    ]))]
+    #[command(about = say(t!("help-remind")))]
     Remind(remind::Remind),
-    #[command(about = say(["Muestra la versión", "Show the version"]))]
+    #[command(about = say(t!("help-version-2")))]
     Version,
-    #[command(about = say([
-        "Escribe las reglas de autocompletado para una consola",
-        "Print completion rules for a shell",
-    ]))]
+    #[command(about = say(t!("help-completions")))]
     Completions(Completions),
-    #[command(about = say(["Muestra la ayuda de un comando", "Show the help of a command"]))]
+    #[command(about = say(t!("help-help")))]
     Help {
         #[arg(value_name = "COMMAND",
-            help = say([
-                "El comando, por ejemplo: place find",
-                "The command, for example: place find",
-            ]))]
+            help = say(t!("help-help-words")))]
         words: Vec<String>,
     },
 }
@@ -151,104 +128,62 @@ pub enum Command {
 /// What is asked of a cluster.
 #[derive(Debug, Subcommand)]
 pub enum Question {
-    #[command(about = say([
-        "Muestra por quién te toma el clúster, y hasta cuándo",
-        "Show who the cluster takes you for, and until when",
-    ]))]
+    #[command(about = say(t!("help-question-whoami")))]
     Whoami,
-    #[command(subcommand, about = say(["Sesiones de quienes llaman", "Logins of those who call"]))]
+    #[command(subcommand, about = say(t!("help-question-access")))]
     Access(Access),
-    #[command(subcommand, about = say([
-        "Los servidores del clúster",
-        "The servers of the cluster",
-    ]))]
+    #[command(subcommand, about = say(t!("help-question-cluster")))]
     Cluster(Cluster),
-    #[command(subcommand, about = say(["Los establecimientos", "The facilities"]))]
+    #[command(subcommand, about = say(t!("help-question-facility")))]
     Facility(Facility),
-    #[command(subcommand, about = say([
-        "Las camas que reporta un hospital",
-        "The beds that a hospital reports",
-    ]))]
+    #[command(subcommand, about = say(t!("help-question-ward")))]
     Ward(Ward),
-    #[command(subcommand, about = say(["Lugares libres", "Free places"]))]
+    #[command(subcommand, about = say(t!("help-question-place")))]
     Place(Place),
-    #[command(subcommand, about = say([
-        "Los horarios de un servicio con citas",
-        "The hours of a service with appointments",
-    ]))]
+    #[command(subcommand, about = say(t!("help-question-schedule")))]
     Schedule(Schedule),
     #[command(subcommand,
-        about = say([
-            "Apartados: lugares reservados por poco tiempo",
-            "Holds: places kept for a short time",
-        ]))]
+        about = say(t!("help-question-hold")))]
     Hold(Hold),
-    #[command(subcommand, about = say(["Reservas", "Bookings"]))]
+    #[command(subcommand, about = say(t!("help-question-booking")))]
     Booking(Booking),
-    #[command(subcommand, about = say([
-        "Calendarios a los que se suscribe un teléfono",
-        "Calendars that a telephone subscribes to",
-    ]))]
+    #[command(subcommand, about = say(t!("help-question-calendar")))]
     Calendar(schedule::subscription::Calendar),
     #[command(subcommand,
-        about = say([
-            "Referencias, de la solicitud a la contrarreferencia",
-            "Referrals, from the request to the patient's return",
-        ]))]
+        about = say(t!("help-question-referral")))]
     Referral(Referral),
-    #[command(about = say([
-        "Explica por qué un paciente fue a ese lugar, y repite el cálculo",
-        "Explain why a patient went where they did, and repeat the calculation",
-    ]))]
+    #[command(about = say(t!("help-question-explain")))]
     Explain {
         #[arg(value_parser = explain::explained, value_name = "REFERRAL|bookings/N",
-            help = say([
-                "Una referencia, o la reserva que se hizo para ella",
-                "A referral, or the booking that was made for it",
-            ]))]
+            help = say(t!("help-explain-of")))]
         of: Explained,
     },
-    #[command(subcommand, about = say(["El padrón de personas", "The register of people"]))]
+    #[command(subcommand, about = say(t!("help-question-person")))]
     Person(Person),
-    #[command(subcommand, about = say([
-        "Afiliaciones: qué institución cubre a quién",
-        "Affiliations: which institution covers whom",
-    ]))]
+    #[command(subcommand, about = say(t!("help-question-affiliation")))]
     Affiliation(Affiliation),
-    #[command(subcommand, about = say(["Credenciales", "Credentials"]))]
+    #[command(subcommand, about = say(t!("help-question-credential")))]
     Credential(Credential),
     #[command(subcommand,
-        about = say(["Consentimiento de las personas", "People's consent"]))]
+        about = say(t!("help-question-consent")))]
     Consent(Consent),
     #[command(subcommand,
-        about = say([
-            "La política: qué fundamento legal permite qué, y desde cuándo",
-            "The policy: what legal basis allows what, and from when",
-        ]))]
+        about = say(t!("help-question-policy")))]
     Policy(Policy),
-    #[command(subcommand, about = say(["Órdenes judiciales", "Judicial orders"]))]
+    #[command(subcommand, about = say(t!("help-question-order")))]
     Order(Order),
     #[command(subcommand,
-        about = say(["Justificación de urgencias", "Justification of emergencies"]))]
+        about = say(t!("help-question-justification")))]
     Justification(Justification),
     #[command(subcommand,
-        about = say([
-            "Documentos del paciente, cifrados para un establecimiento",
-            "A patient's documents, encrypted for one facility",
-        ]))]
+        about = say(t!("help-question-envelope")))]
     Envelope(Envelope),
-    #[command(about = say([
-        "Muestra todo lo que pasa, en orden",
-        "Show everything that happens, in order",
-    ]))]
+    #[command(about = say(t!("help-question-watch")))]
     Watch(Watch),
-    #[command(subcommand, about = say(["Respaldos", "Backups"]))]
+    #[command(subcommand, about = say(t!("help-question-snapshot")))]
     Snapshot(Snapshot),
     #[command(subcommand,
-        about = say([
-            "La bitácora: quién hizo qué, con prueba",
-            "The journal: who did what, with proof",
-        ]))]
+        about = say(t!("help-question-audit")))]
     Audit(Audit),
 }
 

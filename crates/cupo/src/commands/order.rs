@@ -4,9 +4,9 @@ use super::consent::Scope;
 use super::context::Page;
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
-use crate::messages::Help;
 use clap::Subcommand;
 use client::records;
+use i18n::t;
 use terminal::{Exit, say};
 use wire::v1::policy_service_client::PolicyServiceClient;
 use wire::v1::{
@@ -18,10 +18,7 @@ use written::values::choices;
 /// Judicial orders.
 #[derive(Debug, Subcommand)]
 pub enum Order {
-    #[command(about = say([
-        "Registra una orden judicial; no permite nada hasta que se refrenda",
-        "Enter a judicial order; it allows nothing until it is countersigned",
-    ]))]
+    #[command(about = say(t!("help-order-enter")))]
     Enter {
         /// About whom.
         #[command(flatten)]
@@ -29,58 +26,38 @@ pub enum Order {
         /// What it covers.
         #[command(flatten)]
         scope: Scope,
-        #[arg(long, value_name = "TEXT", help = say(["El juzgado", "The court"]))]
+        #[arg(long, value_name = "TEXT", help = say(t!("help-order-enter-issuer")))]
         issuer: String,
         #[arg(long = "case", value_name = "TEXT",
-            help = say([
-                "Número de expediente del juzgado, sin nombres",
-                "The court's case number, without names",
-            ]))]
+            help = say(t!("help-order-enter-case-number")))]
         case_number: String,
     },
-    #[command(about = say([
-        "Refrenda una orden; debe hacerlo otra persona",
-        "Countersign an order; it must be another officer",
-    ]))]
+    #[command(about = say(t!("help-order-countersign")))]
     Countersign {
-        #[arg(value_name = "ORDER", help = say(Help::OrderId))]
+        #[arg(value_name = "ORDER", help = say(t!("help-order-number")))]
         id: u64,
     },
-    #[command(about = say(["Termina una orden antes de tiempo", "End an order before its time"]))]
+    #[command(about = say(t!("help-order-end")))]
     End {
-        #[arg(value_name = "ORDER", help = say(Help::OrderId))]
+        #[arg(value_name = "ORDER", help = say(t!("help-order-number")))]
         id: u64,
     },
-    #[command(about = say(["Lista las órdenes judiciales", "List the judicial orders"]))]
+    #[command(about = say(t!("help-order-list")))]
     List(Page),
 }
 
 /// Emergencies that must be justified.
 #[derive(Debug, Subcommand)]
 pub enum Justification {
-    #[command(about = say([
-        "Lista las pendientes, la más antigua primero",
-        "List those still missing, oldest first",
-    ]))]
+    #[command(about = say(t!("help-order-justification-list")))]
     List(Page),
-    #[command(about = say([
-        "Registra por qué no hubo tiempo de preguntar",
-        "Record why there was no time to ask",
-    ]))]
+    #[command(about = say(t!("help-order-justification-give")))]
     Give {
         #[arg(value_name = "JUSTIFICATION",
-            help = say([
-                "Número de la justificación",
-                "The justification's number",
-            ]))]
+            help = say(t!("help-order-give-id")))]
         id: u64,
         #[arg(long, value_parser = choices::justification, value_name = "REASON",
-            help = say([
-                "Por qué: life-in-danger, unable-to-consent, none-nearer, own-institution-full o \
-                 declared-in-error",
-                "Why: life-in-danger, unable-to-consent, none-nearer, own-institution-full or \
-                 declared-in-error",
-            ]))]
+            help = say(t!("help-order-give-reason")))]
         reason: i32,
     },
 }

@@ -3,10 +3,11 @@
 use super::options::named::{Named, numbered, reference};
 use super::verify::PersonVerify;
 use super::{Context, Failure, verify};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::{Exit, say, sheet};
 use uuid::Uuid;
@@ -21,81 +22,48 @@ use written::values::{self, choices};
 /// The register of people.
 #[derive(Debug, Subcommand)]
 pub enum Person {
-    #[command(about = say([
-        "Registra a una persona, o la encuentra si ya está",
-        "Register a person, or find them if they are known",
-    ]))]
+    #[command(about = say(t!("help-person-register")))]
     Register(Named),
-    #[command(about = say([
-        "Muestra lo que el padrón tiene de una persona",
-        "Show what the register has of a person",
-    ]))]
+    #[command(about = say(t!("help-person-show")))]
     Show(Named),
-    #[command(about = say([
-        "Asocia otro identificador a una persona",
-        "Link another identifier to a person",
-    ]))]
+    #[command(about = say(t!("help-person-link")))]
     Link {
         /// The identifier.
         #[command(flatten)]
         identifier: Named,
-        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::LinkTo))]
+        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person-number")))]
         to: Uuid,
     },
-    #[command(about = say([
-        "Quita un identificador de la persona equivocada (rectificación)",
-        "Remove an identifier from the wrong person (rectification)",
-    ]))]
+    #[command(about = say(t!("help-person-unlink")))]
     Unlink {
         /// The identifier.
         #[command(flatten)]
         identifier: Named,
-        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::LinkTo))]
+        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person-number")))]
         from: Uuid,
     },
-    #[command(about = say([
-        "Une dos registros de una persona; no se puede deshacer",
-        "Merge two records of one person; this cannot be undone",
-    ]))]
+    #[command(about = say(t!("help-person-merge")))]
     Merge {
         /// The record that is given up.
         #[command(flatten)]
         duplicate: Named,
         #[arg(long, value_parser = values::person, value_name = "UUID",
-            help = say([
-                "Número del registro que se conserva",
-                "The number of the record that stays",
-            ]))]
+            help = say(t!("help-person-merge-into")))]
         into: Uuid,
     },
-    #[command(about = say([
-        "Borra lo que identifica a una persona (cancelación); no se puede deshacer",
-        "Remove what identifies a person (cancellation); this cannot be undone",
-    ]))]
+    #[command(about = say(t!("help-person-erase")))]
     Erase(Named),
-    #[command(about = say([
-        "Registra que una persona murió: ya no se le busca ni se le da ningún lugar",
-        "Record that a person has died: no place is looked for or taken for them",
-    ]))]
+    #[command(about = say(t!("help-person-died")))]
     Died {
         /// Who.
         #[command(flatten)]
         person: Named,
-        #[arg(long, value_name = "REASON", help = say([
-            "Se registró por error, y por qué: se le puede volver a reservar",
-            "It was recorded by mistake, and why: they can be booked again",
-        ]))]
+        #[arg(long, value_name = "REASON", help = say(t!("help-person-died-mistake")))]
         mistake: Option<String>,
     },
-    #[command(about = say([
-        "Dice si una institución puede atender ahora a una persona",
-        "Say whether an institution may see a person now",
-    ]))]
+    #[command(about = say(t!("help-person-verify")))]
     Verify(PersonVerify),
-    #[command(about = say([
-        "Registra quién actúa por una persona: madre o padre, tutor o ayudante",
-        "Record who acts for a person: a parent, a guardian or a helper",
-    ]))]
+    #[command(about = say(t!("help-person-represent")))]
     Represent(Represent),
 }
 
@@ -106,36 +74,30 @@ pub struct Represent {
     #[command(flatten)]
     person: Named,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(["Número del representante", "The representative's number"]))]
+        help = say(t!("help-person-represent-by")))]
     by: Uuid,
     #[arg(long = "as", value_parser = choices::representation_kind,
-        value_name = "parent|guardian|helper", required_unless_present = "end", help = say([
-            "Según el acta de nacimiento, la resolución judicial o la palabra de la persona",
-            "By the birth certificate, the court's decision, or the person's own word",
-        ]))]
+        value_name = "parent|guardian|helper", required_unless_present = "end", help = say(t!("help-person-represent-kind")))]
     kind: Option<i32>,
-    #[arg(long, value_parser = values::day, value_name = "DATE", help = say([
-        "Primer día en que ya no vale [si falta: en un año; con la CURP de un hijo, a sus 18]",
-        "The first day on which it no longer holds [default: in a year; by a child's CURP, at 18]",
-    ]))]
+    #[arg(long, value_parser = values::day, value_name = "DATE", help = say(t!("help-person-represent-until")))]
     until: Option<LocalDate>,
     #[arg(long, conflicts_with_all = ["kind", "until"],
-        help = say(["Termina la representación", "End the representation"]))]
+        help = say(t!("help-person-represent-end")))]
     end: bool,
 }
 
 sheet! {
     /// Whom something was done for.
     KNOWN known(number: &[u8], revision: u64) {
-        "number" "número" | "number" => records::person_number(number);
-        "revision" "revisión" | "revision" => Cell::Number(revision);
+        "number" t!("column-known-number") => records::person_number(number);
+        "revision" t!("column-known-revision") => Cell::Number(revision);
     }
 }
 
 sheet! {
     /// When somebody was erased; their number is nobody's any more.
     ERASED erased(revision: u64) {
-        "revision" "revisión" | "revision" => Cell::Number(revision);
+        "revision" t!("column-erased-revision") => Cell::Number(revision);
     }
 }
 

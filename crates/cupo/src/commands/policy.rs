@@ -4,6 +4,7 @@ use super::{Context, Failure, PeopleError};
 use crate::files;
 use crate::messages::Notice;
 use clap::Subcommand;
+use i18n::t;
 use ledger::model::InstitutionCode;
 use std::io::Write;
 use std::path::PathBuf;
@@ -21,37 +22,22 @@ use written::policy;
 /// The policy.
 #[derive(Debug, Subcommand)]
 pub enum Policy {
-    #[command(about = say([
-        "Muestra la política vigente, en TOML",
-        "Show the policy in force, as TOML",
-    ]))]
+    #[command(about = say(t!("help-policy-show")))]
     Show {
         #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-            help = say([
-                "Qué versión [si falta: la vigente]",
-                "Which version [default: the one in force]",
-            ]))]
+            help = say(t!("help-policy-show-version")))]
         version: u32,
     },
-    #[command(about = say(["Pone en vigor otra política", "Put another policy in force"]))]
+    #[command(about = say(t!("help-policy-put")))]
     Put {
         #[arg(value_name = "FILE.toml|-",
-            help = say([
-                "Archivo TOML; - para stdin [si falta: la política incluida]",
-                "The TOML file; - for stdin [default: the included policy]",
-            ]))]
+            help = say(t!("help-policy-put-file")))]
         file: Option<PathBuf>,
         #[arg(long, value_name = "N",
-            help = say([
-                "Versión que reemplaza [si falta: la vigente]",
-                "The version it replaces [default: the one in force]",
-            ]))]
+            help = say(t!("help-policy-put-replaces")))]
         replaces: Option<u32>,
     },
-    #[command(about = say([
-        "Escribe la política incluida en el programa",
-        "Print the policy included in the program",
-    ]))]
+    #[command(about = say(t!("help-policy-sample")))]
     Sample,
 }
 
@@ -61,17 +47,17 @@ const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
 sheet! {
     /// A policy with its text.
     SHOWN shown(version: u32, policy: String, revision: u64) {
-        "version" "versión" | "version" => Cell::Number(version.into());
-        "policy" "política" | "policy" => Cell::text(policy);
-        "revision" "revisión" | "revision" => Cell::Number(revision);
+        "version" t!("column-shown-version") => Cell::Number(version.into());
+        "policy" t!("column-shown-policy") => Cell::text(policy);
+        "revision" t!("column-shown-revision") => Cell::Number(revision);
     }
 }
 
 sheet! {
     /// A policy that was put in force.
     IN_FORCE now_in_force(answer: &PutPolicyResponse) {
-        "version" "versión" | "version" => Cell::Number(answer.version.into());
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
+        "version" t!("column-in-force-version") => Cell::Number(answer.version.into());
+        "revision" t!("column-in-force-revision") => Cell::Number(answer.revision);
     }
 }
 
@@ -134,12 +120,7 @@ async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
         Notice::NothingFound.tell(context.language);
         return Ok(Exit::NotFound);
     };
-    let unwritable = |error: toml::ser::Error| {
-        PeopleError::impossible([
-            format!("no se puede escribir como TOML ({error})"),
-            error.to_string(),
-        ])
-    };
+    let unwritable = |error: toml::ser::Error| PeopleError::impossible(t!("cli-error-2", error));
     let text = policy::text(policy).map_err(unwritable)?;
     if context.format == Format::Table {
         write!(std::io::stdout(), "# version {}\n{text}", answer.version)?;

@@ -1,8 +1,8 @@
 //! `cupo server`.
 
-use crate::messages::Help;
 use clap::{Args, Subcommand};
 use configuration::{NodeFlags, known_variables};
+use i18n::t;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use terminal::say;
@@ -10,17 +10,18 @@ use terminal::say;
 /// One server.
 #[derive(Debug, Subcommand)]
 pub enum Server {
-    #[command(about = say([
-        "Atiende hasta que se le pida detenerse",
-        "Run until asked to stop",
-    ]), after_help = variables())]
+    #[command(about = say(t!("help-server-run")), after_help = variables())]
     Run(NodeFiles),
 }
 
 /// The variables that a node reads, for its help.
 pub(super) fn variables() -> String {
     let lines = known_variables().into_iter().map(|name| format!("  {name}\n"));
-    format!("{}:\n{}", say(Help::Variables), lines.collect::<String>().trim_end())
+    format!(
+        "{}:\n{}",
+        say(t!("help-environment-variables-take")),
+        lines.collect::<String>().trim_end()
+    )
 }
 
 impl NodeFiles {
@@ -35,19 +36,13 @@ impl NodeFiles {
 #[derive(Clone, Debug, Args)]
 pub struct NodeFiles {
     #[arg(long, value_name = "FILE",
-        help = say([
-            "Archivo del nodo (node-N.toml)",
-            "The node's file (node-N.toml)",
-        ]))]
+        help = say(t!("help-server-node-files-config")))]
     pub config: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say([
-            "Archivo común del clúster; si falta, el cluster.toml junto al del nodo",
-            "The cluster's common file; by default the cluster.toml beside the node's",
-        ]))]
+        help = say(t!("help-server-node-files-cluster-file")))]
     pub cluster_file: Option<PathBuf>,
-    #[arg(long, value_name = "HOST:PORT", help = say(["Dónde escuchar", "Where to listen"]))]
+    #[arg(long, value_name = "HOST:PORT", help = say(t!("help-server-node-files-listen")))]
     pub listen: Option<SocketAddr>,
-    #[arg(long, value_name = "DIR", help = say(["Dónde están sus datos", "Where its data are"]))]
+    #[arg(long, value_name = "DIR", help = say(t!("help-server-node-files-data")))]
     pub data: Option<PathBuf>,
 }

@@ -5,16 +5,15 @@ use super::login::{self, until};
 use super::{Failure, PeopleError};
 use crate::contexts::Contexts;
 use crate::files;
-use crate::messages::Help;
 use access::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
 use access::{Issuer, IssuerError, Login, Said, binding};
 use clap::{Args, Subcommand};
+use i18n::t;
 use ledger::model::{Clues, InstitutionCode, PersonId};
 use std::io::{self, Write};
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use terminal::language::Texts;
 use terminal::output::{Cell, Printer};
 use terminal::{Exit, language, say, sheet};
 use uuid::Uuid;
@@ -26,26 +25,14 @@ const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 /// Tokens of cupo's own issuer.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Token {
-    #[command(subcommand, about = say([
-        "Las llaves con que se firman los tokens",
-        "The keys that tokens are signed with",
-    ]))]
+    #[command(subcommand, about = say(t!("help-token-keys")))]
     Keys(TokenKeys),
-    #[command(about = say([
-        "Expide un token y lo escribe en stdout",
-        "Issue a token and write it to stdout",
-    ]))]
+    #[command(about = say(t!("help-token-issue")))]
     Issue(TokenIssue),
-    #[command(about = say([
-        "Muestra lo que dice un token, sin su firma",
-        "Show what a token says, without its signature",
-    ]))]
+    #[command(about = say(t!("help-token-show")))]
     Show {
         #[arg(value_name = "FILE|-",
-            help = say([
-                "El token; - para stdin [si falta: el del contexto]",
-                "The token; - for stdin [default: the context's]",
-            ]))]
+            help = say(t!("help-token-show-token")))]
         token: Option<PathBuf>,
     },
 }
@@ -53,34 +40,22 @@ pub enum Token {
 /// Keys of cupo's own issuer.
 #[derive(Clone, Debug, Subcommand)]
 pub enum TokenKeys {
-    #[command(about = say([
-        "Crea un emisor de tokens para un clúster",
-        "Make an issuer of tokens for a cluster",
-    ]))]
+    #[command(about = say(t!("help-token-keys-new")))]
     New {
         #[arg(value_name = "CLUSTER",
-            help = say([
-                "Nombre del clúster, como en cluster.toml",
-                "The cluster's name, as in cluster.toml",
-            ]))]
+            help = say(t!("help-token-new-cluster")))]
         cluster: String,
-        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
         to: PathBuf,
     },
-    #[command(about = say([
-        "Agrega una llave nueva, que firma desde ahora; publícala antes de expedir",
-        "Add a new key, which signs from now on; publish it before issuing",
-    ]))]
+    #[command(about = say(t!("help-token-keys-rotate")))]
     Rotate {
-        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
         keys: PathBuf,
     },
-    #[command(about = say([
-        "Escribe las llaves públicas, para el archivo callers de los nodos",
-        "Print the public keys, for the nodes' callers file",
-    ]))]
+    #[command(about = say(t!("help-token-keys-publish")))]
     Publish {
-        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
         keys: PathBuf,
     },
 }
@@ -88,40 +63,34 @@ pub enum TokenKeys {
 /// A token to issue.
 #[derive(Clone, Debug, Args)]
 pub struct TokenIssue {
-    #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
     pub keys: PathBuf,
     #[arg(long = "for", value_name = "ROLE:N", value_parser = values::author,
-        help = say(["Para quién: desk:17", "For whom: desk:17"]))]
+        help = say(t!("help-token-issue-author")))]
     pub author: Author,
     #[arg(long, value_name = "CLUES", value_parser = values::clues,
-        help = say(["Dónde trabaja", "Where they work"]))]
+        help = say(t!("help-token-issue-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_name = "IMS", value_parser = choices::institution,
-        help = say(["De qué institución es", "Their institution"]))]
+        help = say(t!("help-token-issue-institution")))]
     pub institution: Option<String>,
     #[arg(long, value_name = "UUID", value_parser = values::person,
-        help = say(["Qué persona es, si es un ciudadano", "The person they are, of a citizen"]))]
+        help = say(t!("help-token-issue-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_name = "N", default_value_t = 12, hide_default_value = true,
         value_parser = clap::value_parser!(u64).range(1..=HOURS_MAX),
-        help = say([
-            "Cuántas horas vale, hasta 24 [si falta: 12]",
-            "How many hours it is valid, up to 24 [default: 12]",
-        ]))]
+        help = say(t!("help-token-issue-hours")))]
     pub hours: u64,
     #[arg(long, value_name = "FILE",
-        help = say([
-            "Certificado (PEM) o llave pública (JWK, para DPoP) sin lo cual el token no vale",
-            "The certificate (PEM) or public key (JWK, for DPoP) without which the token is void",
-        ]))]
+        help = say(t!("help-token-issue-bound-to")))]
     pub bound_to: Option<PathBuf>,
 }
 
 sheet! {
     /// One thing that a token says.
     CLAIM claim(name: &str, value: Cell) {
-        "claim" "dato" | "claim" => Cell::text(name);
-        "value" "valor" | "value" => value;
+        "claim" t!("column-claim-claim") => Cell::text(name);
+        "value" t!("column-claim-value") => value;
     }
 }
 
@@ -166,22 +135,12 @@ fn issuer(file: &Path) -> Result<Issuer, PeopleError> {
 fn holder(wanted: &TokenIssue) -> Result<Login, Failure> {
     let author = wire::convert::request::author(Some(&wanted.author)).ok().flatten();
     if wanted.author.role() == Role::Citizen && wanted.person.is_none() {
-        let problem = [
-            "el token de un ciudadano dice qué persona es: --person UUID",
-            "a citizen's token names the person they are: --person UUID",
-        ];
-        return Err(PeopleError::impossible(problem.map(String::from)).into());
+        let problem = t!("cli-citizen-token-names-person");
+        return Err(PeopleError::impossible(problem).into());
     }
     let bound_to = |file: &PathBuf| {
-        binding(&files::bytes(file, ANSWER_BYTES_MAX)?).ok_or_else(|| {
-            files::ill(
-                file,
-                Texts {
-                    es: "no tiene un certificado en PEM ni una llave en JWK".into(),
-                    en: "it has no certificate in PEM and no key as a JWK".into(),
-                },
-            )
-        })
+        binding(&files::bytes(file, ANSWER_BYTES_MAX)?)
+            .ok_or_else(|| files::ill(file, t!("cli-no-certificate-pem-key").into()))
     };
     Ok(Login {
         author: author.ok_or_else(|| impossible(IssuerError::Number))?,

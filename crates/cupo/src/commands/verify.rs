@@ -4,6 +4,7 @@ use super::options::named::{Named, reference};
 use super::{Context, Failure};
 use clap::Args;
 use client::records;
+use i18n::t;
 use std::io::Write;
 use std::time::Duration;
 use terminal::language::{Language, Texts};
@@ -21,24 +22,18 @@ pub struct PersonVerify {
     #[command(flatten)]
     pub named: Named,
     #[arg(long, value_parser = choices::institution, value_name = "IMS",
-        help = say(["La institución que pregunta", "The institution that asks"]))]
+        help = say(t!("help-verify-person-institution")))]
     pub institution: String,
     #[arg(long, value_parser = choices::purpose, default_value = "availability",
         value_name = "PURPOSE",
-        help = say([
-            "Para qué: availability, booking, teleconsultation, referral-documents o prescription",
-            "What for: availability, booking, teleconsultation, referral-documents or prescription",
-        ]))]
+        help = say(t!("help-verify-person-purpose")))]
     pub purpose: i32,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
         value_parser = clap::value_parser!(u32).range(0..=i64::from(u16::MAX)),
-        help = say(["Número de la credencial que mostró", "Number of the credential shown"]))]
+        help = say(t!("help-verify-person-generation")))]
     pub generation: u32,
     #[arg(long, value_parser = values::duration, value_name = "30s",
-        help = say([
-            "Antigüedad máxima de la respuesta; aun sin mayoría, la da cualquier nodo",
-            "Maximum age of the answer; any node can give it, even without a majority",
-        ]))]
+        help = say(t!("help-verify-person-max-staleness")))]
     pub max_staleness: Option<Duration>,
 }
 
@@ -79,72 +74,46 @@ fn sentence(answer: &VerifyResponse, institution: &str, card_shown: bool) -> Tex
         facts.sort_unstable();
         let facts =
             [reason.name.to_owned()].into_iter().chain(facts).collect::<Vec<_>>().join(", ");
-        return Texts {
-            es: format!(
-                "{institution} no tiene autorización para esto ahora ({facts}); una urgencia se \
-                 atiende siempre: {}",
-                remedy.es
-            ),
-            en: format!("{institution} may not see them now ({facts}): {}", remedy.en),
-        };
+        return t!("cli-not-see-now", institution, facts, remedy);
     }
     let right = right(answer);
     let card = match (card_shown, answer.credential_good) {
-        (false, _) => Texts { es: "", en: "" },
-        (true, true) => {
-            Texts { es: "; la credencial vale hoy", en: "; the credential is good today" }
-        }
-        (true, false) => Texts {
-            es: "; la credencial NO vale: pide otra forma de saber quién es",
-            en: "; the credential is NOT good: ask for another way to know who it is",
-        },
+        (false, _) => Texts::default(),
+        (true, true) => t!("cli-credential-good-today").texts(),
+        (true, false) => t!("cli-credential-not-good").texts(),
     };
-    Texts {
-        es: format!("{institution} puede atenderle ahora, {}{}", right.es, card.es),
-        en: format!("{institution} may see them now, {}{}", right.en, card.en),
-    }
+    t!("cli-see-now", institution, right, card)
 }
 
 /// How old the answer is, where it may be old.
 fn known(answer: &VerifyResponse, may_be_old: bool) -> Texts<String> {
     if !may_be_old {
-        return Texts { es: String::new(), en: String::new() };
+        return Texts::default();
     }
     let seconds = answer.staleness_milliseconds.div_ceil(1_000);
-    Texts {
-        es: format!(" (según lo sabido hace {seconds} s)"),
-        en: format!(" (as known {seconds} s ago)"),
-    }
+    t!("cli-known-ago", seconds)
 }
 
 /// By what right, and since when.
 fn right(answer: &VerifyResponse) -> Texts<String> {
-    let since = |before: &str| match &answer.since_date {
-        date if date.is_empty() => String::new(),
-        date => format!(" {before} {date}"),
+    let since = match &answer.since_date {
+        date if date.is_empty() => Texts::default(),
+        date => t!("cli-since-date", date),
     };
-    let [desde, since] = [since("desde"), since("since")];
     let Some(basis) = &answer.basis else {
-        return Texts {
-            es: format!("es su institución{desde}"),
-            en: format!("it is their own institution{since}"),
-        };
+        return t!("cli-own-institution", since);
     };
     let name = |language: Language| records::basis_kind(basis.kind).human(language);
     let policy = basis.policy_version.unwrap_or_default();
     match basis.kind() {
-        BasisKind::Emergency => Texts {
-            es: format!("por urgencia, que debe justificarse (política {policy})"),
-            en: format!("by emergency, to be justified (policy {policy})"),
-        },
-        _ => Texts {
-            es: format!(
-                "por {} {}{desde} (política {policy})",
-                name(Language::Es),
-                basis.reference
-            ),
-            en: format!("by {} {}{since} (policy {policy})", name(Language::En), basis.reference),
-        },
+        BasisKind::Emergency => t!("cli-emergency-justified-policy", policy),
+        _ => t!(
+            "cli-name-reference-since",
+            name = Texts::each(|language| name(language)),
+            reference = basis.reference,
+            since,
+            policy
+        ),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::Failure;
 use super::context::Common;
+use i18n::t;
 use ledger::model::FeatureLevel;
 use std::io;
 use terminal::output::{Cell, Printer};
@@ -13,11 +14,11 @@ const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
 sheet! {
     /// This program's version, time zone data, API, source commit and newest feature level.
     VERSION version() {
-        "version" "versión" | "version" => Cell::text(env!("CARGO_PKG_VERSION"));
-        "time_zones" "husos horarios" | "time zones" => Cell::text(calendar::TZ_DATA_VERSION);
-        "interface" "interfaz" | "interface" => Cell::text("cupo.v1");
-        "commit" "commit" | "commit" => COMMIT.map_or(Cell::Nothing, Cell::text);
-        "newest_level" "nivel más reciente" | "newest level" =>
+        "version" t!("column-version-version") => Cell::text(env!("CARGO_PKG_VERSION"));
+        "time_zones" t!("column-version-time-zones") => Cell::text(calendar::TZ_DATA_VERSION);
+        "interface" t!("column-version-interface") => Cell::text("cupo.v1");
+        "commit" t!("column-version-commit") => COMMIT.map_or(Cell::Nothing, Cell::text);
+        "newest_level" t!("column-version-newest-level") =>
             Cell::Number(FeatureLevel::NEWEST.0.into());
     }
 }

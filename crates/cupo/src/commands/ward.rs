@@ -3,11 +3,12 @@
 use super::facility::get;
 use super::{Context, Failure, PeopleError};
 use crate::files;
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
 use client::limits::COUNTS_MAX;
 use client::records;
+use i18n::t;
 use ledger::model::{Clues, Moment, ServiceCode};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -32,17 +33,11 @@ use written::values::{ValueError, wrong};
 /// The beds of wards.
 #[derive(Debug, Subcommand)]
 pub enum Ward {
-    #[command(about = say([
-        "Reporta las camas de un servicio o de todo el hospital",
-        "Report the beds of a service, or of a whole hospital",
-    ]))]
+    #[command(about = say(t!("help-ward-report")))]
     Report(WardReport),
-    #[command(about = say([
-        "Muestra las últimas cuentas de un hospital; con -o csv, como tabla para report --table",
-        "Show a hospital's last counts; with -o csv as a table for report --table",
-    ]))]
+    #[command(about = say(t!("help-ward-list")))]
     List {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
     },
 }
@@ -51,71 +46,51 @@ pub enum Ward {
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
-        help = say(Help::Clues))]
+        help = say(t!("help-facility-clues-present")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
         conflicts_with = "table",
-        help = say([
-            "Código del servicio; o «igual»: todo el hospital sigue como en su último reporte",
-            "The service's code; or `as-before`: all of the hospital is as last reported",
-        ]))]
+        help = say(t!("help-ward-report-service")))]
     pub service: Option<String>,
     #[arg(value_name = "as-before", value_parser = as_before, conflicts_with = "Beds",
-        help = say([
-            "«igual»: el servicio sigue como en su último reporte",
-            "The service is as last reported",
-        ]))]
+        help = say(t!("help-ward-report-unchanged")))]
     pub unchanged: Option<AsBefore>,
     #[arg(long, value_name = "FILE", conflicts_with = "Beds",
-        help = say([
-            "Una tabla (.xlsx o CSV) con un renglón por servicio, como la da ward list; - para \
-             stdin",
-            "A table (.xlsx or CSV) with a row for each service, as ward list prints it; - for \
-             stdin",
-        ]))]
+        help = say(t!("help-ward-report-table")))]
     pub table: Option<PathBuf>,
     /// The counts.
     #[command(flatten)]
     pub beds: Beds,
     #[arg(long, value_name = "TIME", value_parser = time::done, conflicts_with = "table",
-        help = say([
-            "Cuándo se contaron, por el reloj del hospital [si falta: ahora]",
-            "When they were counted, by the hospital's clocks [default: now]",
-        ]))]
+        help = say(t!("help-ward-report-counted")))]
     pub counted: Option<Time>,
 }
 
 /// Beds by their state, and by whether they may be used.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Beds {
-    #[arg(long, value_name = "N", help = say(["Camas vacías y limpias", "Empty, clean beds"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-free")))]
     free: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["Con un paciente", "With a patient"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-occupied")))]
     occupied: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["Por limpiar", "To be cleaned"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-dirty")))]
     dirty: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["En limpieza", "Being cleaned"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-cleaning")))]
     cleaning: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["Descompuestas", "Broken or away"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-out-of-order")))]
     out_of_order: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "De todas, las que pueden usarse [si falta: las que no están en las tres siguientes]",
-            "Of all, those that may be used [default: those not in the next three]",
-        ]))]
+        help = say(t!("help-ward-beds-open")))]
     open: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(["Sin personal, oxígeno u otra cosa", "Without staff, oxygen or the like"]))]
+        help = say(t!("help-ward-beds-blocked")))]
     blocked: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["Solo para contingencias", "Only for a surge"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-surge")))]
     surge: Option<u32>,
-    #[arg(long, value_name = "N", help = say(["Cerradas", "Closed"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-ward-beds-closed")))]
     closed: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "De las libres, en cuántas cabe un paciente [si falta: en todas]",
-            "How many of the free ones can take a patient [default: all]",
-        ]))]
+        help = say(t!("help-ward-beds-available")))]
     available: Option<u32>,
 }
 
@@ -126,10 +101,7 @@ pub struct AsBefore;
 fn as_before(text: &str) -> Result<AsBefore, ValueError> {
     match is_as_before(text) {
         true => Ok(AsBefore),
-        false => Err(wrong(
-            "aquí solo va «igual»; las cuentas se dan con --free y --occupied",
-            "only `as-before` stands here; counts are given with --free and --occupied",
-        )),
+        false => Err(wrong(t!("cli-only-before-stands"))),
     }
 }
 
@@ -248,7 +220,7 @@ async fn table(
 
 /// What the options say of one ward, or of a whole hospital.
 fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
-    let missing = wrong("falta la CLUES o el servicio", "the CLUES or the service is missing");
+    let missing = wrong(t!("cli-clues-service-missing"));
     let (Some(clues), Some(service)) = (wanted.clues, &wanted.service) else {
         return Err(missing.texts());
     };
@@ -259,10 +231,7 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
         [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, available];
     let whole = is_as_before(service);
     if whole && numbers.iter().any(Option::is_some) {
-        let problem = wrong(
-            "«igual» es para todo el hospital: quita las cuentas, o di de qué servicio son",
-            "`as-before` is for the whole hospital: leave the counts out, or name their service",
-        );
+        let problem = wrong(t!("cli-before-whole-hospital"));
         return Err(problem.texts());
     }
     let code = written::service::code(service);
@@ -278,10 +247,8 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
     Ok(Count { line: 0, clues, said, counted, is_saved: false })
 }
 
-const ACCEPTED: Cell =
-    Cell::Word { code: "accepted", names: Texts { es: "aceptada", en: "accepted" } };
-const REFUSED: Cell =
-    Cell::Word { code: "refused", names: Texts { es: "rechazada", en: "refused" } };
+const ACCEPTED: Cell = Cell::Word { code: "accepted", names: t!("cli-accepted") };
+const REFUSED: Cell = Cell::Word { code: "refused", names: t!("cli-refused-2") };
 
 sheet! {
     /// What became of a ward's count, and what can be booked there now.
@@ -292,18 +259,18 @@ sheet! {
         let beds = ward.capacity.as_ref();
         let is_refused = outcome.reason() != ErrorReason::Unspecified;
         let number = |number: Option<u32>| number.map_or(Cell::Nothing, |n| Cell::Whole(n.into()));
-        "clues" "CLUES" | "CLUES" => Cell::text(clues);
-        "service" "servicio" | "service" => Cell::text(service);
-        "result" "resultado" | "result" => if is_refused { REFUSED } else { ACCEPTED };
-        "available" "disponibles" | "available" =>
+        "clues" t!("column-ward-report-clues") => Cell::text(clues);
+        "service" t!("column-ward-report-service") => Cell::text(service);
+        "result" t!("column-ward-report-result") => if is_refused { REFUSED } else { ACCEPTED };
+        "available" t!("column-ward-report-available") =>
             number(beds.and_then(|beds| beds.reported_available));
-        "bookable" "para reservar" | "bookable" => number(beds.map(|beds| beds.available));
-        "committed" "comprometidas" | "committed" => number(beds.map(|beds| beds.committed));
-        "reason" "razón" | "reason" => match is_refused {
+        "bookable" t!("column-ward-report-bookable") => number(beds.map(|beds| beds.available));
+        "committed" t!("column-ward-report-committed") => number(beds.map(|beds| beds.committed));
+        "reason" t!("column-ward-report-reason") => match is_refused {
             true => Cell::text(reason::name(outcome.reason())),
             false => Cell::Nothing,
         };
-        "explanation" "explicación" | "explanation" =>
+        "explanation" t!("column-ward-report-explanation") =>
             Cell::text(remark(ward, &outcome).into_language(context.language));
     }
 }
@@ -336,28 +303,16 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     // Who confirms the last count confirms what was too much in it.
     let beyond = (kept > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(beyond);
-    let [es, en] = if outcome.proposed_beds.is_some() {
-        [
-            format!("nada se reserva hasta que alguien confirme cuántas camas hay: {confirm}"),
-            format!("nothing is booked until somebody confirms how many beds there are: {confirm}"),
-        ]
+    let texts = if outcome.proposed_beds.is_some() {
+        t!("cli-nothing-booked-until", confirm)
     } else if let Some(registered) = held_above {
-        [
-            format!("hay {registered} camas registradas; las demás no se ofrecen: {confirm}"),
-            format!("{registered} beds are registered; the others are not offered: {confirm}"),
-        ]
+        t!("cli-beds-registered", registered, confirm)
     } else if let Some(by) = outcome.overcommitted {
-        [
-            format!("vienen {by} pacientes para los que no queda cama: cupo booking list"),
-            format!("{by} patients are on their way for whom no bed is left: cupo booking list"),
-        ]
+        t!("cli-patients-way-whom-no", by)
     } else if kept > 0 {
-        [
-            format!("{kept} se guardan para pacientes que vienen"),
-            format!("{kept} are kept for patients on their way"),
-        ]
+        t!("cli-kept-patients-way", kept)
     } else {
         Default::default()
     };
-    Texts { es, en }
+    texts
 }

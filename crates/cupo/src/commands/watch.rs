@@ -1,9 +1,10 @@
 //! `cupo watch`.
 
 use super::{Context, Failure};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use clap::Args;
 use client::{Asked, ClientError, call, limits, records};
+use i18n::t;
 use ledger::model::Clues;
 use std::io::{BufWriter, Stdout};
 use terminal::output::Printer;
@@ -20,9 +21,9 @@ use written::values;
 /// Everything that happens.
 #[derive(Clone, Debug, Args)]
 pub struct Watch {
-    #[arg(long, value_name = "N", help = say(Help::AfterRevision))]
+    #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
     pub after_revision: Option<u64>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
     pub facility: Option<Clues>,
 }
 

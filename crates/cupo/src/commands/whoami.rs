@@ -3,7 +3,7 @@
 use super::{Context, Failure};
 use clap::Subcommand;
 use client::records;
-use terminal::language::Texts;
+use i18n::t;
 use terminal::output::Cell;
 use terminal::{Exit, say, sheet};
 use wire::convert::request::author_text;
@@ -15,16 +15,10 @@ use written::values;
 /// Logins.
 #[derive(Debug, Subcommand)]
 pub enum Access {
-    #[command(about = say([
-        "Cierra las sesiones de alguien: sus tokens de antes ya no valen",
-        "End somebody's logins: their tokens from before no longer count",
-    ]))]
+    #[command(about = say(t!("help-whoami-access-end")))]
     End {
         #[arg(value_parser = values::author, value_name = "ROLE:N",
-            help = say([
-                "De quién, como desk:17 [si falta: las propias]",
-                "Whose, like desk:17 [default: your own]",
-            ]))]
+            help = say(t!("help-whoami-end-whose")))]
         whose: Option<Author>,
     },
 }
@@ -32,17 +26,17 @@ pub enum Access {
 sheet! {
     /// For whom the cluster takes a caller.
     CALLER caller(found: &GetCallerResponse) {
-        "author" "autor" | "author" => {
+        "author" t!("column-caller-author") => {
             found.author.as_ref().map_or(Cell::Nothing, |who| Cell::Text(author_text(who)))
         };
-        "facility" "establecimiento" | "facility" => given(&found.facility);
-        "institution_code" "institución" | "institution" => given(&found.institution_code);
-        "person" "persona" | "person" => records::person_number(&found.person);
-        "proof" "se sabe por" | "known by" => proof(found.proof());
-        "expire_time" "hasta" | "until" => {
+        "facility" t!("column-caller-facility") => given(&found.facility);
+        "institution_code" t!("column-caller-institution-code") => given(&found.institution_code);
+        "person" t!("column-caller-person") => records::person_number(&found.person);
+        "proof" t!("column-caller-proof") => proof(found.proof());
+        "expire_time" t!("column-caller-expire-time") => {
             records::moment(found.expire_time.as_ref(), records::NO_PLACE)
         };
-        "represents" "representa a" | "represents" => {
+        "represents" t!("column-caller-represents") => {
             let all = found.represents.iter();
             Cell::List(all.map(|one| records::person_number(&one.person)).collect())
         };
@@ -54,14 +48,14 @@ fn given(text: &str) -> Cell {
 }
 
 fn proof(proof: v1::CallerProof) -> Cell {
-    let (code, es, en) = match proof {
+    let (code, texts) = match proof {
         v1::CallerProof::Unspecified => return Cell::Nothing,
-        v1::CallerProof::Nothing => ("nothing", "nada: sin sesión", "nothing: not signed in"),
-        v1::CallerProof::Word => ("word", "su palabra", "their word"),
-        v1::CallerProof::Certificate => ("certificate", "un certificado", "a certificate"),
-        v1::CallerProof::Token => ("token", "una sesión", "a login"),
+        v1::CallerProof::Nothing => ("nothing", t!("cli-nothing-not-signed")),
+        v1::CallerProof::Word => ("word", t!("cli-word")),
+        v1::CallerProof::Certificate => ("certificate", t!("cli-certificate")),
+        v1::CallerProof::Token => ("token", t!("cli-login")),
     };
-    Cell::Word { code, names: Texts { es, en } }
+    Cell::Word { code, names: texts }
 }
 
 /// Shows for whom the cluster takes whoever asks.

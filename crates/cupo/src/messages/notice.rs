@@ -1,5 +1,6 @@
 //! What is said on stderr on the way.
 
+use i18n::t;
 use ledger::model::Clues;
 use terminal::language::{Language, Texts};
 use terminal::tell;
@@ -163,7 +164,7 @@ pub enum Notice {
         code: String,
     },
     /// The provider did not renew a token; its error in both languages.
-    NotRenewed([String; 2]),
+    NotRenewed(Texts<String>),
     /// A watch begins.
     Watching {
         /// After this revision; from now on where none is said.
@@ -175,74 +176,50 @@ impl Notice {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match self {
-            Self::NothingFound => ["no hay ninguno".into(), "there is none".into()],
+        let texts = match self {
+            Self::NothingFound => t!("notice-none").into(),
             Self::NoPlace { nowhere } => no_place(*nowhere),
             Self::Unchanged { signer_known } => unchanged(*signer_known),
             Self::InTheWay { name, place, starts } => in_the_way(name, place, starts),
             Self::ReferredTwice { others } => referred_twice(others),
             Self::Destination { name, telephone } => destination(name, telephone),
-            Self::NothingSuggested => [
-                "ninguna regla aplicó; eso no descarta una urgencia: el triage es de una persona"
-                    .into(),
-                "no rule applied, which does not rule out an emergency: a person decides the level"
-                    .into(),
-            ],
+            Self::NothingSuggested => t!("notice-no-rule-applied-not").into(),
             Self::DecisionBroken => decision_broken(),
-            Self::SheetWritten { file, rows } => [
-                format!("{file}: {rows} servicios con lugar"),
-                format!("{file}: {rows} wards with room"),
-            ],
-            Self::SheetKept { file, why } => [
-                format!("{file} NO se renovó; queda la lista anterior: {}", why.es),
-                format!("{file} was NOT renewed, and the previous list stays: {}", why.en),
-            ],
-            Self::NotReferred => [
-                "esa reserva no es de una referencia: el lugar lo eligió quien la hizo".into(),
-                "that booking does not belong to a referral: whoever made it chose the place"
-                    .into(),
-            ],
-            Self::More { token } => [
-                format!("hay más; sigue con --page-token {token}"),
-                format!("there is more; continue with --page-token {token}"),
-            ],
-            Self::KeptFrom { first } => [
-                format!("lo anterior a la revisión {first} ya no se conserva"),
-                format!("events before revision {first} are no longer kept"),
-            ],
+            Self::SheetWritten { file, rows } => t!("notice-wards-room", file, rows),
+            Self::SheetKept { file, why } => t!("notice-not-renewed-previous-list", file, why),
+            Self::NotReferred => t!("notice-booking-not-belong").into(),
+            Self::More { token } => t!("notice-more-continue-page", token),
+            Self::KeptFrom { first } => t!("notice-events-before-revision-no", first),
             Self::VerifiedFrom { first, node, key } => verified_from(*first, *node, key),
-            Self::ConfigurationGood { fingerprint } => [
-                format!("la configuración es válida; huella {fingerprint}"),
-                format!("the configuration is valid; fingerprint {fingerprint}"),
-            ],
+            Self::ConfigurationGood { fingerprint } => {
+                t!("notice-configuration-valid", fingerprint)
+            }
             Self::Adopted { node, fingerprint, adopted } => adopts(*node, fingerprint, *adopted),
-            Self::UnknownVariable { name, nearest } => [
-                format!("aviso: {name} no tiene efecto; ¿quisiste decir {nearest}?"),
-                format!("warning: {name} has no effect; did you mean {nearest}?"),
-            ],
+            Self::UnknownVariable { name, nearest } => {
+                t!("notice-warning-no-effect", name, nearest)
+            }
             Self::Copied { address, directory, revision, bytes } => {
                 copied(address, directory, *revision, *bytes)
             }
             Self::NotRead { problem } => not_read(problem),
             Self::Restored { config, first } => restored(config, *first),
-            Self::Compared { listed, differing } => [
-                format!("de {listed} reservas de la lista, {differing} faltan o están distintas"),
-                format!("of {listed} bookings in the list, {differing} are missing or differ"),
-            ],
+            Self::Compared { listed, differing } => {
+                t!("notice-bookings-list-missing", listed, differing)
+            }
             Self::Verifying => verifying(),
             Self::Erased => erased(),
             Self::NoRevocations => no_revocations(),
             Self::RevocationsOverdue => revocations_overdue(),
             Self::Judged { version } => judged(*version),
             Self::Level { level } => {
-                [format!("nivel en vigor: {level}"), format!("feature level in force: {level}")]
+                t!("notice-feature-level-force", level)
             }
             Self::Confirm { address, code } => confirm(address, code),
             Self::NotRenewed(error) => not_renewed(error),
             Self::Watching { revision } => watching(*revision),
             Self::Stranded { clues, count } => stranded(*clues, *count),
         };
-        Texts { es, en }
+        texts
     }
 
     /// Prints it to stderr in this language.
@@ -251,7 +228,7 @@ impl Notice {
     }
 }
 
-fn in_the_way(name: &str, place: &str, starts: &str) -> [String; 2] {
+fn in_the_way(name: &str, place: &str, starts: &str) -> Texts<String> {
     let number = name.rsplit('/').next().unwrap_or(name);
     let command = if name.starts_with("holds/") { "hold release" } else { "booking cancel" };
     let at: String =
@@ -260,212 +237,96 @@ fn in_the_way(name: &str, place: &str, starts: &str) -> [String; 2] {
         });
     // Where it is, is not everybody's to see.
     let at = if at.is_empty() { at } else { format!(" ({at})") };
-    [
-        format!(
-            "esta persona también tiene {name}{at}, y no puede estar en los dos lugares; si \
-             sobra: cupo {command} {number}"
-        ),
-        format!(
-            "this person also has {name}{at}, and cannot be at both; if it is not needed: cupo \
-             {command} {number}"
-        ),
-    ]
+    t!("notice-person-also-cannot-both", name, at, command, number)
 }
 
-fn referred_twice(others: &str) -> [String; 2] {
-    [
-        format!(
-            "esta persona ya tiene otra referencia abierta: {others}; si sobra, ciérrala: \
-             cupo referral close"
-        ),
-        format!(
-            "this person has another open referral: {others}; close it if it is not \
-             needed: cupo referral close"
-        ),
-    ]
+fn referred_twice(others: &str) -> Texts<String> {
+    t!("notice-person-another-open", others)
 }
 
-fn not_read(problem: &str) -> [String; 2] {
-    [format!("no lo pude leer: {problem}"), format!("not read: {problem}")]
+fn not_read(problem: &str) -> Texts<String> {
+    t!("notice-not-read", problem)
 }
 
-fn no_place(nowhere: bool) -> [String; 2] {
+fn no_place(nowhere: bool) -> Texts<String> {
     if nowhere {
-        return [
-            "ningún establecimiento del país tiene un lugar así, ni ocupado".into(),
-            "no facility in the country has such a place, free or taken".into(),
-        ];
+        return t!("notice-no-facility-country-place").into();
     }
-    ["ahora no hay un lugar así libre".into(), "no such place is free now".into()]
+    t!("notice-no-place-free-now").into()
 }
 
-fn decision_broken() -> [String; 2] {
-    [
-        "el cálculo no coincide: los costos no corresponden a los datos registrados".into(),
-        "the calculation does not match: the costs do not follow from the recorded data".into(),
-    ]
+fn decision_broken() -> Texts<String> {
+    t!("notice-calculation-not-match").into()
 }
 
-fn unchanged(signer_known: bool) -> [String; 2] {
+fn unchanged(signer_known: bool) -> Texts<String> {
     if signer_known {
-        return [
-            "el archivo está completo y sin cambios".into(),
-            "the file is whole and unchanged".into(),
-        ];
+        return t!("notice-file-whole-unchanged").into();
     }
-    [
-        "el archivo está completo y sin cambios; quién lo firmó se comprueba con --key".into(),
-        "the file is whole and unchanged; who signed it is checked with --key".into(),
-    ]
+    t!("notice-file-whole-unchanged-signed").into()
 }
 
-fn destination(name: &str, telephone: &str) -> [String; 2] {
+fn destination(name: &str, telephone: &str) -> Texts<String> {
     if telephone.is_empty() {
-        return [format!("el lugar está en: {name}"), format!("the place is at: {name}")];
+        return t!("notice-place-name", name);
     }
-    [
-        format!("el lugar está en: {name}, tel. {telephone}"),
-        format!("the place is at: {name}, telephone {telephone}"),
-    ]
+    t!("notice-place-telephone", name, telephone)
 }
 
-fn adopts(node: u64, fingerprint: &str, adopted: bool) -> [String; 2] {
+fn adopts(node: u64, fingerprint: &str, adopted: bool) -> Texts<String> {
     if adopted {
-        return [
-            format!("el nodo {node} acepta los cambios; huella {fingerprint}"),
-            format!("node {node} accepts the changes; fingerprint {fingerprint}"),
-        ];
+        return t!("notice-node-accepts-changes", node, fingerprint);
     }
-    [
-        format!("no hay cambios que aceptar en el nodo {node}; huella {fingerprint}"),
-        format!("there are no changes to accept on node {node}; fingerprint {fingerprint}"),
-    ]
+    t!("notice-no-changes-accept-node", node, fingerprint)
 }
 
-fn copied(address: &str, directory: &str, revision: u64, bytes: u64) -> [String; 2] {
-    [
-        format!("copié la de {address}, revisión {revision}, {bytes} bytes, a {directory}"),
-        format!("copied that of {address}, revision {revision}, {bytes} bytes, to {directory}"),
-    ]
+fn copied(address: &str, directory: &str, revision: u64, bytes: u64) -> Texts<String> {
+    t!("notice-copied-revision-bytes", address, revision, bytes, directory)
 }
 
-fn restored(config: &str, first: u64) -> [String; 2] {
-    [
-        format!(
-            "los números nuevos empiezan en {first}, para no repetir ninguno de los perdidos; \
-             ponlo en marcha (cupo server run --config {config}) y une los otros nodos, vacíos \
-             (cupo cluster join)"
-        ),
-        format!(
-            "new numbers begin at {first}, so that none of the lost ones is given again; start it \
-             (cupo server run --config {config}) and let the other nodes join, empty \
-             (cupo cluster join)"
-        ),
-    ]
+fn restored(config: &str, first: u64) -> Texts<String> {
+    t!("notice-new-numbers-begin-none", first, config)
 }
 
-fn no_revocations() -> [String; 2] {
-    [
-        "aviso: sin --list no se revisa si la credencial fue anulada".into(),
-        "warning: without --list it is not checked whether the credential was revoked".into(),
-    ]
+fn no_revocations() -> Texts<String> {
+    t!("notice-warning-without-list").into()
 }
 
-fn revocations_overdue() -> [String; 2] {
-    [
-        "aviso: la lista de anuladas ya venció; una credencial perdida después pasaría: trae la \
-         nueva"
-            .into(),
-        "warning: a newer list of void credentials is due; one that was lost since would pass: get \
-         it"
-        .into(),
-    ]
+fn revocations_overdue() -> Texts<String> {
+    t!("notice-warning-newer-list").into()
 }
 
-fn erased() -> [String; 2] {
-    [
-        "quedan sus reservas y lo que dice la bitácora, con un número que ya no lleva a nadie, y \
-         las órdenes judiciales vigentes hasta que terminen; si una institución la vuelve a \
-         mandar por CURP en sus afiliaciones, se registra de nuevo con otro número"
-            .into(),
-        "their bookings and what the journal says stay, under a number that leads to nobody any \
-         more, and judicial orders in force until they end; an institution that goes on to feed \
-         them by CURP has them registered anew, under another number"
-            .into(),
-    ]
+fn erased() -> Texts<String> {
+    t!("notice-bookings-journal-says-stay").into()
 }
 
-fn judged(version: u32) -> [String; 2] {
-    [
-        format!(
-            "en vigor la política que viene con el programa, versión {version}: dice con qué \
-             derecho se ve a quien no es de la institución; para poner otra: cupo policy sample > \
-             policy.toml, y cupo policy put policy.toml"
-        ),
-        format!(
-            "in force is the policy that comes with the program, version {version}: it says by \
-             what right other institutions see somebody; to put another: cupo policy sample > \
-             policy.toml, and cupo policy put policy.toml"
-        ),
-    ]
+fn judged(version: u32) -> Texts<String> {
+    t!("notice-force-policy-comes-program", version)
 }
 
-fn not_renewed([es, en]: &[String; 2]) -> [String; 2] {
-    [
-        format!("aviso: no se renovó la sesión: {es}"),
-        format!("warning: the login was not renewed: {en}"),
-    ]
+fn not_renewed(texts: &Texts<String>) -> Texts<String> {
+    t!("notice-warning-login-not", detail = texts)
 }
 
-fn confirm(address: &str, code: &str) -> [String; 2] {
-    [
-        format!("abre {address} en un navegador y confirma el código {code}"),
-        format!("open {address} in a browser and confirm the code {code}"),
-    ]
+fn confirm(address: &str, code: &str) -> Texts<String> {
+    t!("notice-open-browser-confirm-code", address, code)
 }
 
-fn watching(after: Option<u64>) -> [String; 2] {
+fn watching(after: Option<u64>) -> Texts<String> {
     match after {
-        None => [
-            "miro lo que pasa desde ahora; Ctrl-C para terminar".into(),
-            "watching what happens from now on; Ctrl-C ends it".into(),
-        ],
-        Some(revision) => [
-            format!("miro lo que sigue a la revisión {revision}; Ctrl-C para terminar"),
-            format!("watching what follows revision {revision}; Ctrl-C ends it"),
-        ],
+        None => t!("notice-watching-happens-now").into(),
+        Some(revision) => t!("notice-watching-follows-revision", revision),
     }
 }
 
-fn stranded(clues: Clues, count: usize) -> [String; 2] {
-    [
-        format!(
-            "reservas que necesitan otro lugar: {count}. cupo booking stranded {clues} \
-             dice cuál, y cupo booking transfer BOOKING cambia una"
-        ),
-        format!(
-            "bookings that need another place: {count}. cupo booking stranded {clues} says \
-             which, and cupo booking transfer BOOKING moves one"
-        ),
-    ]
+fn stranded(clues: Clues, count: usize) -> Texts<String> {
+    t!("notice-bookings-need-another", count, clues)
 }
 
-fn verifying() -> [String; 2] {
-    [
-        "los servidores leen todos sus datos; puede tardar minutos".into(),
-        "the servers are reading all their data; this may take minutes".into(),
-    ]
+fn verifying() -> Texts<String> {
+    t!("notice-servers-reading-all-data").into()
 }
 
-fn verified_from(first: u64, node: u64, key: &str) -> [String; 2] {
-    [
-        format!(
-            "verificado desde la revisión {first}; lo anterior descansa en la palabra del nodo \
-             {node}, que firmó con la llave {key}"
-        ),
-        format!(
-            "verified from revision {first} on; what came before rests on the word of node \
-             {node}, which signed with the key {key}"
-        ),
-    ]
+fn verified_from(first: u64, node: u64, key: &str) -> Texts<String> {
+    t!("notice-verified-revision", first, node, key)
 }

@@ -2,8 +2,9 @@
 //! is found by telephone.
 
 use super::browser::page;
+use i18n::t;
 use maud::{Markup, html};
-use terminal::language::{Language, Texts};
+use terminal::language::Language;
 
 /// A list of one moment.
 #[derive(Clone, Debug)]
@@ -60,41 +61,29 @@ impl Regional {
     /// The page.
     #[must_use]
     pub fn html(&self, language: Language) -> String {
-        let say = |es: &'static str, en: &'static str| Texts { es, en }.into_language(language);
-        let title = format!("{} · {}", say("Camas con lugar", "Beds with room"), self.known_as());
+        let title = format!("{} · {}", t!(language, "document-beds-room"), self.known_as());
         let near = self.areas.iter().any(|(_, wards)| wards.iter().any(|w| w.kilometres.is_some()));
         let body = html! {
             h1 { (title) }
             p {
-                (say("Leído", "Read")) ": " strong { (self.read) } " · "
-                (say("revisión", "revision")) " " (self.revision) " · "
-                (self.rows()) " " (say("servicios con lugar", "wards with room")) ", "
-                (self.full) " " (say("sin lugar", "without")) ", "
-                (self.silent) " " (say("sin noticias", "of which nothing is known"))
+                (t!(language, "document-read")) ": " strong { (self.read) } " · "
+                (t!(language, "document-revision")) " " (self.revision) " · "
+                (self.rows()) " " (t!(language, "document-wards-room")) ", "
+                (self.full) " " (t!(language, "document-without")) ", "
+                (self.silent) " " (t!(language, "document-nothing-known"))
             }
             p.rule {
-                (say(
-                    "Rojo y naranja: al establecimiento más cercano que pueda atender, de \
-                     cualquier institución (LGS, art. 55); avísale por teléfono antes de salir, no \
-                     hace falta que acepte. Los demás: llama y pregunta antes de mandar a nadie. \
-                     Esta hoja envejece: lo que vale es lo que responde quien recibe. Con \
-                     asterisco: hace mucho que no reporta.",
-                    "Red and orange: to the nearest facility that can care for them, of any \
-                     institution (LGS, art. 55); it is told, not asked. All others: call and ask \
-                     before sending anybody. This sheet grows old: what counts is what the one who \
-                     receives answers. With an asterisk: silent for long.",
-                ))
+                (t!(language, "document-red-orange"))
             }
             @for (area, wards) in &self.areas {
                 h2 { (area) }
-                (table(wards, near, &say))
+                (table(wards, near, language))
             }
             @if self.areas.is_empty() {
-                p { (say("No hay ninguna cama con lugar.", "There is no bed with room.")) }
+                p { (t!(language, "document-no-bed-room")) }
             }
-            h2.sheet { (say("Pacientes enviados por teléfono: captúralos en cuanto vuelva la red",
-                "Sent by telephone: enter them as soon as the network is back")) }
-            (blanks(&say))
+            h2.sheet { (t!(language, "document-sent-telephone")) }
+            (blanks(language))
         };
         page(language, &title, &body)
     }
@@ -104,23 +93,19 @@ impl Regional {
     }
 }
 
-fn table(
-    wards: &[Ward],
-    near: bool,
-    say: &impl Fn(&'static str, &'static str) -> &'static str,
-) -> Markup {
+fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
     html! {
         table {
             thead { tr {
-                th.number { (say("Libres", "Free")) }
+                th.number { (t!(language, "document-free")) }
                 @if near { th.number { "km" } }
-                th.name { (say("Establecimiento", "Facility")) }
-                th { (say("Teléfono", "Telephone")) }
+                th.name { (t!(language, "document-facility")) }
+                th { (t!(language, "document-telephone")) }
                 th { "CLUES" }
-                th { (say("Institución", "Institution")) }
-                th { (say("Nivel", "Level")) }
-                th { (say("Para", "For")) }
-                th.number { (say("Reportó", "Reported")) }
+                th { (t!(language, "document-institution")) }
+                th { (t!(language, "document-level")) }
+                th { (t!(language, "document-for")) }
+                th.number { (t!(language, "document-reported")) }
             } }
             tbody {
                 @for ward in wards {
@@ -145,16 +130,16 @@ fn table(
 
 /// What is done without the cluster has to be told to it afterwards: these are the questions it
 /// will ask. Nobody's name stands among them.
-fn blanks(say: &impl Fn(&'static str, &'static str) -> &'static str) -> Markup {
+fn blanks(language: Language) -> Markup {
     let heads = [
-        say("Hora", "Time"),
-        say("Color", "Colour"),
-        say("Edad y sexo", "Age and sex"),
-        say("De (CLUES)", "From (CLUES)"),
-        say("A (CLUES y servicio)", "To (CLUES and ward)"),
-        say("Quién aceptó", "Who accepted"),
-        say("Fundamento", "By what right"),
-        say("Capturado", "Entered"),
+        t!(language, "document-time"),
+        t!(language, "document-colour"),
+        t!(language, "document-age-sex"),
+        t!(language, "document-clues"),
+        t!(language, "document-clues-ward"),
+        t!(language, "document-accepted"),
+        t!(language, "document-right"),
+        t!(language, "document-entered"),
     ];
     html! {
         table.blank {

@@ -7,6 +7,7 @@ use super::proof::{ENDED, unproven};
 use crate::admission::rights::{Reach, Right};
 use crate::errors::Complaint;
 use access::Unproven;
+use i18n::t;
 use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
 use ledger::{Refusal, View};
 use prost::bytes::Bytes;
@@ -189,15 +190,7 @@ fn same_author(mine: Author, named: Option<Author>) -> Result<(), Complaint> {
 /// `desk:17`.
 fn author(text: &str) -> Result<Author, FieldError> {
     Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
-        FieldError::new(
-            "x-cupo-author",
-            Problem::Identifier {
-                es: "se escribe desk:17; el papel: desk, facility, citizen, operator o auditor"
-                    .into(),
-                en: "it is written desk:17; the role: desk, facility, citizen, operator or auditor"
-                    .into(),
-            },
-        )
+        FieldError::new("x-cupo-author", Problem::Identifier(t!("api-written-desk-17").into()))
     })
 }
 

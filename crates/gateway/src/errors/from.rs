@@ -1,6 +1,7 @@
 //! Errors of the rooms below as complaints.
 
 use super::Complaint;
+use i18n::t;
 use ledger::Refusal;
 use replica::history::HistoryError;
 use replica::{CheckpointError, MembershipError, ProposeError, RaiseError, ReadError, WatchError};
@@ -114,66 +115,47 @@ impl From<HistoryError> for Complaint {
 
 impl From<MembershipError> for Complaint {
     fn from(error: MembershipError) -> Self {
-        let (code, es) = match &error {
+        let (code, problem) = match &error {
             MembershipError::NoQuorum { retry_after } => {
                 return Self::until(ErrorReason::NoQuorum, *retry_after);
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
             MembershipError::Initialized => {
-                (Code::AlreadyExists, "el clúster ya está fundado; une el nodo con join".to_owned())
+                (Code::AlreadyExists, t!("api-cluster-begun-already").into())
             }
             MembershipError::Duplicate { existing } => (
                 Code::AlreadyExists,
-                format!("el nodo {} en {} ya es miembro", existing.id, existing.address),
+                t!("api-node-member-already", id = existing.id, address = existing.address),
             ),
-            MembershipError::Unknown { id } => {
-                (Code::NotFound, format!("el nodo {id} no es miembro"))
+            MembershipError::Unknown { id } => (Code::NotFound, t!("api-node-no-member", id)),
+            MembershipError::Unreachable { id, reason } => {
+                (Code::Unavailable, t!("api-node-not-answer", id, reason))
             }
-            MembershipError::Unreachable { id, reason } => (
-                Code::Unavailable,
-                format!("el nodo {id} no responde ({reason}); revisa que esté en marcha"),
-            ),
-            MembershipError::OtherNode { expected, found } => (
-                Code::FailedPrecondition,
-                format!("el nodo en esa dirección es el {found}, no el {expected}"),
-            ),
-            MembershipError::OtherCluster { id } => (
-                Code::FailedPrecondition,
-                format!(
-                    "el nodo {id} es de otro clúster; dale un directorio vacío y un número nuevo"
-                ),
-            ),
-            MembershipError::OtherFingerprint { id } => (
-                Code::FailedPrecondition,
-                format!("el nodo {id} tiene otra configuración de clúster; iguala los archivos"),
-            ),
-            MembershipError::OutsideJurisdiction { id, found, allowed } => (
-                Code::FailedPrecondition,
-                format!("el nodo {id} está en {found} y este clúster solo admite {allowed}"),
-            ),
-            MembershipError::TooOld { id, known, in_force } => (
-                Code::FailedPrecondition,
-                format!(
-                    "el programa del nodo {id} conoce el nivel {known} y rige el {in_force}; \
-                     actualízalo"
-                ),
-            ),
-            MembershipError::OtherIdentityKeys { id, version } => (
-                Code::FailedPrecondition,
-                format!(
-                    "la llave de identidad {version} del nodo {id} es otra; da a todos los nodos \
-                     el mismo archivo identity_keys"
-                ),
-            ),
-            MembershipError::Members { reason } => (
-                Code::InvalidArgument,
-                format!("con esos miembros no se puede fundar un clúster ({reason})"),
-            ),
-            MembershipError::Incomplete { reason } => (
-                Code::Unavailable,
-                format!("el cambio no ha terminado ({reason}); repítelo y continuará"),
-            ),
+            MembershipError::OtherNode { expected, found } => {
+                (Code::FailedPrecondition, t!("api-node-address-not", found, expected))
+            }
+            MembershipError::OtherCluster { id } => {
+                (Code::FailedPrecondition, t!("api-node-belongs-another", id))
+            }
+            MembershipError::OtherFingerprint { id } => {
+                (Code::FailedPrecondition, t!("api-node-another-cluster", id))
+            }
+            MembershipError::OutsideJurisdiction { id, found, allowed } => {
+                (Code::FailedPrecondition, t!("api-node-cluster-data-only", id, found, allowed))
+            }
+            MembershipError::TooOld { id, known, in_force } => {
+                (Code::FailedPrecondition, t!("api-node-knows-feature-level", id, known, in_force))
+            }
+            MembershipError::OtherIdentityKeys { id, version } => {
+                (Code::FailedPrecondition, t!("api-node-another-identity-key", version, id))
+            }
+            MembershipError::Members { reason } => {
+                (Code::InvalidArgument, t!("api-members-cannot-begin", reason))
+            }
+            MembershipError::Incomplete { reason } => {
+                (Code::Unavailable, t!("api-change-not-complete", reason))
+            }
         };
-        Self::membership(code, es, error.to_string())
+        Self::membership(code, problem)
     }
 }

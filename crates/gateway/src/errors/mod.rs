@@ -7,6 +7,7 @@ mod from;
 mod tests;
 
 use calendar::{Zone, rfc3339};
+use i18n::{Message, t};
 use ledger::Refusal;
 use ledger::model::Revision;
 use reasons::{Facts, Language, Texts};
@@ -93,8 +94,8 @@ impl Complaint {
     }
 
     /// A change of the membership that cannot be.
-    pub fn membership(code: Code, es: String, en: String) -> Self {
-        Self::Membership { code, problem: Texts { es, en } }
+    pub fn membership(code: Code, problem: Texts<String>) -> Self {
+        Self::Membership { code, problem }
     }
 
     /// The published reason.
@@ -176,7 +177,7 @@ impl Complaint {
             details.set_retry_info(Some(after));
         }
         if let Self::Input(InputError::Field(error)) = self {
-            details.add_bad_request_violation(&error.field, error.problem.en());
+            details.add_bad_request_violation(&error.field, error.problem.texts().en);
         }
         if let Some(name) = self.unknown() {
             details.set_resource_info(resource_type(name), name, "", &english);
@@ -208,7 +209,7 @@ impl Complaint {
                 vec![("field", field.clone())]
             }
             Self::Input(InputError::Field(FieldError { field, problem })) => {
-                let problem = Texts { es: problem.es(), en: problem.en() };
+                let problem = problem.texts();
                 vec![("field", field.clone()), ("problem", problem.into_language(language))]
             }
             Self::Input(InputError::Unknown { field, name, .. }) => {
@@ -220,8 +221,7 @@ impl Complaint {
 }
 
 /// What is said of a name that leads nowhere.
-const UNKNOWN: Texts<&str> =
-    Texts { es: "no existe {name} (campo {field})", en: "there is no {name} (field {field})" };
+const UNKNOWN: Message = t!("reason-unknown-resource");
 
 /// The type of a named resource (AIP-123).
 fn resource_type(name: &str) -> &'static str {

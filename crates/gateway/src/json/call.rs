@@ -10,6 +10,7 @@ use crate::limits::{EVENTS_LENGTH_MAX, JSON_BYTES_MAX, WAY_BACK_MAX, WAY_BACK_SH
 use crate::state::Edge;
 use futures::stream;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
+use i18n::t;
 use percent_encoding::percent_decode_str;
 use prost::Message;
 use prost::bytes::{Buf, BufMut, Bytes};
@@ -215,8 +216,8 @@ async fn collect(body: Body) -> Result<Bytes, Complaint> {
         if error.is::<LengthLimitError>() {
             return Complaint::message_too_large(JSON_BYTES_MAX);
         }
-        let cut = ("se cortó; mándalo otra vez", "was cut off; send it again");
-        FieldError::new("body", Problem::Json { es: cut.0.into(), en: cut.1.into() }).into()
+        let cut = t!("api-cut-off");
+        FieldError::new("body", Problem::Json(cut.into())).into()
     })
 }
 
@@ -227,9 +228,8 @@ fn parsed(body: &[u8]) -> Result<Json, FieldError> {
     }
     serde_json::from_slice(body).map_err(|error| {
         let (line, column) = (error.line(), error.column());
-        let es = format!("no es JSON desde la línea {line}, columna {column}; corrígelo ahí");
-        let en = format!("is no JSON from line {line}, column {column} on; correct it there");
-        FieldError::new("body", Problem::Json { es, en })
+        let texts = t!("api-no-json-line-column", line, column);
+        FieldError::new("body", Problem::Json(texts))
     })
 }
 

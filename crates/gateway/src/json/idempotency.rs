@@ -16,6 +16,7 @@ use crate::admission::{Proof, Who};
 use crate::errors::Complaint;
 use crate::limits::IDEMPOTENCY_KEY_BYTES_MAX;
 use crate::state::Edge;
+use i18n::t;
 use ledger::limits::{REQUEST_AHEAD_SECONDS, REQUEST_SECONDS};
 use ledger::model::{Author, Moment, RequestId, Role, is_uuid_v7};
 use ledger::{Act, Command, Outcome, Refusal, View};
@@ -61,9 +62,8 @@ fn unquoted(header: &[u8]) -> Result<&[u8], FieldError> {
     if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) {
         return Ok(key);
     }
-    let es = format!("debe tener de 1 a {IDEMPOTENCY_KEY_BYTES_MAX} bytes; usa un UUID aleatorio");
-    let en = format!("must have 1 to {IDEMPOTENCY_KEY_BYTES_MAX} bytes; use a random UUID");
-    Err(FieldError::new("Idempotency-Key", Problem::Json { es, en }))
+    let texts = t!("api-must-1-bytes", idempotency_key_bytes_max = IDEMPOTENCY_KEY_BYTES_MAX);
+    Err(FieldError::new("Idempotency-Key", Problem::Json(texts)))
 }
 
 /// The hash of a key and of its caller: two callers may choose the same key.

@@ -29,6 +29,7 @@ use crate::site::Site;
 use crate::state::Edge;
 use access::Target;
 use futures::future::Either;
+use i18n::t;
 use paths::Paths;
 use prost::bytes::Bytes;
 use prost_reflect::{DescriptorPool, FieldDescriptor, Kind};
@@ -200,17 +201,8 @@ fn headers_fit(request: &Request<Body>) -> bool {
 /// Characters of an unknown path that a refusal repeats.
 const PATH_SHOWN_MAX: usize = 128;
 
-const fn greeting(language: Language) -> &'static str {
-    match language {
-        Language::Es => {
-            "cupo: camas, citas y teleconsultas libres en hospitales y clínicas públicos.\n\
-             Por gRPC, gRPC-Web o JSON; /openapi.json lo describe.\n"
-        }
-        Language::En => {
-            "cupo: free beds, appointments and teleconsultations of public hospitals and clinics.\n\
-             By gRPC, gRPC-Web or JSON; /openapi.json describes it.\n"
-        }
-    }
+fn greeting(language: Language) -> &'static str {
+    t!(language, "api-cupo-free-beds")
 }
 
 fn spoken(request: &Request<Body>) -> Language {

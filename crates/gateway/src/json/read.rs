@@ -5,6 +5,7 @@ use super::identifies;
 use base64::Engine;
 use base64::alphabet::{STANDARD, URL_SAFE};
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use i18n::{Message, t};
 use prost::bytes::Bytes;
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, Kind, MapKey, MessageDescriptor, ReflectMessage, Value,
@@ -14,45 +15,28 @@ use std::collections::HashMap;
 use wire::{FieldError, Problem};
 
 /// What a value must be, in Spanish and English.
-type Form = (&'static str, &'static str);
+type Form = Message;
 
-const OBJECT: Form = ("un objeto entre llaves", "an object in braces");
-const LIST: Form = ("una lista entre corchetes", "a list in brackets");
-const TEXT: Form = ("un texto entre comillas", "a text in quotes");
-const FLAG: Form = ("true o false", "true or false");
-const NUMBER: Form = ("un número", "a number");
-const WHOLE: Form = ("un número entero dentro de su rango", "a whole number within its range");
-const CHOICE: Form =
-    ("uno de los valores que lista /openapi.json", "one of the values that /openapi.json lists");
-const UUID: Form = (
-    "un UUID, como 3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90",
-    "a UUID, such as 3f2c1a5e-0b7d-4c1e-9a55-2f6d8c3b1a90",
-);
-const BASE64: Form = ("bytes en base64", "bytes in base64");
-const TIME: Form =
-    ("una hora como 2026-04-13T09:00:00-06:00", "a time such as 2026-04-13T09:00:00-06:00");
-const OFFSET: Form = (
-    "una hora con su diferencia respecto a UTC, como 2026-04-13T09:00:00-06:00 (o Z para UTC)",
-    "a time with its offset from UTC, such as 2026-04-13T09:00:00-06:00 (or Z for UTC)",
-);
-const LENGTH: Form = ("un lapso en segundos, como 1.5s", "a length of time in seconds, as 1.5s");
-const ALONE: Form = (
-    "el único de los campos que se excluyen",
-    "the only one of the fields that exclude each other",
-);
-const NAMED: Form = (
-    "un campo de esta solicitud (los lista /openapi.json)",
-    "a field of this request (/openapi.json lists them)",
-);
-const SIMPLE: Form =
-    ("un campo simple; los demás van en el cuerpo", "a simple field; others go into the body");
-const SAME: Form =
-    ("igual que en la ruta o la cabecera, o faltar", "as in the path or header, or left out");
+const OBJECT: Form = t!("api-object-braces");
+const LIST: Form = t!("api-list-brackets");
+const TEXT: Form = t!("api-text-quotes");
+const FLAG: Form = t!("api-true-false");
+const NUMBER: Form = t!("api-number");
+const WHOLE: Form = t!("api-whole-number-within-range");
+const CHOICE: Form = t!("api-values-openapi-json-lists");
+const UUID: Form = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
+const BASE64: Form = t!("api-bytes-base64");
+const TIME: Form = t!("api-time-2026-04-13t09");
+const OFFSET: Form = t!("api-time-offset-utc-2026");
+const LENGTH: Form = t!("api-length-time-seconds-1");
+const ALONE: Form = t!("api-only-fields-exclude-each");
+const NAMED: Form = t!("api-field-request-openapi-json");
+const SIMPLE: Form = t!("api-simple-field");
+const SAME: Form = t!("api-path-header-left-out");
 
 /// A refusal of the value in question; its field's name is put before it on the way out.
-fn wrong((es, en): Form) -> FieldError {
-    let (es, en) = (format!("debe ser {es}"), format!("must be {en}"));
-    FieldError::new("", Problem::Json { es, en })
+fn wrong(form: Form) -> FieldError {
+    FieldError::new("", Problem::Json(t!("api-must-form", form)))
 }
 
 /// The same refusal, seen from the message that has the field.

@@ -2,6 +2,7 @@
 
 use crate::errors::Complaint;
 use crate::limits::HEADER_BYTES_MAX;
+use i18n::t;
 use reasons::Language;
 use serde_json::{Value, json};
 use tonic::body::Body;
@@ -69,13 +70,12 @@ const HEADERS: &str = "headers";
 /// The response to oversized headers. It has the reason of an oversized message, but its own text.
 pub(super) fn headers_too_large(language: Language, is_grpc: bool) -> Response<Body> {
     let max = HEADER_BYTES_MAX as usize;
-    let es = format!("los encabezados rebasan {max} bytes: quita cookies o usa un token más corto");
-    let en = format!("the headers exceed {max} bytes: remove cookies or use a shorter token");
+    let texts = t!("api-headers-exceed-bytes", max);
     let general = Complaint::message_too_large(max).status(language);
     let mut details = general.get_error_details();
-    details.add_bad_request_violation(HEADERS, &en);
-    details.set_localized_message(language.tag(), if language == Language::Es { &es } else { &en });
-    let status = Status::with_error_details(general.code(), en, details);
+    details.add_bad_request_violation(HEADERS, &texts.en);
+    details.set_localized_message(language.tag(), texts.get(language));
+    let status = Status::with_error_details(general.code(), texts.en, details);
     if is_grpc { status.into_http() } else { answer(&status).map(Body::new) }
 }
 

@@ -10,6 +10,7 @@ use crate::ownership::relation::Touched;
 use crate::search::slots::Suiting;
 use crate::state::Edge;
 use calendar::Hours;
+use i18n::t;
 use ledger::model::{Booker, Moment, NeedKind, Place, Purpose, Role, ServiceKind, Triage, Turn};
 use ledger::{Crossroad, Seeker, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_MAX};
@@ -186,9 +187,8 @@ fn same_day(
     if given > SAME_DAY_MAX {
         return Err(wrong(Problem::Count { given, max: SAME_DAY_MAX }));
     } else if given > 0 && (!in_person || asked.view() == CandidateView::Basic) {
-        let es = "es para consultas en persona, con la vista completa".into();
-        let en = "is for consultations in person, with the full view".into();
-        return Err(wrong(Problem::Unfit { es, en }));
+        let texts = t!("api-consultations-person-full").into();
+        return Err(wrong(Problem::Unfit(texts)));
     }
     let kind = |given: &i32| service::specialty("same_day", *given).map(ServiceKind::Outpatient);
     asked.same_day.iter().map(kind).collect()

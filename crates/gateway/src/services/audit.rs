@@ -9,6 +9,7 @@ use crate::standing::{OfTree, ahead, end_of};
 use crate::state::Edge;
 use crate::streams::audit::{self as streams, Events, Export};
 use ::audit::SignedHead;
+use i18n::t;
 use ledger::model::{Extract, Moment, Revision, Role, Text};
 use ledger::operations::HandOut;
 use replica::history::{HistoryError, PAGE_ENTRIES_MAX, Standing, Trail, Tree};
@@ -81,9 +82,8 @@ async fn search(
         Some(Of::Facility(name)) => Trail::Facility(names::facility(&view, "facility", name)?),
         Some(Of::Staff(author)) => {
             let staff = request::author(Some(author))?.filter(|one| one.role != Role::Citizen);
-            let es = "nombra a un ciudadano; busca a la persona".into();
-            let en = "names a citizen; search for the person".into();
-            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Unfit { es, en }))?)
+            let texts = t!("api-names-citizen").into();
+            Trail::Author(staff.ok_or(FieldError::new("staff", Problem::Unfit(texts)))?)
         }
         Some(Of::Withdrawals(true)) => Trail::Withdrawals,
         _ => return Err(FieldError::new("of", Problem::Missing).into()),

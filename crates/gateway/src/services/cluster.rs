@@ -7,6 +7,7 @@ use crate::pagination;
 use crate::state::Edge;
 use crate::streams::copy::{self, SnapshotCopy};
 use crate::streams::watch::{self, Watch};
+use i18n::t;
 use ledger::Digest;
 use ledger::model::{FeatureLevel, Moment};
 use replica::{Member, MemberLevel, MemberStatus, MembershipError, NodeId, Role, TaskFailure};
@@ -190,8 +191,7 @@ fn check_replacement(
     if dead == new.id {
         return Err(Complaint::membership(
             Code::InvalidArgument,
-            format!("el nodo nuevo necesita un número que nunca se haya usado, no otra vez {dead}"),
-            format!("the new node needs a number that was never used, not {dead} again"),
+            t!("api-new-node-needs-number", dead),
         ));
     }
     let votes = |id: NodeId| members.iter().find(|known| known.member.id == id && known.votes);
@@ -211,11 +211,7 @@ fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), Complaint> 
     if !last {
         return Ok(());
     }
-    Err(Complaint::membership(
-        Code::FailedPrecondition,
-        format!("el nodo {id} es el único que vota; agrega otro antes de sacarlo"),
-        format!("node {id} is the only one that votes; add another one before it is removed"),
-    ))
+    Err(Complaint::membership(Code::FailedPrecondition, t!("api-node-only-votes", id)))
 }
 
 fn read_member(given: Option<&v1::Member>) -> Result<Member, FieldError> {

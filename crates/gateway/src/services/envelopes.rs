@@ -3,6 +3,7 @@
 use crate::admission::Call;
 use crate::errors::Complaint;
 use crate::state::Edge;
+use i18n::t;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
 use ledger::limits::ENVELOPE_BYTES_MAX;
@@ -22,15 +23,7 @@ pub(super) fn publish(
     let clues = names::clues("name", &asked.name)?;
     let public = <[u8; KEY_BYTES]>::try_from(&asked.public_key[..]).ok();
     let key = public.and_then(|public| FacilityPublicKey::new(clues, public)).ok_or_else(|| {
-        FieldError::new(
-            "public_key",
-            Problem::Identifier {
-                es: "no es una llave pública X25519 de 32 bytes; hágala con cupo envelope key new"
-                    .into(),
-                en: "is no X25519 public key of 32 bytes; make one with cupo envelope key new"
-                    .into(),
-            },
-        )
+        FieldError::new("public_key", Problem::Identifier(t!("api-no-x25519-public-key").into()))
     })?;
     let (public, fingerprint) = (*key.as_bytes(), key.fingerprint());
     Ok(Act::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
@@ -60,12 +53,8 @@ fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     }
     let sealed = Sealed::new(bytes);
     let sealed = sealed.ok_or_else(|| wrong(Problem::Count { given, max: ENVELOPE_BYTES_MAX }))?;
-    let envelope = Envelope::from_bytes(bytes).map_err(|_| {
-        wrong(Problem::Identifier {
-            es: "no es un sobre sellado; séllelo con la llave pública del establecimiento".into(),
-            en: "is no sealed envelope; seal it with the facility's public key".into(),
-        })
-    })?;
+    let envelope = Envelope::from_bytes(bytes)
+        .map_err(|_| wrong(Problem::Identifier(t!("api-no-sealed-envelope").into())))?;
     Ok((sealed, envelope))
 }
 

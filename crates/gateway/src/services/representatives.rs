@@ -4,6 +4,7 @@ use crate::admission::Call;
 use crate::errors::Complaint;
 use crate::state::{Changed, Edge};
 use calendar::LocalDate;
+use i18n::{Message, t};
 use ledger::model::{Day, Representation, RepresentationKind as Kind};
 use ledger::operations::EndRepresentation;
 use ledger::{Act, View};
@@ -28,9 +29,8 @@ pub(super) async fn add(
         kind.ok_or_else(|| FieldError::new("kind", Problem::Choice { given: asked.kind }))?;
     let today = Day::of(edge.clock.now());
     if who.born().and_then(adult).is_some_and(|day| today < day) && kind != Kind::Parent {
-        let (es, en) =
-            ("nombra a un menor de edad; indica a un adulto", "names a minor; name an adult");
-        return Err(unfit("representative", es, en).into());
+        let texts = t!("api-names-minor");
+        return Err(unfit("representative", texts).into());
     }
     let until = until(kind, whom.born().and_then(adult), &asked.until_date, today)?;
     let act = |view: &View, _: &_| {
@@ -38,10 +38,7 @@ pub(super) async fn add(
             (whom.find("person", view)?, who.find("representative", view)?);
         let has_curp = view.person(person).is_ok_and(|(_, one)| !one.standing.is_temporary());
         if kind == Kind::Parent && has_curp && whom.born().is_none() {
-            let es = "debe ser la CURP del hijo: de ella se sabe que es menor de edad";
-            return Err(
-                unfit("person", es, "must be the child's CURP, which tells their age").into()
-            );
+            return Err(unfit("person", t!("api-must-child-curp-tells")).into());
         }
         Ok(Act::Represent(Representation { person, representative, kind, until }))
     };
@@ -74,19 +71,15 @@ fn adult((year, month): (u16, u8)) -> Option<Day> {
 fn until(kind: Kind, adult: Option<Day>, given: &str, today: Day) -> Result<Day, FieldError> {
     let said = time::day("until_date", given)?;
     match adult.filter(|_| kind == Kind::Parent) {
-        Some(adult) if adult <= today => Err(unfit(
-            "person",
-            "nombra a quien ya tiene 18 años o los cumple este mes; puede elegir un ayudante",
-            "names somebody who is 18, or will be this month; they can choose a helper",
-        )),
+        Some(adult) if adult <= today => Err(unfit("person", t!("api-names-somebody-18-month"))),
         Some(adult) => Ok(said.min(adult)),
         None if given.is_empty() => Ok(Day(today.0.saturating_add(USUAL_DAYS))),
         None => Ok(said),
     }
 }
 
-fn unfit(field: &str, es: &str, en: &str) -> FieldError {
-    FieldError::new(field, Problem::Unfit { es: es.into(), en: en.into() })
+fn unfit(field: &str, texts: Message) -> FieldError {
+    FieldError::new(field, Problem::Unfit(texts.into()))
 }
 
 #[cfg(test)]

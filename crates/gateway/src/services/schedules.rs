@@ -8,6 +8,7 @@ use crate::search::slots::zone_of;
 use crate::state::Edge;
 use calendar::schedule::{Calendar, Layout, has_slots, overlap, practitioner_overlap};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, holiday};
+use i18n::t;
 use ledger::model::{
     Added, Closure, CommitmentId, Day, Feature, Moment, RequestId, Revision, Schedule, ServiceId,
     ServiceKind, Shift, SlotId, Text, Timetable,
@@ -50,9 +51,8 @@ pub(super) async fn publish(
         let schedule = schedule::published(asked, before.schedule.clone())?;
         if !schedule.shifts.is_empty() && schedule.shifts.iter().all(|one| one.last < before.today)
         {
-            let es = "todos los turnos ya terminaron; revisa su último día".into();
-            let en = "all shifts are over already; check their last date".into();
-            return Err(FieldError::new("shifts", Problem::Unfit { es, en }).into());
+            let texts = t!("api-all-shifts-over-already").into();
+            return Err(FieldError::new("shifts", Problem::Unfit(texts)).into());
         }
         apart("shifts", &schedule.shifts, &before)?;
         Ok(schedule)
@@ -78,23 +78,20 @@ pub(super) async fn except(
         hours.extras.retain(|extra| schedule::when(extra) != when);
         match (asked.remove, extra) {
             (false, Some(extra)) if has_slots(extra, &hours.closures, before.zone) == Ok(false) => {
-                let es = "cae en un cierre y no tendría citas; quita antes el cierre".into();
-                let en = "lies in a closure and would have no slots; remove that first".into();
-                return Err(wrong(Problem::Unfit { es, en }).into());
+                let texts = t!("api-lies-closure-no-slots").into();
+                return Err(wrong(Problem::Unfit(texts)).into());
             }
             (false, Some(extra)) => hours.extras.push(extra),
             (false, None)
                 if !hours.shifts.iter().chain(&hours.extras).any(|one| is_of(&when, one)) =>
             {
-                let es = "nombra a alguien que no tiene turnos aquí; revisa su número".into();
-                let en = "names somebody who has no shift here; check their number".into();
-                return Err(wrong(Problem::Unfit { es, en }).into());
+                let texts = t!("api-names-somebody-no-shift").into();
+                return Err(wrong(Problem::Unfit(texts)).into());
             }
             (false, None) => hours.closures.push(when),
             (true, _) if hours == known && !before.repeated => {
-                let es = "no existe; indica días, horas y matrícula como en el horario".into();
-                let en = "does not exist; give days, hours and practitioner as scheduled".into();
-                return Err(wrong(Problem::Unfit { es, en }).into());
+                let texts = t!("api-not-exist").into();
+                return Err(wrong(Problem::Unfit(texts)).into());
             }
             (true, _) => {}
         }
@@ -138,9 +135,8 @@ fn judge_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
         return Ok(());
     };
     let field = if contact.link.is_empty() { "telephone" } else { "video_link" };
-    let es = "es solo para servicios de teleconsulta; omítelo".into();
-    let en = "is only for services of teleconsultation; leave it out".into();
-    Err(FieldError::new(field, Problem::Unfit { es, en }))
+    let texts = t!("api-only-services").into();
+    Err(FieldError::new(field, Problem::Unfit(texts)))
 }
 
 /// Refuses shifts that are held at the same time.
@@ -150,15 +146,8 @@ fn apart(field: &str, shifts: &[Shift], before: &Before) -> Result<(), FieldErro
     let [one, other] = both
         .map(|at| shifts[at].from_minute)
         .map(|minute| format!("{}:{:02}", minute / 60, minute % 60));
-    let es = format!(
-        "tiene turnos de las {one} y las {other} que se enciman el {date}; sepáralos, da uno solo \
-         con más cupo, o indica una matrícula distinta en cada uno (requiere el nivel 9)"
-    );
-    let en = format!(
-        "has shifts from {one} and from {other} that overlap on {date}; part them, give one with \
-         more capacity, or name a different practitioner in each (needs feature level 9)"
-    );
-    Err(FieldError::new(field, Problem::Unfit { es, en }))
+    let texts = t!("api-shifts-overlap", one, other, date);
+    Err(FieldError::new(field, Problem::Unfit(texts)))
 }
 
 async fn change(

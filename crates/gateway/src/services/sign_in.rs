@@ -7,6 +7,7 @@ use crate::errors::Complaint;
 use crate::identify::{Identified, Named, named};
 use crate::state::Edge;
 use access::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
+use i18n::t;
 use identity::{Presented, SignedCredential};
 use ledger::model::{Day, Moment, PersonId, Purpose, Role};
 use ledger::operations::RegisterPerson;
@@ -45,9 +46,8 @@ pub(super) async fn sign_in(
     let citizens = citizens(edge)?;
     let key = Binding::of_thumbprint(&asked.dpop_jkt);
     if key.is_none() && !asked.dpop_jkt.is_empty() {
-        let es = "debe ser la huella SHA-256 de la llave: 43 caracteres de base64url".into();
-        let en = "must be the key's SHA-256 thumbprint: 43 characters of base64url".into();
-        return Err(FieldError::new("dpop_jkt", Problem::Unfit { es, en }).into());
+        let texts = t!("api-must-key-sha-256").into();
+        return Err(FieldError::new("dpop_jkt", Problem::Unfit(texts)).into());
     }
     match &asked.proof {
         None => Err(FieldError::new("proof", Problem::Missing).into()),

@@ -10,51 +10,10 @@ use crate::visit::Visit;
 use crate::when::{self, DAY_SECONDS};
 use crate::{forms, frame, places};
 use client::records::words;
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::need::Kind;
 use wire::v1::{self, BasisKind, ErrorReason, Specialty};
-
-catalogue! {
-    Text {
-        What: "¿Para qué es la cita?" | "What is the appointment for?";
-        WhatRemote: "¿Para qué es la teleconsulta?" | "What is the teleconsultation for?";
-        Others: "Otra especialidad" | "Another specialty";
-        Remote: "Prefiero una consulta a distancia" | "I prefer a remote consultation";
-        InPerson: "Prefiero ir en persona" | "I prefer to go in person";
-        Near: "¿Cerca de dónde?" | "Near where?";
-        Town: "La ciudad más cercana" | "The nearest town";
-        Choose: "Elige una" | "Choose one";
-        Locate: "Usar mi ubicación" | "Use my location";
-        Unlocated: "No se supo dónde estás: elige una ciudad" | "Not located: choose a town";
-        Next: "Seguir" | "Continue";
-        Days: "¿Cuándo puedes?" | "When can you come?";
-        Place: "¿Dónde y qué día?" | "Where, and on which day?";
-        Asks: "Es de otra institución: te pediremos permiso."
-            | "It belongs to another institution: you will be asked for permission.";
-        MoreDays: "Más días aquí" | "More days here";
-        Nothing: "No hay lugar para esto en los próximos seis meses."
-            | "There is no place for this in the next six months.";
-        OtherHour: "A esa hora no hay lugar. A otras horas sí:"
-            | "There is no place at that time. At other times there is:";
-        Call: "La unidad más cercana que lo ofrece:" | "The nearest facility that offers it:";
-        Otherwise: "¿Nada te sirve?" | "Nothing suits you?";
-        AnyTime: "Buscar a cualquier hora" | "Look at any time";
-        Elsewhere: "Buscar cerca de otra ciudad" | "Look near another town";
-        Wait: "Anotarme en una lista de espera" | "Join a waiting list";
-        Also: "Necesito otra consulta el mismo día" | "I need another visit on the same day";
-        WhatElse: "¿Para qué es la otra consulta?" | "What is the other visit for?";
-        OnlyOne: "Buscar solo la primera" | "Look for the first one alone";
-        Both: "Elegir estas dos" | "Choose these two";
-        Second: "Después confirmas la otra cita." | "You confirm the other appointment next.";
-        NotSooner: "Ahora no hay lugar antes. Tu cita sigue igual."
-            | "There is no earlier place now. Your appointment stays.";
-        Check: "Revisa tu cita" | "Check your appointment";
-        Instead: "Sustituye a tu cita del {}, {}." | "It replaces your appointment on {}, {}.";
-        Take: "Reservar esta cita" | "Book this appointment";
-        Change: "Elegir otro día u hora" | "Choose another day or time";
-    }
-}
 
 /// What most people come for.
 const USUAL: [Specialty; 5] = [
@@ -96,7 +55,7 @@ pub async fn question(visit: &Visit<'_>) -> Answer {
     } else if !visit.fields.has("part") {
         let parts = Part::ALL.iter().zip(0..);
         let parts = parts.map(|(part, number)| (visit.say(*part), next(visit, "part", number)));
-        visit.page(visit.say(Text::Days), forms::choices(parts))
+        visit.page(t!(visit, "web-citizen-when-come"), forms::choices(parts))
     } else {
         place(visit).await
     }
@@ -104,8 +63,8 @@ pub async fn question(visit: &Visit<'_>) -> Answer {
 
 fn other_manner(visit: &Visit<'_>) -> (&'static str, String) {
     match visit.fields.has("remote") {
-        true => (visit.say(Text::InPerson), next(visit, "remote", "")),
-        false => (visit.say(Text::Remote), next(visit, "remote", 1)),
+        true => (t!(visit, "web-citizen-i-prefer-go-person"), next(visit, "remote", "")),
+        false => (t!(visit, "web-citizen-i-prefer-remote"), next(visit, "remote", 1)),
     }
 }
 
@@ -120,27 +79,31 @@ fn what(visit: &Visit<'_>, field: &str) -> Answer {
     let (manner, to) = other_manner(visit);
     let body = html! {
         (forms::choices(USUAL.map(choice)))
-        details { summary { (visit.say(Text::Others)) } (forms::choices(others)) }
+        details { summary { (t!(visit, "web-citizen-another-specialty")) } (forms::choices(others)) }
         @if field == "for" {
             p { a href=(to) { (manner) } }
-            p { a href="whom" { (visit.say(super::family::Text::Another)) } }
+            p { a href="whom" { (t!(visit, "web-citizen-somebody-else")) } }
         }
     };
-    let first = if visit.fields.has("remote") { Text::WhatRemote } else { Text::What };
-    let title = if field == "for" { first } else { Text::WhatElse };
+    let first = if visit.fields.has("remote") {
+        t!("web-citizen-teleconsultation")
+    } else {
+        t!("web-citizen-appointment")
+    };
+    let title = if field == "for" { first } else { t!("web-citizen-other-visit") };
     visit.page(visit.say(title), body)
 }
 
 fn near(visit: &Visit<'_>) -> Answer {
     let body = html! {
-        p { button.wide type="button" data-locate=(visit.say(Text::Unlocated)) {
-            (visit.say(Text::Locate))
+        p { button.wide type="button" data-locate=(t!(visit, "web-citizen-not-located")) {
+            (t!(visit, "web-citizen-use-my-location"))
         } }
         form action="book" {
             (forms::hidden(&answers(visit)))
-            label for="near" { (visit.say(Text::Town)) }
+            label for="near" { (t!(visit, "web-citizen-nearest-town")) }
             select id="near" name="near" required {
-                option value="" { (visit.say(Text::Choose)) }
+                option value="" { (t!(visit, "web-citizen-choose")) }
                 @for state in &geography::STATES {
                     optgroup label=(state.name) { @for town in state.towns {
                         @let degrees = |hundredths| f64::from(hundredths) / 100.0;
@@ -149,10 +112,10 @@ fn near(visit: &Visit<'_>) -> Answer {
                     } }
                 }
             }
-            p { button.main.wide { (visit.say(Text::Next)) } }
+            p { button.main.wide { (t!(visit, "web-citizen-continue")) } }
         }
     };
-    visit.page(visit.say(Text::Near), body)
+    visit.page(t!(visit, "web-citizen-near-where"), body)
 }
 
 /// What the answers so far ask for.
@@ -195,37 +158,43 @@ async fn place(visit: &Visit<'_>) -> Answer {
         "" => None,
         service => Some(visit.facility(service).await?),
     };
-    let mut ways = vec![(visit.say(Text::Elsewhere), next(visit, "near", ""))];
+    let mut ways = vec![(t!(visit, "web-citizen-look-near-another-town"), next(visit, "near", ""))];
     let suiting = hours::suiting(visit).filter(|_| !is_other_hour);
-    ways.extend(suiting.map(|_| (visit.say(Text::AnyTime), next(visit, "part", 0))));
-    ways.extend((!remedies.nowhere).then(|| (visit.say(Text::Wait), answers(visit).to("wait"))));
+    ways.extend(suiting.map(|_| (t!(visit, "web-citizen-look-time"), next(visit, "part", 0))));
+    ways.extend(
+        (!remedies.nowhere)
+            .then(|| (t!(visit, "web-citizen-join-waiting-list"), answers(visit).to("wait"))),
+    );
     if also.is_some() {
-        ways.push((visit.say(Text::OnlyOne), next(visit, "also", "")));
+        ways.push((t!(visit, "web-citizen-look-first-alone"), next(visit, "also", "")));
     } else if !moves {
         ways.push(other_manner(visit));
         let in_person = !visit.fields.has("remote");
-        ways.extend(in_person.then(|| (visit.say(Text::Also), next(visit, "more", 1))));
+        ways.extend(
+            in_person
+                .then(|| (t!(visit, "web-citizen-i-need-another-visit"), next(visit, "more", 1))),
+        );
     }
     let sooner = visit.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
         p { (wanted) @if let Some(also) = also { " + " (visit.title(words::specialty(also))) } }
         @if is_other_hour && !found.candidates.is_empty() {
-            p { strong { (visit.say(Text::OtherHour)) } }
+            p { strong { (t!(visit, "web-citizen-no-place-time")) } }
         }
         @for one in &found.candidates { (offer(visit, one, !is_other_hour)) }
         @if found.candidates.is_empty() {
-            p { strong { (visit.say(if sooner { Text::NotSooner } else { Text::Nothing })) } }
+            p { strong { (visit.say(if sooner { t!("web-citizen-no-earlier-place-now") } else { t!("web-citizen-no-place-next-six") })) } }
             @if let Some(later) = later { (offer(visit, &later, false)) }
             @if let Some(nearest) = nearest {
-                p { (visit.say(Text::Call)) " " (places::named(&nearest)) }
+                p { (t!(visit, "web-citizen-nearest-facility-offers")) " " (places::named(&nearest)) }
             }
         } @else {
-            h2 { (visit.say(Text::Otherwise)) }
+            h2 { (t!(visit, "web-citizen-nothing-suits")) }
         }
         (forms::choices(ways))
     };
-    visit.page(visit.say(Text::Place), body)
+    visit.page(t!(visit, "web-citizen-where-day"), body)
 }
 
 fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
@@ -240,17 +209,17 @@ fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
         div.card {
             h2 { (place.facility_display_name) }
             p { (places::institution(&place.institution)) " · " (visit.way(place)) }
-            @if asks { p.hint { (visit.say(Text::Asks)) } }
+            @if asks { p.hint { (t!(visit, "web-citizen-belongs-another")) } }
             @if let Some(other) = place.same_day.first() {
                 @for one in [place, other] { p {
                     (visit.kind(one.kind)) br;
                     strong { (visit.when(one.start_time, &one.time_zone)) }
                 } }
                 @let to = slot(place).with("then", slot(other)).to("check");
-                p { a.button href=(to) { (visit.say(Text::Both)) } }
+                p { a.button href=(to) { (t!(visit, "web-citizen-choose-two")) } }
             } @else {
                 (hours::days(visit, &asked, &place.days))
-                p { a href=(asked.to("hours")) { (visit.say(Text::MoreDays)) } }
+                p { a href=(asked.to("hours")) { (t!(visit, "web-citizen-more-days")) } }
             }
         }
     }
@@ -277,23 +246,23 @@ pub async fn check(visit: &Visit<'_>) -> Answer {
         return others(&asked);
     };
     let replaced = Booking::moving(visit).await?;
-    let take = html! { button.main.wide { (visit.say(Text::Take)) } };
+    let take = html! { button.main.wide { (t!(visit, "web-citizen-book-appointment")) } };
     let body = html! {
-        @if asked.has("second") { (forms::done(visit.say(hours::Text::First))) }
+        @if asked.has("second") { (forms::done(t!(visit, "web-first-appointment-booked"))) }
         @if let Some(old) = &replaced {
             dl.slip { (old.moved_to(visit, &at, &slot)) }
             @let was = visit.when(old.it.slot_start_time, old.zone());
-            p { (visit.fill(Text::Instead, &[&was, &visit.clocks(old.zone())])) }
+            p { (t!(visit, "web-citizen-replaces-appointment", was, clocks = visit.clocks(old.zone()))) }
         } @else {
             dl.slip { (booking::facts(visit, &at, &slot.service, slot.start_time)) }
         }
-        @if asked.has("following") { p { (visit.say(hours::Text::Following)) } }
-        @if asked.has("then") { p { (visit.say(Text::Second)) } }
-        @if asked.has("ask") { p { (visit.say(Text::Asks)) } }
+        @if asked.has("following") { p { (t!(visit, "web-following-visits-series")) } }
+        @if asked.has("then") { p { (t!(visit, "web-citizen-confirm-other-appointment")) } }
+        @if asked.has("ask") { p { (t!(visit, "web-citizen-belongs-another")) } }
         (forms::form("check", asked.clone().with("place", &slot.name), take))
-        p { a href=(asked.to("hours")) { (visit.say(Text::Change)) } }
+        p { a href=(asked.to("hours")) { (t!(visit, "web-citizen-choose-another-day-time")) } }
     };
-    visit.page(visit.say(Text::Check), body)
+    visit.page(t!(visit, "web-citizen-check-appointment"), body)
 }
 
 /// Leads from an hour that can no longer be had to the others of its day.
@@ -320,7 +289,8 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
             return others(&visit.fields);
         }
         Err(failure) if visit.fields.has("second") => {
-            let told = format!("{} {}", visit.say(hours::Text::First), failure.told(visit));
+            let told =
+                format!("{} {}", t!(visit, "web-first-appointment-booked"), failure.told(visit));
             return Err(Failure::Wrong(told));
         }
         taken => taken?,

@@ -1,10 +1,10 @@
 //! One appointment as a file for a telephone's calendar.
 
-use super::appointment;
 use crate::booking::Booking;
 use crate::failure::{Answer, Failure};
 use crate::visit::Visit;
 use crate::{frame, icalendar};
+use i18n::t;
 use wire::v1::CommitmentStatus;
 
 /// The entry of the booking `id`.
@@ -20,7 +20,7 @@ pub async fn download(visit: &Visit<'_>) -> Answer {
     let mut properties = vec![("CLASS", "PRIVATE")];
     if !booking.is_from_home() {
         properties.push(("LOCATION", &booking.there().display_name));
-        properties.push(("DESCRIPTION", visit.say(appointment::Text::Bring)));
+        properties.push(("DESCRIPTION", t!(visit, "web-citizen-bring-credential-curp")));
     }
     let text = icalendar::whole(&[], &icalendar::event(visit, &entry, &properties, true));
     frame::download(icalendar::KIND, &format!("cupo-{}.ics", it.id), text)

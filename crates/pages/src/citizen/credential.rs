@@ -4,28 +4,10 @@ use crate::calls::numbered;
 use crate::failure::{Answer, Failure};
 use crate::visit::Visit;
 use crate::{card, frame, places};
+use i18n::{Message, t};
 use identity::{Credential, Day, Picture, SignedCredential};
 use maud::html;
-use terminal::catalogue;
 use wire::v1::{self, CredentialStatus};
-
-catalogue! {
-    /// What is said of the credential.
-    Text {
-        Title: "Mi credencial" | "My credential";
-        Covered: "Te atiende: {}." | "You are covered by: {}.";
-        Code: "Código QR de tu credencial" | "Your credential's QR code";
-        Show: "Muestra este código en la ventanilla. Una copia vale hasta {} días."
-            | "Show this code at the counter. A copy is good for up to {} days.";
-        Spelled: "El código como texto" | "The code as text";
-        None: "No tienes una credencial vigente. Pídela en tu clínica; mientras, basta tu CURP."
-            | "You have no valid credential. Ask your clinic; until then your CURP will do.";
-        Unverified: "Para ver tu código, verifica tu cuenta. Mientras, usa tu tarjeta o tu CURP."
-            | "To see your code, have your account verified. Until then use your card or CURP.";
-        NoCode: "Aquí no se puede mostrar tu código. Usa tu tarjeta o tu CURP."
-            | "Your code cannot be shown here. Use your card or your CURP.";
-    }
-}
 
 /// For how long a code from a screen is good: a picture of it is easily passed on.
 const GOOD_DAYS: u32 = 7;
@@ -40,9 +22,9 @@ pub async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
 }
 
 /// Their code, or why there is none.
-fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Text> {
+fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Message> {
     if !visit.caller.verified {
-        return Err(Text::Unverified);
+        return Err(t!("web-citizen-see-code-account-verified"));
     }
     let issued = card::today(visit);
     let good = || {
@@ -55,9 +37,9 @@ fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Te
             issued,
         })
     };
-    let credential = good().ok_or(Text::None)?;
-    let signer = visit.site.settings.signer.as_ref().ok_or(Text::NoCode)?;
-    signer.issue(credential).map_err(|_| Text::NoCode)
+    let credential = good().ok_or(t!("web-citizen-no-valid-credential"))?;
+    let signer = visit.site.settings.signer.as_ref().ok_or(t!("web-citizen-code-cannot-shown"))?;
+    signer.issue(credential).map_err(|_| t!("web-citizen-code-cannot-shown"))
 }
 
 /// Who covers them, and their code.
@@ -65,18 +47,18 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let person = person(visit).await?;
     let body = html! {
         @if !person.institution_codes.is_empty() {
-            p { (visit.fill(Text::Covered, &[&places::institutions(&person.institution_codes)])) }
+            p { (t!(visit, "web-citizen-covered-institutions", institutions = places::institutions(&person.institution_codes))) }
         }
         @match signed(visit, &person) {
             Ok(code) => {
-                img.code src="code.png" alt=(visit.say(Text::Code));
-                p { (visit.fill(Text::Show, &[&GOOD_DAYS])) }
-                details { summary { (visit.say(Text::Spelled)) } pre { (code.to_text()) } }
+                img.code src="code.png" alt=(t!(visit, "web-citizen-credential-qr-code"));
+                p { (t!(visit, "web-citizen-show-code-counter", days = GOOD_DAYS)) }
+                details { summary { (t!(visit, "web-citizen-code-text")) } pre { (code.to_text()) } }
             }
             Err(why) => { p { (visit.say(why)) } }
         }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-citizen-my-credential"), body)
 }
 
 /// The code as a picture.

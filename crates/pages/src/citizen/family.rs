@@ -6,33 +6,10 @@ use crate::fields::Fields;
 use crate::representatives::{self as told, key};
 use crate::visit::Visit;
 use crate::{forms, frame, sign_in};
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use uuid::Uuid;
 use wire::v1::RepresentationKind;
-
-catalogue! {
-    /// What is said of acting for another.
-    Text {
-        Title: "Mi familia" | "My family";
-        Whom: "¿Para quién es la cita?" | "Who is the appointment for?";
-        Me: "Para mí" | "For me";
-        Another: "Es para otra persona" | "It is for somebody else";
-        Theirs: "Sus citas" | "Their appointments";
-        How: "Para pedir citas por un hijo, tu madre u otra persona, ve una vez a la ventanilla de \
-              su clínica con las dos CURP y tu identificación. Por un hijo lleva su acta de \
-              nacimiento; un adulto va contigo. Necesitas una cuenta verificada."
-            | "To book for a child, your mother or anybody else, go once to their clinic's counter \
-               with both CURPs and your identification. For a child bring the birth certificate; \
-               an adult comes with you. You need a verified account.";
-        ForOthers: "Por quién actúas" | "For whom you act";
-        ForYou: "Quién actúa por ti" | "Who acts for you";
-        Nobody: "Nadie." | "Nobody.";
-        NoHelper: "Esto le toca a la persona misma." | "This is for the person themself.";
-        Ended: "No representas a esa persona, o ya no. Pregunta en la ventanilla de su clínica."
-            | "You do not represent that person, or no longer. Ask at their clinic's counter.";
-    }
-}
 
 /// Pages about the visitor's own login. Another's credential would let them sign in as the other.
 const OWN: [&str; 6] = ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
@@ -46,7 +23,9 @@ const RECORDS: [&str; 6] =
 /// Makes a visit one for whom its path names; says whether its page can be for another.
 pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     let found = visit.caller.represents.iter().find(|one| key(one) == visit.whom).cloned();
-    let found = found.ok_or_else(|| Failure::Wrong(visit.say(Text::Ended).to_owned()))?;
+    let found = found.ok_or_else(|| {
+        Failure::Wrong(t!(visit, "web-citizen-not-represent-person-no").to_owned())
+    })?;
     visit.acting = Some(found.clone());
     visit.present = Uuid::from_slice(&found.person).unwrap_or_default().into();
     // A helper's word is no permission, like that of an account that nobody has verified.
@@ -54,7 +33,7 @@ pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     visit.caller.person = found.person;
     visit.caller.represents.clear();
     if !visit.caller.verified && NO_HELPERS.contains(&visit.page.as_str()) {
-        return Err(Failure::Wrong(visit.say(Text::NoHelper).to_owned()));
+        return Err(Failure::Wrong(t!(visit, "web-citizen-person-themself").to_owned()));
     }
     Ok(!OWN.contains(&visit.page.as_str()))
 }
@@ -75,10 +54,10 @@ pub fn links(visit: &Visit<'_>, page: &str) -> Vec<(String, String)> {
 
 /// The first question, for those who act for somebody.
 pub async fn whom(visit: &Visit<'_>) -> Answer {
-    let mut all = vec![(visit.say(Text::Me).to_owned(), "book".to_owned())];
+    let mut all = vec![(t!(visit, "web-citizen-me").to_owned(), "book".to_owned())];
     all.extend(links(visit, "book"));
-    let body = html! { (forms::choices(all)) p.hint { (visit.say(Text::How)) } };
-    visit.page(visit.say(Text::Whom), body)
+    let body = html! { (forms::choices(all)) p.hint { (t!(visit, "web-citizen-book-child-mother-anybody")) } };
+    visit.page(t!(visit, "web-citizen-appointment-2"), body)
 }
 
 /// For whom they act, and who acts for them.
@@ -86,10 +65,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let for_you = credential::person(visit).await?.representatives;
     // That read has everything acknowledged, and so has this one after it.
     let for_others = sign_in::caller(visit, &visit.token).await?.represents;
-    let list = |title: Text, cards: Vec<Markup>| {
+    let list = |title: Message, cards: Vec<Markup>| {
         html! {
             h2 { (visit.say(title)) }
-            @if cards.is_empty() { p { (visit.say(Text::Nobody)) } }
+            @if cards.is_empty() { p { (t!(visit, "web-citizen-nobody")) } }
             @for card in cards { (card) }
         }
     };
@@ -97,11 +76,11 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let others = for_others.iter().map(|one| card(told::person(visit, one), one));
     let own = for_you.iter().map(|one| card(told::representative(visit, one), one));
     let body = html! {
-        p { (visit.say(Text::How)) }
-        (list(Text::ForOthers, others.collect()))
-        (list(Text::ForYou, own.collect()))
+        p { (t!(visit, "web-citizen-book-child-mother-anybody")) }
+        (list(t!("web-citizen-whom-act"), others.collect()))
+        (list(t!("web-citizen-acts"), own.collect()))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-citizen-my-family"), body)
 }
 
 /// Ends one of either kind.

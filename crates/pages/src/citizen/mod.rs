@@ -16,21 +16,9 @@ use crate::failure::{Answer, Failure};
 use crate::visit::{Visit, capital};
 use crate::{consent, forms, receipt, remote, when};
 use client::records::words;
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status, ReferralStage as Stage};
-
-catalogue! {
-    Text {
-        Title: "Mis citas" | "My appointments";
-        None: "No hay ninguna cita." | "There is no appointment.";
-        Book: "Pedir una cita" | "Book an appointment";
-        Answer: "Espera tu respuesta" | "Waits for your answer";
-        Move: "Hay que cambiarla" | "Must be moved";
-        Waiting: "Te estamos buscando lugar" | "A place is being sought for you";
-        More: "Más opciones" | "More";
-    }
-}
 
 routes! {
     GET "" => home;
@@ -73,11 +61,13 @@ async fn own(visit: &Visit<'_>) -> Result<v1::GetPermissionsResponse, Failure> {
 }
 
 /// What a booking asks of its person.
-fn asks(one: &v1::Commitment) -> Option<Text> {
+fn asks(one: &v1::Commitment) -> Option<Message> {
     let is_asked = one.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
     let waits = one.status() == Status::Held && (is_asked || one.referral.is_empty())
         || one.undecided_time.is_some();
-    waits.then_some(Text::Answer).or(one.stranded.then_some(Text::Move))
+    waits
+        .then_some(t!("web-citizen-waits-answer"))
+        .or(one.stranded.then_some(t!("web-citizen-must-moved")))
 }
 
 async fn home(visit: &Visit<'_>) -> Answer {
@@ -90,35 +80,42 @@ async fn home(visit: &Visit<'_>) -> Answer {
     waiting.retain(|one| one.stage() < Stage::Accepted);
     let (is_own, others) = (visit.acting.is_none(), family::links(visit, ""));
     let mut more = vec![
-        (visit.say(waiting::Text::Own), "waiting"),
-        (visit.say(crate::subscription::Text::Title), "subscription"),
-        (visit.say(credential::Text::Title), "credential"),
-        (visit.say(family::Text::Title), "family"),
-        (visit.say(permissions::Text::Title), "permissions"),
-        (visit.say(permissions::Text::Seen), "seen"),
-        (visit.say(receipt::Text::Check), "verify"),
+        (t!(visit, "web-citizen-my-waiting-lists"), "waiting"),
+        (t!(visit, "web-appointments-calendar"), "subscription"),
+        (t!(visit, "web-citizen-my-credential"), "credential"),
+        (t!(visit, "web-citizen-my-family"), "family"),
+        (t!(visit, "web-citizen-permissions"), "permissions"),
+        (t!(visit, "web-citizen-looked-data"), "seen"),
+        (t!(visit, "web-verify-receipt"), "verify"),
     ];
     more.retain(|(_, to)| family::is_offered(visit, to));
     let book = if others.is_empty() { "book" } else { "whom" };
     let body = html! {
         (permissions::notice(visit, &consents))
-        @if all.is_empty() { p { (visit.say(Text::None)) } }
+        @if all.is_empty() { p { (t!(visit, "web-citizen-no-appointment")) } }
         @for one in &all { (card(visit, one)) }
         @for one in &waiting {
             div.card {
-                h2 { (visit.say(Text::Waiting)) }
+                h2 { (t!(visit, "web-citizen-place-being-sought")) }
                 p {
                     (visit.need(one.need.as_ref())) ": "
                     (visit.word(words::referral_stage(one.stage)))
                 }
             }
         }
-        p { a.button.main.wide href=(book) { (visit.say(Text::Book)) } }
-        @if !others.is_empty() { h2 { (visit.say(family::Text::Title)) } (forms::choices(others)) }
-        h2 { (visit.say(Text::More)) }
+        p { a.button.main.wide href=(book) { (t!(visit, "web-citizen-book-appointment-2")) } }
+        @if !others.is_empty() { h2 { (t!(visit, "web-citizen-my-family")) } (forms::choices(others)) }
+        h2 { (t!(visit, "web-citizen-more")) }
         (forms::choices(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
     };
-    visit.page(if is_own { visit.say(Text::Title) } else { visit.say(family::Text::Theirs) }, body)
+    visit.page(
+        if is_own {
+            t!(visit, "web-citizen-my-appointments")
+        } else {
+            t!(visit, "web-citizen-appointments")
+        },
+        body,
+    )
 }
 
 fn card(visit: &Visit<'_>, booking: &Booking) -> Markup {
@@ -129,7 +126,7 @@ fn card(visit: &Visit<'_>, booking: &Booking) -> Markup {
             h2 { a href=(booking::address(one.id)) {
                 @if one.slot_start_time.is_some() {
                     (capital(&visit.when(one.slot_start_time, zone)))
-                } @else { (visit.say(booking::Text::Folio)) " " (one.id) }
+                } @else { (t!(visit, "web-booking-number")) " " (one.id) }
             } }
             @if booking.is_from_home() { p {
                 strong { (capital(&visit.clocks(zone))) }

@@ -6,39 +6,10 @@ use crate::limits::EVENTS_SHOWN;
 use crate::visit::{Visit, capital};
 use crate::workplace::HOME;
 use crate::{consent, events, forms, frame};
+use i18n::t;
 use maud::{Markup, html};
 use std::cmp::Reverse;
-use terminal::catalogue;
 use wire::v1;
-
-catalogue! {
-    /// What is said of permissions.
-    Text {
-        Title: "Permisos" | "Permissions";
-        About: "Otra institución solo te atiende con tu permiso, por orden judicial o en urgencia."
-            | "Another institution sees you only by your permission, a court order or emergency.";
-        None: "No has dado ningún permiso." | "You have given no permission.";
-        Resting: "Reservas que dependen de él: {}. Si lo retiras, decides si las conservas."
-            | "Bookings that depend on it: {}. If you withdraw it, you decide whether they stay.";
-        Withdraw: "Retirar este permiso" | "Withdraw this permission";
-        NotMe: "No fui yo" | "This was not me";
-        NotMeAbout: "Si no diste este permiso, lo retiramos y avisamos a auditoría."
-            | "If you did not give this permission, we withdraw it and alert the auditors.";
-        Report: "Sí, reportarlo" | "Yes, report it";
-        Reported: "Retiramos el permiso y avisamos a auditoría."
-            | "We withdrew the permission and alerted the auditors.";
-        Decide: "Decide si conservas tus reservas" | "Decide whether to keep your bookings";
-        Check: "El personal registró permisos a tu nombre: revísalos"
-            | "Staff recorded permissions in your name: check them";
-        Order: "Orden judicial {} de {}." | "Judicial order {} of {}.";
-        Seen: "Quién vio los datos" | "Who looked at the data";
-        SeenAbout: "Lo más reciente primero, sin lo que hiciste tú."
-            | "The newest first, without what you did yourself.";
-        Nobody: "Nadie más, en esta parte del registro." | "Nobody else, in this part of the log.";
-        Right: "Fundamento: {}" | "By right of: {}";
-        Older: "Ver lo anterior" | "See older ones";
-    }
-}
 
 /// A link to the permissions page while a staff-recorded consent is in force.
 pub fn notice(visit: &Visit<'_>, consents: &[v1::Consent]) -> Markup {
@@ -46,7 +17,7 @@ pub fn notice(visit: &Visit<'_>, consents: &[v1::Consent]) -> Markup {
         |one| consent::is_staff_recorded(one) && consent::is_in_force(visit, one) && !one.used;
     let is_offered = super::family::is_offered(visit, "permissions");
     html! { @if is_offered && consents.iter().any(needs_check) {
-        p { a href="permissions" { (visit.say(Text::Check)) } }
+        p { a href="permissions" { (t!(visit, "web-citizen-staff-recorded-permissions")) } }
     } }
 }
 
@@ -60,31 +31,31 @@ pub async fn list(visit: &Visit<'_>) -> Answer {
     let directory =
         visit.directory(own.consents.iter().map(|one| &one.recorded_at).collect()).await?;
     let body = html! {
-        @if visit.fields.has("reported") { (forms::done(visit.say(Text::Reported))) }
-        @if !own.undecided.is_empty() { p { a href="./" { (visit.say(Text::Decide)) } } }
-        p { (visit.say(Text::About)) }
-        @if own.consents.is_empty() { p { (visit.say(Text::None)) } }
+        @if visit.fields.has("reported") { (forms::done(t!(visit, "web-citizen-we-withdrew-permission"))) }
+        @if !own.undecided.is_empty() { p { a href="./" { (t!(visit, "web-citizen-decide-whether-keep")) } } }
+        p { (t!(visit, "web-citizen-another-institution-sees")) }
+        @if own.consents.is_empty() { p { (t!(visit, "web-citizen-given-no-permission")) } }
         @for one in &own.consents { div.card {
             (consent::summary(visit, one, &directory))
             @if consent::is_in_force(visit, one) && !one.used {
                 @if !one.commitments.is_empty() {
-                    p.hint { (visit.fill(Text::Resting, &[&one.commitments.len()])) }
+                    p.hint { (t!(visit, "web-citizen-bookings-depend", commitments_count = one.commitments.len())) }
                 }
-                (forms::button("withdraw", with("id", one.id), visit.say(Text::Withdraw)))
+                (forms::button("withdraw", with("id", one.id), t!(visit, "web-citizen-withdraw-permission")))
             }
             @if consent::is_staff_recorded(one) && one.dispute_time.is_none() { details {
-                summary { (visit.say(Text::NotMe)) }
-                p { (visit.say(Text::NotMeAbout)) }
-                (forms::button("dispute", with("id", one.id), visit.say(Text::Report)))
+                summary { (t!(visit, "web-citizen-not-me")) }
+                p { (t!(visit, "web-citizen-not-give-permission-we")) }
+                (forms::button("dispute", with("id", one.id), t!(visit, "web-citizen-yes-report")))
             } }
         } }
         @for one in &own.orders { div.card {
             (consent::scope(visit, one.scope.as_ref()))
-            p { (visit.fill(Text::Order, &[&one.case_number, &one.issuer])) }
-            @if one.end_time.is_some() { p { (visit.say(consent::Text::Over)) } }
+            p { (t!(visit, "web-citizen-judicial-order", case_number = one.case_number, issuer = one.issuer)) }
+            @if one.end_time.is_some() { p { (t!(visit, "web-consent-ended")) } }
         } }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-citizen-permissions"), body)
 }
 
 /// Withdraws one. Bookings that now wait for their word are shown next.
@@ -126,7 +97,7 @@ pub async fn seen(visit: &Visit<'_>) -> Answer {
             }
             br; (events::what(visit, one)) @if !there.name.is_empty() { ": " (there.display_name) }
             @if let Some(right) = events::right(visit, one) {
-                br; (visit.fill(Text::Right, &[&right]))
+                br; (t!(visit, "web-citizen-right", right))
             }
             br; span.hint { (capital(&visit.when(one.time, zone))) ", " (visit.clocks(zone)) }
         } } }
@@ -134,11 +105,11 @@ pub async fn seen(visit: &Visit<'_>) -> Answer {
     let mut rows: Vec<Markup> = all.iter().map(row).collect();
     rows.dedup_by(|one, other| one.0 == other.0);
     let body = html! {
-        p { (visit.say(if all.is_empty() { Text::Nobody } else { Text::SeenAbout })) }
+        p { (visit.say(if all.is_empty() { t!("web-citizen-nobody-else-part-log") } else { t!("web-citizen-newest-first-without") })) }
         ul.rows { @for row in rows { (row) } }
         @if !from.is_empty() {
-            p { a href=(with("from", &from).to("seen")) { (visit.say(Text::Older)) } }
+            p { a href=(with("from", &from).to("seen")) { (t!(visit, "web-citizen-see-older-ones")) } }
         }
     };
-    visit.page(visit.say(Text::Seen), body)
+    visit.page(t!(visit, "web-citizen-looked-data"), body)
 }

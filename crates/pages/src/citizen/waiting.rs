@@ -8,32 +8,10 @@ use crate::limits::PLACES_SHOWN;
 use crate::visit::Visit;
 use crate::{booking, forms, frame, places};
 use client::records;
-use geography::STATES;
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
+use geography::STATES;
 use wire::v1;
-
-catalogue! {
-    /// What is said of waiting lists.
-    Text {
-        Title: "¿Dónde quieres esperar?" | "Where do you want to wait?";
-        Own: "Mis listas de espera" | "My waiting lists";
-        About: "Cuando se libere un lugar, sea el día que sea, te lo apartamos una hora. Aparece \
-                en «Mis citas», y ahí lo confirmas."
-            | "When a place comes free, on whatever day, it is kept for you for an hour. It \
-               appears in “My appointments”, where you confirm it.";
-        NoUnit: "Ninguna unidad de tu institución ofrece esto en {}. Tu clínica puede referirte."
-            | "No facility of your institution offers this in {}. Your clinic can refer you.";
-        Book: "Pedir otra cita" | "Book another appointment";
-        None: "No estás en ninguna lista de espera." | "You are on no waiting list.";
-        Join: "Anotarme aquí" | "Wait here";
-        Turn: "Tu turno: {}" | "Your turn: {}";
-        Until: "Buscamos lugares hasta el {}. Si ya tienes cita aquí, solo los que sean antes."
-            | "We offer you places up to {}. If you have an appointment here, only earlier ones.";
-        Offered: "Hay un lugar para ti: verlo" | "There is a place for you: see it";
-        Leave: "Ya no la necesito" | "I no longer need it";
-    }
-}
 
 /// Orders positions by their distance from one; good enough within a state.
 fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
@@ -66,15 +44,15 @@ pub async fn near(visit: &Visit<'_>) -> Answer {
     let found: Vec<_> = found.take(PLACES_SHOWN as usize).collect();
     let body = html! {
         @if found.is_empty() {
-            p { (visit.fill(Text::NoUnit, &[&state.name])) }
-            p { a href="book" { (visit.say(Text::Book)) } }
-        } @else { p { (visit.say(Text::About)) } }
+            p { (t!(visit, "web-citizen-no-facility-institution", state = state.name)) }
+            p { a href="book" { (t!(visit, "web-citizen-book-another-appointment")) } }
+        } @else { p { (t!(visit, "web-citizen-when-place-comes-free")) } }
         @for (at, service) in found {
             @let join = with("service", &service.name).with("join", 1);
-            (card(visit, at, &service.name, forms::button("wait", join, visit.say(Text::Join))))
+            (card(visit, at, &service.name, forms::button("wait", join, t!(visit, "web-citizen-wait"))))
         }
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-citizen-where-want-wait"), body)
 }
 
 fn card(visit: &Visit<'_>, at: &v1::Facility, service: &str, below: Markup) -> Markup {
@@ -91,18 +69,22 @@ pub async fn own(visit: &Visit<'_>) -> Answer {
             ask!(visit, Bookings.get_waiting_list(GetWaitingListRequest { service, consistency }))?;
         let Some(own) = list.waiters.first() else { continue };
         let below = html! {
-            p { strong { (visit.fill(Text::Turn, &[&own.position])) } }
-            p { (visit.fill(Text::Until, &[&own.last_date])) }
+            p { strong { (t!(visit, "web-citizen-turn-position", position = own.position)) } }
+            p { (t!(visit, "web-citizen-we-offer-places-up", last_date = own.last_date)) }
             @if let Some(hold) = &own.offer {
-                p { a.button.main href=(booking::address(hold.id)) { (visit.say(Text::Offered)) } }
+                p { a.button.main href=(booking::address(hold.id)) { (t!(visit, "web-citizen-place-see")) } }
             }
-            (forms::button("wait", with("service", &name), visit.say(Text::Leave)))
+            (forms::button("wait", with("service", &name), t!(visit, "web-citizen-i-no-longer-need")))
         };
         cards.push(card(visit, &visit.facility(&name).await?, &name, below));
     }
-    let about = if cards.is_empty() { Text::None } else { Text::About };
+    let about = if cards.is_empty() {
+        t!("web-citizen-no-waiting-list")
+    } else {
+        t!("web-citizen-when-place-comes-free")
+    };
     let body = html! { p { (visit.say(about)) } @for card in cards { (card) } };
-    visit.page(visit.say(Text::Own), body)
+    visit.page(t!(visit, "web-citizen-my-waiting-lists"), body)
 }
 
 /// Joins the list of `service`, or leaves it.

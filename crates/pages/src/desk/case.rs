@@ -11,56 +11,10 @@ use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{card, frame, hours, places};
 use client::records::{self, words};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, BasisKind, ErrorReason};
-
-catalogue! {
-    Text {
-        Title: "Buscar lugar: {}" | "Find a place: {}";
-        Covered: "Le atiende {}. Otra institución necesita su permiso, salvo en una urgencia."
-            | "Covered by {}. Another institution needs their permission, except in an emergency.";
-        Foreign: "{} no tiene su afiliación ni su permiso. Cada lugar dice qué falta."
-            | "{} neither covers them nor has their permission. Each place says what is missing.";
-        Permitted: "{} no tiene su afiliación, pero sí un permiso. Cada lugar dice si alcanza."
-            | "{} does not cover them, but has a permission. Each place says whether it suffices.";
-        Void: "Esta credencial ya no vale. Comprueba quién es con otra identificación."
-            | "This credential is no longer good. Check who it is by another document.";
-        Unchecked: "No se puede saber aquí si la credencial fue reemplazada."
-            | "Whether the credential was replaced cannot be checked here.";
-        Forgotten: "Este equipo ya no recuerda a esa persona. Escanea su credencial otra vez."
-            | "This computer no longer remembers that person. Scan their card again.";
-        Made: "Ya se pidió un lugar para esta persona: verlo"
-            | "A place was requested for this person already: see it";
-        Earlier: "Se le atendió antes en este equipo: {}" | "Served earlier at this computer: {}";
-        HasBed: "Ya tiene cama, folio {}: verla" | "They have a bed already, number {}: see it";
-        Need: "¿Qué necesita?" | "What do they need?";
-        NeedHint: "Por ejemplo: UCI adulto con ventilador rojo · cama niño amarillo · cardiología"
-            | "For example: ICU adult with ventilator red · bed child yellow · cardiology";
-        Search: "Buscar" | "Search";
-        Keys: "↑ ↓ eligen, Enter toma el lugar." | "↑ ↓ choose, Enter takes the place.";
-        Free: "libres: {}" | "free: {}";
-        OtherHour: "otro día u hora" | "another day or time";
-        Series: "serie de citas" | "a series of visits";
-        Sides: "con consultorio aquí, o en serie" | "with a room here, or as a series";
-        Own: "no hace falta permiso" | "no permission needed";
-        Asks: "falta su permiso" | "their permission is missing";
-        By: "por {}" | "by {}";
-        Keep: "Apartar" | "Keep";
-        KeepAsk: "Apartar y preguntar" | "Keep and ask";
-        Book: "Reservar ya" | "Book now";
-        Nothing: "Ahora no hay ningún lugar así." | "There is no such place now.";
-        Nowhere: "Ningún establecimiento del país tiene esto." | "No facility anywhere has this.";
-        NoIsolation: "Sin aislamiento" | "Without isolation";
-        NoVentilator: "Sin ventilador" | "Without a ventilator";
-        Neither: "Sin aislamiento ni ventilador" | "Without isolation or ventilator";
-        Later: "Más adelante" | "Later";
-        LeftOut: "Quedaron fuera" | "Left out";
-        Refer: "Referir: que el sistema busque y pregunte" | "Refer: let the system search and ask";
-        ByCard: "Credencial" | "Credential";
-    }
-}
 
 /// Takes a card. Whoever is not in the register is entered.
 pub async fn open(visit: &Visit<'_>) -> Answer {
@@ -100,7 +54,7 @@ pub fn earlier(visit: &Visit<'_>, case: &Case) -> Markup {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
     });
     html! { @for other in &all { @if let Some(to) = made(other) {
-        p { a href=(to) { (visit.fill(Text::Earlier, &[&other.0.text("need")])) } }
+        p { a href=(to) { (t!(visit, "web-desk-served-earlier-computer", text = other.0.text("need"))) } }
     } } }
 }
 
@@ -115,8 +69,8 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
     };
     let mark = match &person {
         Person::Curp(curp) => format!("CURP {}…", &curp[..4]),
-        Person::Number(_) => visit.say(Text::ByCard).to_owned(),
-        Person::Temporary(_) => visit.say(super::Text::Unknown).to_owned(),
+        Person::Number(_) => t!(visit, "web-desk-credential").to_owned(),
+        Person::Temporary(_) => t!(visit, "web-desk-unidentified-person").to_owned(),
     };
     let (number, revision) = match person {
         Person::Number(number) => (number, 0),
@@ -162,7 +116,8 @@ pub fn made(case: &Case) -> Option<String> {
 
 /// The patient that the field `case` names.
 pub fn remembered(visit: &Visit<'_>) -> Result<Case, Failure> {
-    Case::named(visit).ok_or_else(|| Failure::Wrong(visit.say(Text::Forgotten).to_owned()))
+    Case::named(visit)
+        .ok_or_else(|| Failure::Wrong(t!(visit, "web-desk-computer-no-longer").to_owned()))
 }
 
 /// What is asked for somebody.
@@ -206,7 +161,8 @@ pub async fn say_need(visit: &Visit<'_>) -> Answer {
 /// Who may see them, and the need or the places for it.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let Some(case) = Case::named(visit) else {
-        return Box::pin(super::first_page(visit, Some(visit.say(Text::Forgotten)))).await;
+        return Box::pin(super::first_page(visit, Some(t!(visit, "web-desk-computer-no-longer"))))
+            .await;
     };
     // Whatever keeps the search from answering, the clerk can still enter another need.
     let searched = async || search(visit, &Wanted::read(visit)?).await;
@@ -216,42 +172,44 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             .map_or_else(|why| (None, Some(why.told(visit))), |found| (Some(found), None)),
         false => (None, None),
     };
-    let (label, hint) = (visit.say(Text::Need), visit.say(Text::NeedHint));
-    let (value, button) = (visit.fields.text("need"), visit.say(Text::Search));
+    let (label, hint) = (t!(visit, "web-desk-need"), t!(visit, "web-desk-example-icu-adult"));
+    let (value, button) = (visit.fields.text("need"), t!(visit, "web-desk-search"));
     let line = Line { name: "need", label, hint, value, wrong: wrong.as_deref(), button };
     let beds = if found.is_none() { beds(visit, &case).await? } else { Vec::new() };
     let body = html! {
         (coverage(visit, &case))
         (earlier(visit, &case))
-        @if case.0.text("card") == "void" { (forms::alarm(visit.say(Text::Void))) }
-        @if case.0.text("card") == "unchecked" { p { (visit.say(Text::Unchecked)) } }
+        @if case.0.text("card") == "void" { (forms::alarm(t!(visit, "web-desk-credential-no-longer-good"))) }
+        @if case.0.text("card") == "unchecked" { p { (t!(visit, "web-desk-whether-credential-replaced")) } }
         @for id in beds {
             @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::booking::address(id));
-            p.done { a href=(to) { (visit.fill(Text::HasBed, &[&id])) } }
+            p.done { a href=(to) { (t!(visit, "web-desk-bed-already-number", id)) } }
         }
         @if let Some(to) = made(&case) {
-            p.done { a href=(to) autofocus { (visit.say(Text::Made)) } }
+            p.done { a href=(to) autofocus { (t!(visit, "web-desk-place-requested-person")) } }
         }
         (forms::form("case", case.name(), line.shown(found.is_none() && made(&case).is_none())))
         @if let Some(found) = found { (found) }
     };
-    visit.page(&visit.fill(Text::Title, &[&case.0.text("mark")]), body)
+    visit.page(&t!(visit, "web-desk-find-place", need = case.0.text("mark")), body)
 }
 
 /// Who covers the patient, with links to what this desk can do about their record.
 fn coverage(visit: &Visit<'_>, case: &Case) -> Markup {
     let own = places::institution(&visit.caller.institution_code);
-    let consent = ("consent", visit.say(super::consents::Text::Record));
+    let consent = ("consent", t!(visit, "web-desk-record-permission"));
     let (text, (to, label)) = match case.0.text("covered") {
-        "" if case.0.has("permitted") => (visit.fill(Text::Permitted, &[&own]), consent),
-        "" => (visit.fill(Text::Foreign, &[&own]), consent),
+        "" if case.0.has("permitted") => {
+            (t!(visit, "web-desk-not-cover-but-permission", own), consent)
+        }
+        "" => (t!(visit, "web-desk-neither-covers-nor", own), consent),
         covered => (
-            visit.fill(Text::Covered, &[&covered]),
-            ("representatives", visit.say(super::representatives::Text::Title)),
+            t!(visit, "web-desk-covered-another", covered),
+            ("representatives", t!(visit, "web-desk-representatives")),
         ),
     };
     html! { p {
-        (text) " " a href=(case.name().to("bookings")) { (visit.say(super::kept::Text::Theirs)) }
+        (text) " " a href=(case.name().to("bookings")) { (t!(visit, "web-desk-bookings")) }
         " · " a href=(case.name().to(to)) { (label) }
     } }
 }
@@ -283,28 +241,28 @@ async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {
     let is_new = made(&wanted.case).is_none();
     let remedies = found.remedies.unwrap_or_default();
     let instead = [
-        (Text::NoIsolation, remedies.without_isolation),
-        (Text::NoVentilator, remedies.without_ventilator),
-        (Text::Neither, remedies.without_both),
-        (Text::Later, remedies.later),
+        (t!("web-desk-without-isolation"), remedies.without_isolation),
+        (t!("web-desk-without-ventilator"), remedies.without_ventilator),
+        (t!("web-desk-without-isolation-ventilator"), remedies.without_both),
+        (t!("web-desk-later"), remedies.later),
     ];
     Ok(html! {
         h2 { (visit.triage(wanted.triage)) " " (visit.need(Some(&wanted.need))) }
         @if found.candidates.is_empty() {
-            (forms::alarm(visit.say(if remedies.nowhere { Text::Nowhere } else { Text::Nothing })))
+            (forms::alarm(visit.say(if remedies.nowhere { t!("web-desk-no-facility-anywhere") } else { t!("web-desk-no-place-now") })))
             @for (title, place) in &instead { @if let Some(place) = place {
                 h2 { (visit.say(*title)) }
                 ul.rows { (row(visit, place, &here, is_emergency, false)) }
             } }
         } @else {
-            p.hint.scripted { (visit.say(Text::Keys)) }
+            p.hint.scripted { (t!(visit, "web-desk-choose-enter-takes-place")) }
             ul.rows { @for (nth, place) in found.candidates.iter().enumerate() {
                 (row(visit, place, &here, is_emergency, is_new && nth == 0))
             } }
         }
-        (forms::button("refer", asked(visit), visit.say(Text::Refer)))
+        (forms::button("refer", asked(visit), t!(visit, "web-desk-refer-let-system")))
         @if !found.exclusions.is_empty() { details {
-            summary { (visit.say(Text::LeftOut)) }
+            summary { (t!(visit, "web-desk-left-out")) }
             ul { @for one in &found.exclusions {
                 li { (visit.title(words::exclusion_reason(one.reason))) ": " (one.count) }
             } }
@@ -320,14 +278,25 @@ fn row(
     is_first: bool,
 ) -> Markup {
     let (right, label) = match place.basis() {
-        BasisKind::Unspecified => (visit.say(Text::Own).to_owned(), Text::Keep),
-        BasisKind::ConsentRequest => (visit.say(Text::Asks).to_owned(), Text::KeepAsk),
-        _ => (visit.fill(Text::By, &[&visit.word(words::basis_kind(place.basis))]), Text::Keep),
+        BasisKind::Unspecified => {
+            (t!(visit, "web-desk-no-permission-needed").to_owned(), t!("web-desk-keep"))
+        }
+        BasisKind::ConsentRequest => {
+            (t!(visit, "web-desk-permission-missing").to_owned(), t!("web-desk-keep-ask"))
+        }
+        _ => (
+            t!(
+                visit,
+                "web-desk-basis-kind",
+                basis_kind = visit.word(words::basis_kind(place.basis))
+            ),
+            t!("web-desk-keep"),
+        ),
     };
-    let books = is_emergency && label == Text::Keep;
+    let books = is_emergency && label == t!("web-desk-keep");
     let take = asked(visit).with("place", &place.place).with("now", if books { "1" } else { "" });
     let id = format!("place-{}", place.place_number);
-    let label = visit.say(if books { Text::Book } else { label });
+    let label = visit.say(if books { t!("web-desk-book-now") } else { label });
     let button =
         html! { button.main[is_first] autofocus[is_first] aria-describedby=(id) { (label) } };
     html! { li {
@@ -339,11 +308,11 @@ fn row(
                 (hours::by_other_clocks(visit, place.start_time, &place.time_zone, here))
                 (hours::kept_for(visit, place.quota)) " · "
                 @let to = asked(visit).with("service", &place.service);
-                a href=(to.to("hours")) { (visit.say(Text::OtherHour)) } " · "
-                @let label = if places::is_remote(place.kind) { Text::Sides } else { Text::Series };
+                a href=(to.to("hours")) { (t!(visit, "web-desk-another-day-time")) } " · "
+                @let label = if places::is_remote(place.kind) { t!("web-desk-room-series") } else { t!("web-desk-series-visits") };
                 a href=(to.with("several", 1).to("hours")) { (visit.say(label)) }
             } @else {
-                strong { (visit.fill(Text::Free, &[&place.free])) } " · "
+                strong { (t!(visit, "web-desk-free", free = place.free)) } " · "
                 (visit.heard(place.heard_time, place.freshness()))
             }
         }

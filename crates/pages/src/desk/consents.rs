@@ -9,44 +9,10 @@ use crate::forms::{self, Line};
 use crate::visit::Visit;
 use crate::when::DAY_SECONDS;
 use crate::{consent, frame, places};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use uuid::Uuid;
 use wire::v1::{self, Purpose};
-
-catalogue! {
-    /// Texts of the desk's consent pages.
-    Text {
-        Record: "Registrar su permiso" | "Record their permission";
-        Question: "Pregúntale: ¿permites que {} te reserve lugares y consulte tus reservas y \
-                   documentos durante {} días? Puedes retirar el permiso cuando quieras."
-            | "Ask them: do you permit {} to book places for you and to see your bookings and \
-               documents for {} days? You can withdraw your permission at any time.";
-        Code: "Código de su credencial" | "The code of their credential";
-        CodeHint: "Escanéala aquí, aunque ya la hayas escaneado al abrir. Si no la trae, el \
-                   permiso vale para una sola reserva hasta que un colega lo refrende."
-            | "Scan it here, even if you scanned it when you opened the patient. Without it, the \
-               permission covers one booking until a colleague countersigns it.";
-        Yes: "Dice que sí: registrar" | "They say yes: record it";
-        Title: "Permiso {}" | "Permission {}";
-        Find: "Refrendar o retirar un permiso" | "Countersign or withdraw a permission";
-        Number: "Número del permiso" | "The permission's number";
-        NumberHint: "Te lo da quien lo registró." | "The colleague who recorded it has it.";
-        NotNumber: "Escribe solo el número." | "Enter the number alone.";
-        Open: "Abrir" | "Open";
-        AskColleague: "Para abrir sus reservas y documentos, pide a un colega que refrende el \
-                       permiso {} desde su propia sesión."
-            | "To open their bookings and documents, ask a colleague to countersign permission {} \
-               under their own login.";
-        Attest: "Refréndalo solo si a ti también te consta que la persona lo dio."
-            | "Countersign it only if you also know that the person gave it.";
-        Countersign: "Refrendar" | "Countersign";
-        Withdraw: "La persona lo retira" | "The person withdraws it";
-        Dispute: "La persona dice que no lo dio: reportarlo"
-            | "The person did not give it: report it";
-        Back: "Volver a la persona" | "Back to the person";
-    }
-}
 
 /// How long a consent that is recorded here lasts.
 const DAYS: u64 = 30;
@@ -60,24 +26,24 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
 pub fn form(visit: &Visit<'_>, case: &Case, reason: Option<&str>) -> Answer {
     let institution = places::institution(&visit.caller.institution_code);
     let fields = html! {
-        label for="code" { (visit.say(Text::Code)) }
-        p.hint id="code-hint" { (visit.say(Text::CodeHint)) }
+        label for="code" { (t!(visit, "web-desk-code-credential")) }
+        p.hint id="code-hint" { (t!(visit, "web-desk-scan-even-scanned-when")) }
         input id="code" name="code" autocomplete="off" aria-describedby="code-hint";
-        div.actions { button.main { (visit.say(Text::Yes)) } }
+        div.actions { button.main { (t!(visit, "web-desk-say-yes")) } }
     };
     let body = html! {
         p { strong { (case.0.text("mark")) } }
         @if let Some(reason) = reason { (forms::alarm(reason)) }
         (super::case::earlier(visit, case))
-        p { (visit.fill(Text::Question, &[&institution, &DAYS])) }
+        p { (t!(visit, "web-desk-ask-permit-book", institution, days = DAYS)) }
         (forms::form("consent", case.name(), fields))
         (back(visit, case))
     };
-    visit.page(visit.say(Text::Record), body)
+    visit.page(t!(visit, "web-desk-record-permission"), body)
 }
 
 fn back(visit: &Visit<'_>, case: &Case) -> Markup {
-    html! { p { a href=(case.0.only(&["case", "need"]).to("case")) { (visit.say(Text::Back)) } } }
+    html! { p { a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit, "web-desk-back-person")) } } }
 }
 
 /// Records a consent for this desk's institution.
@@ -123,12 +89,12 @@ fn address(id: u64) -> String {
 
 /// A link to a consent's page.
 pub fn link(visit: &Visit<'_>, id: u64) -> Markup {
-    html! { a href=(address(id)) { (visit.fill(Text::Title, &[&id])) } }
+    html! { a href=(address(id)) { (t!(visit, "web-desk-permission-id", id)) } }
 }
 
 async fn named(visit: &Visit<'_>) -> Result<v1::Consent, Failure> {
     let id = visit.fields.text("id").trim().parse();
-    let id = id.map_err(|_| Failure::Wrong(visit.say(Text::NotNumber).to_owned()))?;
+    let id = id.map_err(|_| Failure::Wrong(t!(visit, "web-desk-enter-number-alone").to_owned()))?;
     Ok(ask!(visit, Consents.get_consent(GetConsentRequest { id }))?.consent.unwrap_or_default())
 }
 
@@ -151,27 +117,29 @@ pub async fn show(visit: &Visit<'_>) -> Answer {
         div.card { (consent::summary(visit, &found, &directory)) }
         @if consent::is_in_force(visit, &found) {
             @if consent::is_lone_statement(&found) && is_mine {
-                p { (visit.fill(Text::AskColleague, &[&found.id])) }
+                p { (t!(visit, "web-desk-open-bookings-documents", id = found.id)) }
             } @else if consent::is_lone_statement(&found) {
-                p { (visit.say(Text::Attest)) }
-                (forms::main_button("countersign", id.clone(), visit.say(Text::Countersign)))
+                p { (t!(visit, "web-desk-countersign-only-also-know")) }
+                (forms::main_button("countersign", id.clone(), t!(visit, "web-desk-countersign")))
             }
-            (forms::button("withdraw", id.clone(), visit.say(Text::Withdraw)))
+            (forms::button("withdraw", id.clone(), t!(visit, "web-desk-person-withdraws")))
         }
         @if found.dispute_time.is_none()
             && case.as_ref().is_some_and(|case| case.0.has("covered")) {
-            (forms::button("dispute", id, visit.say(Text::Dispute)))
+            (forms::button("dispute", id, t!(visit, "web-desk-person-not-give")))
         }
         @if let Some(case) = case { (back(visit, &case)) }
     };
-    visit.page(&visit.fill(Text::Title, &[&found.id]), body)
+    visit.page(&t!(visit, "web-desk-permission-id", id = found.id), body)
 }
 
 fn find(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let [label, hint, button] =
-        [Text::Number, Text::NumberHint, Text::Open].map(|it| visit.say(it));
+        [t!("web-desk-permission-number"), t!("web-desk-colleague-recorded"), t!("web-desk-open")]
+            .map(|it| visit.say(it));
     let line = Line { name: "id", label, hint, value: visit.fields.text("id"), wrong, button };
-    visit.page(visit.say(Text::Find), html! { form action="permit" { (line) } })
+    visit
+        .page(t!(visit, "web-desk-countersign-withdraw"), html! { form action="permit" { (line) } })
 }
 
 /// Names the person of the consent `id` as present in later calls, and returns that number.

@@ -9,40 +9,9 @@ use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{consent, forms, frame, hours, remote, when};
 use client::records;
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
-
-catalogue! {
-    /// What is said of places that were taken.
-    Text {
-        Other: "Esta persona tiene además el folio {}. Cancela lo que no necesite."
-            | "This person also has number {}. Cancel what they do not need.";
-        Person: "Persona · {}" | "Person · {}";
-        Next: "Siguiente persona" | "Next person";
-        Owed: "Folio {}: justificar antes del {}" | "Number {}: justify by {}";
-        Overdue: "atrasada" | "overdue";
-        Why: "Folio {}: ¿por qué no se pidió permiso?" | "Number {}: why was no permission asked?";
-        Danger: "Peligraba la vida" | "Life was in danger";
-        Unable: "La persona no podía contestar" | "The person could not answer";
-        NoneNearer: "No había un lugar más cerca" | "There was no place nearer";
-        OwnFull: "Su institución no tenía lugar" | "Their own institution was full";
-        Mistake: "Se declaró urgencia por error" | "It was declared an emergency in error";
-        Move: "Cambiar el día o la hora" | "Change the day or time";
-        Theirs: "Sus reservas" | "Their bookings";
-        Undecided: "Esta reserva se quedó sin permiso. La persona tiene hasta el {} para decidir \
-                    si la conserva. Para cambiarla o atenderla hace falta un permiso nuevo."
-            | "This booking has lost its permission. The person has until {} to decide whether to \
-               keep it. Moving it or receiving them needs a new permission.";
-        Recorded: "Permisos que registró el personal" | "Permissions that staff recorded";
-        Closed: "Para ver sus reservas hace falta su permiso, con su credencial o con el refrendo \
-                 de un colega."
-            | "To see their bookings you need their permission, with their credential or a \
-               colleague's countersignature.";
-        Search: "Buscar otro lugar para esta persona" | "Find another place for this person";
-        Referral: "Volver a la referencia" | "Back to the referral";
-    }
-}
 
 /// The page of the booking `id`. It changes by itself when the person answers on their telephone.
 pub async fn page(visit: &Visit<'_>) -> Answer {
@@ -54,20 +23,20 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (whose(visit, &booking.it.person))
         @if let Some(other) = visit.fields.parsed::<u64>("other") {
-            p.alarm { a href=(booking::address(other)) { (visit.fill(Text::Other, &[&other])) } }
+            p.alarm { a href=(booking::address(other)) { (t!(visit, "web-desk-person-also-number", other)) } }
         }
         div id="booking" data-live {
             @if booking.it.undecided_time.is_some() {
                 @let deadline = visit.when(booking.it.undecided_time, booking.zone());
-                (forms::alarm(&visit.fill(Text::Undecided, &[&deadline])))
+                (forms::alarm(&t!(visit, "web-desk-booking-lost-permission", deadline)))
             }
             (booking.slip(visit))
             (consent::question(visit, &booking))
             @if status == Status::Held { (booking.decide(visit)) } @else { div.actions {
-                a.button.main href=(HOME) autofocus { (visit.say(Text::Next)) }
+                a.button.main href=(HOME) autofocus { (t!(visit, "web-desk-next-person")) }
                 @if status == Status::Booked && booking.it.slot_start_time.is_some() {
                     @let asked = with("service", &booking.it.service).with("move", booking.it.id);
-                    a.button href=(asked.to("hours")) { (visit.say(Text::Move)) }
+                    a.button href=(asked.to("hours")) { (t!(visit, "web-desk-change-day-time")) }
                 }
                 @if status == Status::Booked { (booking.print_or_cancel(visit)) }
             } }
@@ -75,9 +44,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         (remote)
         (remote::fall_backs(visit, &booking))
         p.screen { @if !referral.is_empty() {
-            a href=(with("id", referral).to("referral")) { (visit.say(Text::Referral)) }
+            a href=(with("id", referral).to("referral")) { (t!(visit, "web-desk-back-referral")) }
         } @else if let Some(case) = case {
-            a href=(case.0.only(&["case", "need"]).to("case")) { (visit.say(Text::Search)) }
+            a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit, "web-desk-find-another-place-person")) }
         } }
         // The next card may be scanned at once.
         @if status != Status::Held { div.screen {
@@ -95,7 +64,7 @@ pub fn whose(visit: &Visit<'_>, person: &[u8]) -> Markup {
     let case = Case::all(visit).into_iter().find(|case| case.person() == person);
     html! { @if !person.is_empty() { p { strong {
         @if let Some(case) = case { (case.0.text("mark")) }
-        @else { (visit.fill(Text::Person, &[&crate::card::mark(person)])) }
+        @else { (t!(visit, "web-desk-person-mark", mark = crate::card::mark(person))) }
     } } } }
 }
 
@@ -111,7 +80,7 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let person = numbered(&case.person());
     let found = ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }));
     let Some(found) = if_permitted(found)? else {
-        return super::consents::form(visit, &case, Some(visit.say(Text::Closed)));
+        return super::consents::form(visit, &case, Some(t!(visit, "web-desk-see-bookings-need")));
     };
     let mut all = found.commitments;
     all.sort_by_key(|one| when::moment(one.slot_start_time));
@@ -129,8 +98,8 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     recorded.retain(|one| case.0.has("covered") && consent::is_staff_recorded(one));
     let links = recorded.iter().rev().map(|one| super::consents::link(visit, one.id));
     let body = html! {
-        (forms::counted(visit.say(Text::Theirs), rows))
-        @if !recorded.is_empty() { (forms::counted(visit.say(Text::Recorded), links)) }
+        (forms::counted(t!(visit, "web-desk-bookings"), rows))
+        @if !recorded.is_empty() { (forms::counted(t!(visit, "web-desk-permissions-staff-recorded"), links)) }
     };
     visit.page(case.0.text("mark"), body)
 }
@@ -140,24 +109,24 @@ pub fn owed(visit: &Visit<'_>, one: &v1::Justification, zone: &str) -> Markup {
     let to = with("id", one.id).with("booking", one.commitment_id).to("justify");
     html! {
         a href=(to) {
-            (visit.fill(Text::Owed, &[&one.commitment_id, &visit.when(one.due_time, zone)]))
+            (t!(visit, "web-desk-number-justify", id = one.commitment_id, deadline = visit.when(one.due_time, zone)))
         }
-        @if one.overdue { span.late { (visit.say(Text::Overdue)) } }
+        @if one.overdue { span.late { (t!(visit, "web-desk-overdue")) } }
     }
 }
 
 /// The reasons to choose from.
 pub async fn ask_why(visit: &Visit<'_>) -> Answer {
     let reasons = [
-        (Reason::LifeInDanger, Text::Danger),
-        (Reason::UnableToConsent, Text::Unable),
-        (Reason::NoneNearer, Text::NoneNearer),
-        (Reason::OwnInstitutionFull, Text::OwnFull),
-        (Reason::DeclaredInError, Text::Mistake),
+        (Reason::LifeInDanger, t!("web-desk-life-danger")),
+        (Reason::UnableToConsent, t!("web-desk-person-could-not-answer")),
+        (Reason::NoneNearer, t!("web-desk-no-place-nearer")),
+        (Reason::OwnInstitutionFull, t!("web-desk-own-institution-full")),
+        (Reason::DeclaredInError, t!("web-desk-declared-emergency-error")),
     ];
     let reasons = reasons.map(|(reason, text)| (reason.into(), visit.say(text).to_owned()));
     let body = forms::one_of("justify", visit.fields.only(&["id"]), "reason", reasons);
-    visit.page(&visit.fill(Text::Why, &[&visit.needs::<u64>("booking")?]), body)
+    visit.page(&t!(visit, "web-desk-number-why-no", id = visit.needs::<u64>("booking")?), body)
 }
 
 /// Records the reason.

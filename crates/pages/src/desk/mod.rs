@@ -16,30 +16,10 @@ use crate::forms::{self, Line};
 use crate::visit::Visit;
 use crate::{card, consent, live, remote, when};
 use client::records;
+use i18n::t;
 use ledger::model::Moment;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, ReferralStage as Stage};
-
-catalogue! {
-    Text {
-        Card: "Credencial o CURP" | "Credential or CURP";
-        CardHint: "Escanéala o escríbela, y pulsa Enter. Un número abre esa referencia; \
-                   «folio 97», esa reserva."
-            | "Scan or type it, and press Enter. A number opens that referral; “folio 97”, that \
-               booking.";
-        Open: "Abrir" | "Open";
-        Unknown: "Persona sin identificar" | "Unidentified person";
-        Recent: "Atendidos en este equipo" | "Seen at this computer";
-        NoNeed: "falta decir qué necesita" | "the need is not said yet";
-        Owed: "Urgencias por justificar" | "Emergencies to justify";
-        Late: "Fuera de tiempo" | "Out of time";
-        Triage: "Esperan triage" | "Waiting for triage";
-        Searching: "Buscan lugar" | "Looking for a place";
-        Going: "Por trasladar o en camino" | "To be taken there, or on the way";
-        There: "Ya llegaron" | "Arrived";
-    }
-}
 
 routes! {
     GET "" => home;
@@ -113,14 +93,14 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         div {
             (forms::form("./", need.clone(), html! { (line) }))
             div.actions {
-                (forms::button("./", need.clone().with("unknown", 1), visit.say(Text::Unknown)))
+                (forms::button("./", need.clone().with("unknown", 1), t!(visit, "web-desk-unidentified-person")))
                 @if let Some(person) = trial {
-                    (forms::button("./", need.with("card", person), visit.say(card::Text::Trial)))
+                    (forms::button("./", need.with("card", person), t!(visit, "web-demo-citizen")))
                 }
             }
             @let rows = cases.iter().map(|case| recent(visit, case, &here.time_zone));
-            (forms::counted(visit.say(Text::Recent), rows))
-            p { a href="permit" { (visit.say(consents::Text::Find)) } }
+            (forms::counted(t!(visit, "web-desk-seen-computer"), rows))
+            p { a href="permit" { (t!(visit, "web-desk-countersign-withdraw")) } }
         }
         div id="lists" data-live { (lists) }
     } };
@@ -128,13 +108,22 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
 }
 
 fn card_line<'a>(visit: &'a Visit<'_>, wrong: Option<&'a str>) -> Line<'a> {
-    let [label, hint, button] = [Text::Card, Text::CardHint, Text::Open].map(|it| visit.say(it));
+    let [label, hint, button] = [
+        t!("web-desk-credential-curp"),
+        t!("web-desk-scan-type-press-enter"),
+        t!("web-desk-open-2"),
+    ]
+    .map(|it| visit.say(it));
     Line { name: "card", label, hint, value: visit.fields.text("card"), wrong, button }
 }
 
 fn recent(visit: &Visit<'_>, case: &Case, zone: &str) -> Markup {
     let opened = case.0.parsed("opened").map(Moment::from_seconds).and_then(wire::time::timestamp);
-    let need = if case.0.has("need") { case.0.text("need") } else { visit.say(Text::NoNeed) };
+    let need = if case.0.has("need") {
+        case.0.text("need")
+    } else {
+        t!(visit, "web-desk-need-not-said-yet")
+    };
     let mark = case.0.text("mark");
     let to = case::made(case).unwrap_or_else(|| case.0.only(&["case", "need"]).to("case"));
     html! { a href=(to) { (visit.soon(opened, zone)) " · " (mark) " · " (need) } }
@@ -155,11 +144,11 @@ async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fai
     let owed =
         list!(visit, Policies.list_justifications(ListJustificationsRequest {}).justifications);
     let list_of = |one: &v1::Referral| match one.stage() {
-        _ if one.escalate_time.is_some() => Text::Late,
-        Stage::Requested => Text::Triage,
-        Stage::Searching | Stage::Offered => Text::Searching,
-        Stage::Accepted | Stage::TransportArranged | Stage::Departed => Text::Going,
-        _ => Text::There,
+        _ if one.escalate_time.is_some() => t!("web-desk-out-time"),
+        Stage::Requested => t!("web-desk-waiting-triage"),
+        Stage::Searching | Stage::Offered => t!("web-desk-looking-place"),
+        Stage::Accepted | Stage::TransportArranged | Stage::Departed => t!("web-desk-taken-way"),
+        _ => t!("web-desk-arrived"),
     };
     // The list names nobody; this computer knows whom it has referred.
     let cases = Case::all(visit);
@@ -172,11 +161,11 @@ async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fai
         }
     };
     Ok(html! {
-        @for list in [Text::Late, Text::Triage, Text::Searching, Text::Going, Text::There] {
+        @for list in [t!("web-desk-out-time"), t!("web-desk-waiting-triage"), t!("web-desk-looking-place"), t!("web-desk-taken-way"), t!("web-desk-arrived")] {
             @let own: Vec<_> = all.iter().filter(|one| list_of(one) == list).collect();
             (forms::counted(visit.say(list), own.into_iter().map(row)))
         }
         @let rows = owed.iter().map(|one| kept::owed(visit, one, &here.time_zone));
-        (forms::counted(visit.say(Text::Owed), rows))
+        (forms::counted(t!(visit, "web-desk-emergencies-justify"), rows))
     })
 }

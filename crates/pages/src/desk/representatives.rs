@@ -5,37 +5,10 @@ use crate::cases::Case;
 use crate::failure::{Answer, Failure};
 use crate::visit::Visit;
 use crate::{card, forms, frame, representatives as told};
+use i18n::t;
 use maud::html;
-use terminal::catalogue;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, RepresentationKind as Kind};
-
-catalogue! {
-    /// What is said of representatives.
-    Text {
-        Title: "Sus representantes" | "Their representatives";
-        Code: "En su teléfono, el representante ve a esta persona con la clave {}."
-            | "On their telephone, the representative sees this person under the code {}.";
-        New: "Registrar a un representante" | "Record a representative";
-        Who: "CURP o credencial del representante" | "The representative's CURP or credential";
-        Proof: "Qué comprobaste, además de su identificación"
-            | "What you have checked, besides their identification";
-        Choose: "Elige una" | "Choose one";
-        Parent: "Madre o padre: acta de nacimiento" | "Parent: birth certificate";
-        Guardian: "Tutor: resolución judicial" | "Guardian: court's decision";
-        Helper: "Ayudante: la persona lo pide aquí" | "Helper: the person asks for it here";
-        Again: "Para madre o padre: otra vez la CURP del hijo, si la tiene"
-            | "For a parent: the child's CURP again, if they have one";
-        Until: "Termina el (opcional)" | "Ends on (optional)";
-        About: "Sin fecha vale un año; con la CURP de un hijo, hasta sus 18. Padres y tutores \
-                también dan permisos; un ayudante no. Queda registrado a tu nombre."
-            | "Without a date it holds for a year; with a child's CURP, until they are 18. Parents \
-               and guardians give permission too; a helper does not. It is recorded in your name.";
-        Record: "Registrar" | "Record";
-        Other: "Esa CURP no es la de la persona que estás atendiendo."
-            | "That CURP is not that of the person whom you are seeing.";
-    }
-}
 
 async fn known(
     visit: &Visit<'_>,
@@ -53,40 +26,40 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     let person = known(visit, numbered(&case.person())).await?;
     let kinds = [
-        (Kind::Parent, Text::Parent),
-        (Kind::Guardian, Text::Guardian),
-        (Kind::Helper, Text::Helper),
+        (Kind::Parent, t!("web-desk-parent-birth-certificate")),
+        (Kind::Guardian, t!("web-desk-guardian-court-decision")),
+        (Kind::Helper, t!("web-desk-helper-person-asks")),
     ];
     let said = |name| visit.fields.text(name);
     let form = html! {
-        label for="card" { (visit.say(Text::Who)) }
+        label for="card" { (t!(visit, "web-desk-representative-curp")) }
         input id="card" name="card" value=(said("card")) required autofocus autocomplete="off";
-        label for="kind" { (visit.say(Text::Proof)) }
+        label for="kind" { (t!(visit, "web-desk-checked-besides")) }
         select id="kind" name="kind" required {
-            option value="" { (visit.say(Text::Choose)) }
+            option value="" { (t!(visit, "web-desk-choose")) }
             @for (kind, text) in kinds {
                 @let number = i32::from(kind).to_string();
                 option value=(number) selected[said("kind") == number] { (visit.say(text)) }
             }
         }
-        label for="curp" { (visit.say(Text::Again)) }
+        label for="curp" { (t!(visit, "web-desk-parent-child-curp")) }
         input id="curp" name="curp" value=(said("curp")) autocomplete="off";
-        label for="until" { (visit.say(Text::Until)) }
+        label for="until" { (t!(visit, "web-desk-ends-optional")) }
         input id="until" name="until" type="date" value=(said("until"));
-        p.hint { (visit.say(Text::About)) }
-        button.main { (visit.say(Text::Record)) }
+        p.hint { (t!(visit, "web-desk-without-date-holds-year")) }
+        button.main { (t!(visit, "web-desk-record")) }
     };
     let body = html! {
         p { a href=(case.name().to("case")) { (case.0.text("mark")) } }
         @for one in &person.representatives {
             (told::card(visit, &told::representative(visit, one), one, case.name()))
         }
-        p { (visit.fill(Text::Code, &[&card::mark(&person.number)])) }
-        h2 { (visit.say(Text::New)) }
+        p { (t!(visit, "web-desk-telephone-representative-sees", mark = card::mark(&person.number))) }
+        h2 { (t!(visit, "web-desk-record-representative")) }
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
         (forms::form("representatives", case.name(), form))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-desk-representatives"), body)
 }
 
 /// Records one. A representative who is not in the register is entered.
@@ -105,7 +78,7 @@ async fn record(visit: &Visit<'_>, case: &Case) -> Result<(), Failure> {
     if visit.fields.has("curp") {
         person = reference(card::read(visit, visit.fields.text("curp"))?.0);
         if known(visit, person.clone()).await?.number != case.person() {
-            return Err(Failure::Wrong(visit.say(Text::Other).to_owned()));
+            return Err(Failure::Wrong(t!(visit, "web-desk-curp-not-person-whom").to_owned()));
         }
     }
     if matches!(who, Person::Curp(_)) {

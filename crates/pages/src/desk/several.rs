@@ -1,40 +1,18 @@
 //! Several places at once: a teleconsultation with a room and a station here, or a series.
 
-use super::{case, kept};
+use super::case;
 use crate::failure::{Answer, Failure};
 use crate::visit::{Visit, capital};
 use crate::workplace::HOME;
 use crate::{booking, forms, hours, places, when};
 use client::records;
+use i18n::t;
 use ledger::limits::SERIES_VISITS_MAX;
 use ledger::model::Moment;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 use written::shifts;
-
-catalogue! {
-    Text {
-        Title: "Reservar varios lugares" | "Book several places";
-        Here: "Desde esta unidad, a las {}, {}" | "From this facility, at {}, {}";
-        Room: "Consultorio" | "Consulting room";
-        Station: "Estación de telemedicina" | "Telemedicine station";
-        None: "No hace falta" | "Not needed";
-        Full: "Aquí no hay nada libre durante esa consulta. Elige otra hora."
-            | "Nothing here is free for the length of that consultation. Choose another time.";
-        Keep: "Apartar todo junto" | "Keep all together";
-        Series: "Serie de citas a esa hora" | "A series of visits at that hour";
-        Count: "Cuántas citas" | "How many visits";
-        Days: "Días (lun, jue)" | "Days (mon, thu)";
-        Weeks: "Cada cuántas semanas" | "Every how many weeks";
-        Hint: "Si solo dices cuántas, serán cada semana en el mismo día."
-            | "If you only say how many, they are on the same day of every week.";
-        All: "Reservar todas o ninguna" | "Book all or none";
-        Some: "Reservar las que tengan lugar" | "Book those that have room";
-        Booked: "Citas reservadas: {} de {}" | "Visits booked: {} of {}";
-    }
-}
 
 /// How long before a teleconsultation a slot here may begin that covers it.
 const EARLIER_SECONDS: u64 = 3_600;
@@ -58,16 +36,16 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         } }
     };
     let series = html! {
-        h2 { (visit.say(Text::Series)) }
-        p.hint { (visit.say(Text::Hint)) }
+        h2 { (t!(visit, "web-desk-series-visits-hour")) }
+        p.hint { (t!(visit, "web-desk-only-say-how-many")) }
         div.numbers {
-            (number("count", Text::Count, SERIES_VISITS_MAX))
-            label { (visit.say(Text::Days)) input name="days" value=(visit.fields.text("days")); }
-            (number("weeks", Text::Weeks, wire::convert::schedule::YEAR_WEEKS.into()))
+            (number("count", t!("web-desk-how-many-visits"), SERIES_VISITS_MAX))
+            label { (t!(visit, "web-desk-days-mon-thu")) input name="days" value=(visit.fields.text("days")); }
+            (number("weeks", t!("web-desk-every-how-many-weeks"), wire::convert::schedule::YEAR_WEEKS.into()))
         }
         div.actions {
-            button { (visit.say(Text::All)) }
-            button name="some" value="1" { (visit.say(Text::Some)) }
+            button { (t!(visit, "web-desk-book-all-none")) }
+            button name="some" value="1" { (t!(visit, "web-desk-book-room")) }
         }
     };
     let body = html! {
@@ -77,7 +55,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         @if let Some(sides) = sides { (sides) }
         (forms::form("series", asked, series))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-desk-book-several-places"), body)
 }
 
 /// The choice among what is free here for the whole of a teleconsultation.
@@ -98,22 +76,22 @@ async fn sides(visit: &Visit<'_>, slot: &v1::Slot) -> Result<Markup, Failure> {
         free.extend(found.slots.into_iter().find(|own| when::moment(own.end_time) >= end));
     }
     let choice = html! {
-        @for (name, label) in [("room", Text::Room), ("station", Text::Station)] {
+        @for (name, label) in [("room", t!("web-desk-consulting-room")), ("station", t!("web-desk-telemedicine-station"))] {
             label for=(name) { (visit.say(label)) }
             select id=(name) name=(name) {
-                option value="" { (visit.say(Text::None)) }
+                option value="" { (t!(visit, "web-desk-not-needed")) }
                 @for own in &free { option value=(own.name) {
                     (visit.kind(own.kind)) " (" (records::code(&own.service)) ")"
                 } }
             }
         }
-        p { button.main { (visit.say(Text::Keep)) } }
+        p { button.main { (t!(visit, "web-desk-keep-all-together")) } }
     };
     let asked = visit.fields.only(&["case", "need"]).with("place", &slot.name);
     let hour = when::hour(slot.start_time, &here.time_zone);
     Ok(html! {
-        h2 { (visit.fill(Text::Here, &[&hour, &visit.clocks(&here.time_zone)])) }
-        @if free.is_empty() { p { (visit.say(Text::Full)) } }
+        h2 { (t!(visit, "web-desk-facility-hour-clocks", hour, clocks = visit.clocks(&here.time_zone))) }
+        @if free.is_empty() { p { (t!(visit, "web-desk-nothing-free-length")) } }
         @else { (forms::form("keep", asked, choice)) }
     })
 }
@@ -132,17 +110,17 @@ pub async fn series(visit: &Visit<'_>) -> Answer {
             @match records::code(&one.booking) {
                 "" => { span.late { (visit.word(records::schedules::visit_problem(one.problem))) } }
                 id => {
-                    a href=(booking::address(id)) { (visit.say(booking::Text::Folio)) " " (id) }
+                    a href=(booking::address(id)) { (t!(visit, "web-booking-number")) " " (id) }
                 }
             }
         } } }
         div.actions {
-            a.button.main href=(HOME) { (visit.say(kept::Text::Next)) }
-            button type="button" data-print { (visit.say(booking::Text::Print)) }
+            a.button.main href=(HOME) { (t!(visit, "web-desk-next-person")) }
+            button type="button" data-print { (t!(visit, "web-booking-print")) }
         }
     };
     let booked = done.visits.iter().filter(|one| !one.booking.is_empty()).count();
-    visit.page(&visit.fill(Text::Booked, &[&booked, &done.visits.len()]), body)
+    visit.page(&t!(visit, "web-desk-visits-booked", booked, visits_count = done.visits.len()), body)
 }
 
 async fn book(visit: &Visit<'_>) -> Result<v1::BookSeriesResponse, Failure> {

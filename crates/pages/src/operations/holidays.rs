@@ -6,33 +6,17 @@ use crate::fields::with;
 use crate::visit::Visit;
 use crate::{forms, frame};
 use client::records::code;
+use i18n::{Message, t};
 use maud::html;
-use terminal::catalogue;
 use wire::v1;
 use written::holidays;
 
-catalogue! {
-    /// What is said of days of rest.
-    Text {
-        Title: "Días de descanso" | "Days of rest";
-        Law: "Los de la Ley Federal del Trabajo, art. 74, ya cuentan. Aquí van los propios."
-            | "Those of the Ley Federal del Trabajo, art. 74, count already. These are its own.";
-        Own: "Días propios" | "Its own days";
-        Applies: "Los días que ya tienen citas abiertas cambian al recalcular las horas: en la \
-                  página de cada clínica, o con este comando, que con --preview solo lo muestra."
-            | "Days whose slots are open change when the hours are computed again: on each \
-               clinic's page, or by this command, which only shows it with --preview.";
-        Date: "Fecha" | "Date";
-        Name: "Nombre" | "Name";
-        Source: "Fuente: contrato o circular" | "Source: a contract or circular";
-        Add: "Agregar el día" | "Add the day";
-        Remove: "Quitar" | "Remove";
-    }
-}
-
 /// The fields of the form: name, type and label.
-const FIELDS: [(&str, &str, Text); 3] =
-    [("date", "date", Text::Date), ("name", "text", Text::Name), ("source", "text", Text::Source)];
+const FIELDS: [(&str, &str, Message); 3] = [
+    ("date", "date", t!("web-operator-date")),
+    ("name", "text", t!("web-operator-name")),
+    ("source", "text", t!("web-operator-source-contract-circular")),
+];
 
 async fn institutions(visit: &Visit<'_>) -> Result<Vec<v1::Institution>, Failure> {
     Ok(list!(
@@ -53,7 +37,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     }
     let all = institutions(visit).await?;
     let all = all.iter().map(|one| (&one.display_name, with("of", code(&one.name)).to("holidays")));
-    visit.page(visit.say(Text::Title), forms::choices(all))
+    visit.page(t!(visit, "web-operator-days-rest"), forms::choices(all))
 }
 
 async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
@@ -63,7 +47,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         html! {
             p { strong { (day.date) } " · " (day.display_name) " · " (day.source) }
             @let fields = of.clone().with("remove", &day.date);
-            (forms::button("holidays", fields, visit.say(Text::Remove)))
+            (forms::button("holidays", fields, t!(visit, "web-operator-remove")))
         }
     });
     let inside = html! {
@@ -71,17 +55,20 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
             (visit.say(label))
             input type=(kind) name=(name) value=(visit.fields.text(name)) required;
         } } }
-        p { button { (visit.say(Text::Add)) } }
+        p { button { (t!(visit, "web-operator-add-day")) } }
     };
     let body = html! {
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
-        p { (visit.say(Text::Law)) }
-        (forms::counted(visit.say(Text::Own), rows))
+        p { (t!(visit, "web-operator-ley-federal-del-trabajo")) }
+        (forms::counted(t!(visit, "web-operator-own-days"), rows))
         (forms::form("holidays", of.clone(), inside))
-        p { (visit.say(Text::Applies)) }
+        p { (t!(visit, "web-operator-days-whose-slots-open")) }
         pre { "cupo schedule recompute --institution " (code(&institution.name)) " --preview" }
     };
-    visit.page(&format!("{} · {}", visit.say(Text::Title), institution.display_name), body)
+    visit.page(
+        &format!("{} · {}", t!(visit, "web-operator-days-rest"), institution.display_name),
+        body,
+    )
 }
 
 /// Adds a day, in the place of one with its date, or removes one.

@@ -14,41 +14,11 @@ use crate::workplace::HOME;
 use crate::{forms, live, places};
 use client::records::words;
 use country::{Country, Sum};
-use geography::STATES;
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
+use geography::STATES;
 use terminal::output::Cell;
 use wire::v1;
-
-catalogue! {
-    Text {
-        Country: "Todo el país" | "The whole country";
-        Late: "Referencias fuera de tiempo" | "Referrals out of time";
-        From: "Refiere:" | "Referred by:";
-        AllBeds: "Todas las camas" | "All beds";
-        Map: "Camas libres por estado" | "Free beds by state";
-        Legend: "⚠ menos de una cama libre de cada diez · ▼ ▲ cambio en los últimos {}"
-            | "⚠ fewer than one bed in ten is free · ▼ ▲ change in the last {}";
-        Institutions: "Por institución" | "By institution";
-        Hospitals: "Hospitales, los más llenos primero" | "Hospitals, the fullest first";
-        Name: "Nombre" | "Name";
-        Free: "Libres" | "Free";
-        Beds: "Camas" | "Beds";
-        Silent: "Reportes atrasados" | "Late reports";
-        Over: "Reservas sin cama" | "Bookings without a bed";
-        Well: "El sistema reserva · dirige el servidor {} de {} · revisión {}"
-            | "The system takes bookings · server {} of {} leads · revision {}";
-        Unheard: "El servidor {} no responde. Avisa a sistemas."
-            | "Server {} does not answer. Tell who runs it.";
-        TaskFailed: "En el servidor {} falló la tarea {} (fallas: {}). Avisa a sistemas."
-            | "On server {}, task {} failed (failures: {}). Tell the system administrators.";
-        TaskStalled: "En el servidor {}, la tarea {} no logra continuar. Avisa a sistemas."
-            | "On server {}, task {} is stalled. Tell the system administrators.";
-        AllLate: "Ver todas" | "See all";
-        Unwell: "El servidor {} no puede reservar: esto es lo último que supo. Avisa a sistemas."
-            | "Server {} cannot book: this is the last that it knew. Tell who runs it.";
-    }
-}
 
 routes! {
     GET "" => wall;
@@ -84,7 +54,7 @@ async fn wall(visit: &Visit<'_>) -> Answer {
     let (state, area) = (visit.fields.text("state"), visit.fields.parsed("area").unwrap_or(0));
     let title = match STATES.iter().find(|known| known.letters == state) {
         Some(known) => known.name,
-        None if state.is_empty() => visit.say(Text::Country),
+        None if state.is_empty() => t!(visit, "web-operator-whole-country"),
         None => return Err(Failure::NoPage),
     };
     let ([now, before], ago) = visit.site.country.read(visit).await?;
@@ -101,7 +71,7 @@ async fn wall(visit: &Visit<'_>) -> Answer {
     let body = html! {
         div id="health" data-live { (health) }
         div.columns {
-            div id="late" data-live { (late) (table(visit, Text::Institutions, institutions)) }
+            div id="late" data-live { (late) (table(visit, t!("web-operator-institution"), institutions)) }
             div id="beds" data-live { (beside) }
         }
         nav.actions {
@@ -109,16 +79,19 @@ async fn wall(visit: &Visit<'_>) -> Answer {
                 @let to = visit.fields.only(&["state"]).with("area", one).to(HOME);
                 @let shown = one == area;
                 a.button.main[shown] href=(to) aria-current=[shown.then_some("true")] {
-                    @if one == 0 { (visit.say(Text::AllBeds)) }
+                    @if one == 0 { (t!(visit, "web-operator-all-beds")) }
                     @else { (visit.title(words::area(one))) }
                 }
             }
-            a href="holidays" { (visit.say(holidays::Text::Title)) }
-            a href="services" { (visit.say(services::Text::Title)) }
+            a href="holidays" { (t!(visit, "web-operator-days-rest")) }
+            a href="services" { (t!(visit, "web-operator-add-service")) }
         }
     };
-    let beds =
-        if area == 0 { visit.say(Text::AllBeds).into() } else { visit.title(words::area(area)) };
+    let beds = if area == 0 {
+        t!(visit, "web-operator-all-beds").into()
+    } else {
+        visit.title(words::area(area))
+    };
     visit.live_page(&format!("{title} · {beds}"), "live", body)
 }
 
@@ -129,12 +102,14 @@ async fn health(visit: &Visit<'_>) -> Result<Markup, Failure> {
         status.task_failures.iter().any(|one| one.stalled && one.node_id == status.node_id);
     let cluster = match status.leader_id.filter(|_| status.ready) {
         None if stalled && status.leader_id.is_some() => html! {},
-        None => html! { p.alarm { (visit.fill(Text::Unwell, &[&status.node_id])) } },
+        None => {
+            html! { p.alarm { (t!(visit, "web-operator-server-cannot-book", node_id = status.node_id)) } }
+        }
         Some(leader) => html! {
             p {
-                (visit.fill(Text::Well, &[&leader, &status.members.len(), &status.revision]))
+                (t!(visit, "web-operator-system-takes-bookings", leader, members_count = status.members.len(), revision = status.revision))
                 @for id in &status.silent_member_ids {
-                    " " span.late { (visit.fill(Text::Unheard, &[id])) }
+                    " " span.late { (t!(visit, "web-operator-server-not-answer", id)) }
                 }
             }
         },
@@ -148,10 +123,10 @@ async fn health(visit: &Visit<'_>) -> Result<Markup, Failure> {
 fn task_failure(visit: &Visit<'_>, failure: &v1::TaskFailure) -> String {
     let v1::TaskFailure { node_id, task, item, count, .. } = failure;
     if failure.stalled {
-        return visit.fill(Text::TaskStalled, &[node_id, task]);
+        return t!(visit, "web-operator-server-task-stalled", node_id, task);
     }
     let task = if item.is_empty() { task.clone() } else { format!("{task}, {item}") };
-    visit.fill(Text::TaskFailed, &[node_id, &task, count])
+    t!(visit, "web-operator-server-task-failed", node_id, task, count)
 }
 
 async fn late(visit: &Visit<'_>, state: &str) -> Result<Markup, Failure> {
@@ -173,16 +148,16 @@ async fn late(visit: &Visit<'_>, state: &str) -> Result<Markup, Failure> {
     let directory = visit.directory(names).await?;
     Ok(html! {
         h2 {
-            (visit.say(Text::Late)) " " span.count.late[count > 0] { (count) }
+            (t!(visit, "web-operator-referrals-out-time")) " " span.count.late[count > 0] { (count) }
             @if is_wall && count > all.len() {
                 @let to = visit.fields.only(&["area"]).with("all", 1).to(HOME);
-                " " a href=(to) { (visit.say(Text::AllLate)) }
+                " " a href=(to) { (t!(visit, "web-operator-see-all")) }
             }
         }
         ul.rows { @for one in &all { li { div {
             (referral::row(visit, one, &directory, None))
             @if !one.origin.is_empty() && one.origin != one.owner_facility {
-                p { (visit.say(Text::From)) " " (places::named(directory.of(&one.origin))) }
+                p { (t!(visit, "web-operator-referred")) " " (places::named(directory.of(&one.origin))) }
             }
         } } } }
     })
@@ -207,9 +182,9 @@ fn map(visit: &Visit<'_>, countries: [&Country; 2], area: i32, seconds: u64) -> 
         } }
     });
     html! {
-        h2 { (visit.say(Text::Map)) }
+        h2 { (t!(visit, "web-operator-free-beds-state")) }
         div.map { @for tile in tiles { (tile) } }
-        p.hint { (visit.fill(Text::Legend, &[&visit.word(Cell::Age { seconds })])) }
+        p.hint { (t!(visit, "web-operator-fewer-bed-ten-free", duration = visit.word(Cell::Age { seconds }))) }
     }
 }
 
@@ -235,11 +210,17 @@ async fn hospitals(
     };
     let mut rows: Vec<_> = all.iter().filter_map(row).collect();
     rows.sort_by_key(|(_, sum)| sum.free * 1_000 / sum.beds.max(1));
-    Ok(table(visit, Text::Hospitals, rows.into_iter()))
+    Ok(table(visit, t!("web-operator-hospitals-fullest-first"), rows.into_iter()))
 }
 
-fn table(visit: &Visit<'_>, title: Text, rows: impl Iterator<Item = (Markup, Sum)>) -> Markup {
-    let headings = [Text::Name, Text::Free, Text::Beds, Text::Silent, Text::Over];
+fn table(visit: &Visit<'_>, title: Message, rows: impl Iterator<Item = (Markup, Sum)>) -> Markup {
+    let headings = [
+        t!("web-operator-name-2"),
+        t!("web-operator-free"),
+        t!("web-operator-beds"),
+        t!("web-operator-late-reports"),
+        t!("web-operator-bookings-without-bed"),
+    ];
     let rows = html! { @for (name, sum) in rows { tr {
         th scope="row" { (name) }
         @let alarms = [sum.is_short(), false, sum.late > 0, sum.over > 0];

@@ -6,46 +6,12 @@ use crate::visit::Visit;
 use crate::{forms, frame, places};
 use client::catalogue;
 use client::records::{self, words};
+use i18n::{Message, t};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use terminal::output::Cell;
 use wire::v1;
 use written::values;
-
-terminal::catalogue! {
-    /// The texts of the services page.
-    Text {
-        Title: "Agregar un servicio" | "Add a service";
-        Clues: "CLUES del establecimiento" | "The facility's CLUES";
-        CluesHint: "Cinco letras y seis dígitos, como OCIMB000123."
-            | "Five letters and six digits, such as OCIMB000123.";
-        Open: "Abrir" | "Open";
-        Services: "Servicios" | "Services";
-        Closed: "cerrado" | "closed";
-        Added: "Se agregó el servicio {}." | "Service {} was added.";
-        Ward: "Nueva sala con camas" | "New ward";
-        WardHint: "Sus camas se ofrecen en cuanto la sala reporte cuántas están libres."
-            | "Its beds are offered once the ward reports how many are free.";
-        Clinic: "Nuevo servicio de consulta" | "New service with appointments";
-        ClinicHint: "Tendrá citas en cuanto el establecimiento publique su horario."
-            | "It has appointments once the facility publishes its schedule.";
-        Code: "Clave: minúsculas, dígitos y guiones" | "Code: lower-case letters, digits, hyphens";
-        Beds: "Número de camas" | "Number of beds";
-        BedsRange: "Número de camas: escribe un número de 1 a {}."
-            | "Number of beds: enter a number from 1 to {}.";
-        Area: "Área" | "Area";
-        Age: "Grupo de edad" | "Age group";
-        AllAges: "Todos" | "All";
-        Isolation: "Con aislamiento" | "With isolation";
-        Ventilator: "Con ventilador" | "With a ventilator";
-        Specialty: "Especialidad" | "Specialty";
-        Remote: "A distancia" | "Remote";
-        Yes: "Sí" | "Yes";
-        No: "No" | "No";
-        AddWard: "Agregar la sala" | "Add the ward";
-        AddClinic: "Agregar el servicio" | "Add the service";
-    }
-}
 
 /// The values of the hidden field `form`.
 const WARD: &str = "ward";
@@ -108,7 +74,13 @@ fn submitted(visit: &Visit<'_>) -> Result<v1::ServiceRecord, Failure> {
         return Ok(catalogue::clinic(code(visit), visit.needs("specialty")?, fields.has("remote")));
     }
     let beds = fields.parsed("beds").filter(|beds| (1..=BEDS_PER_SERVICE_MAX).contains(beds));
-    let out_of_range = || Failure::Wrong(visit.fill(Text::BedsRange, &[&BEDS_PER_SERVICE_MAX]));
+    let out_of_range = || {
+        Failure::Wrong(t!(
+            visit,
+            "web-operator-number-beds-enter",
+            beds_per_service_max = BEDS_PER_SERVICE_MAX
+        ))
+    };
     let bed = v1::BedType {
         area: visit.needs("area")?,
         age_group: visit.needs("age")?,
@@ -122,33 +94,33 @@ fn submitted(visit: &Visit<'_>) -> Result<v1::ServiceRecord, Failure> {
 fn search(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let line = forms::Line {
         name: "clues",
-        label: visit.say(Text::Clues),
-        hint: visit.say(Text::CluesHint),
+        label: t!(visit, "web-operator-facility-clues"),
+        hint: t!(visit, "web-operator-five-letters-six-digits"),
         value: visit.fields.text("clues"),
         wrong,
-        button: visit.say(Text::Open),
+        button: t!(visit, "web-operator-open"),
     };
-    visit.page(visit.say(Text::Title), html! { form action="services" { (line) } })
+    visit.page(t!(visit, "web-operator-add-service"), html! { form action="services" { (line) } })
 }
 
 fn services(visit: &Visit<'_>, facility: &v1::Facility, error: Option<&str>) -> Answer {
     let rows = facility.services.iter().map(|service| {
         html! { p {
             strong { (records::code(&service.name)) } " · " (visit.kind(service.kind))
-            @if service.status() == v1::ServiceStatus::Closed { " · " (visit.say(Text::Closed)) }
+            @if service.status() == v1::ServiceStatus::Closed { " · " (t!(visit, "web-operator-closed")) }
         } }
     });
     let mut codes = facility.services.iter().map(|service| records::code(&service.name));
     let added = codes.find(|code| *code == visit.fields.text("added"));
     let body = html! {
         @if let Some(error) = error { (forms::alarm(error)) }
-        @if let Some(code) = added { (forms::done(&visit.fill(Text::Added, &[&code]))) }
+        @if let Some(code) = added { (forms::done(&t!(visit, "web-operator-service-added", code))) }
         p { (places::named(facility)) }
         (Form { visit, name: WARD }.ward())
         (Form { visit, name: CLINIC }.clinic())
-        (forms::counted(visit.say(Text::Services), rows))
+        (forms::counted(t!(visit, "web-operator-services"), rows))
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-operator-add-service"), body)
 }
 
 /// One of the two forms. After an error it keeps the submitted values.
@@ -164,41 +136,55 @@ impl Form<'_> {
         let areas = areas.map(|area| (area.to_string(), visit.title(words::area(area))));
         let ages = (0..).take_while(|age| v1::AgeGroup::try_from(*age).is_ok()).map(|age_group| {
             let label = match words::attributes(&v1::BedType { age_group, ..Default::default() }) {
-                attributes if attributes.is_empty() => visit.say(Text::AllAges).to_owned(),
+                attributes if attributes.is_empty() => t!(visit, "web-operator-all").to_owned(),
                 attributes => visit.title(Cell::List(attributes)),
             };
             (age_group.to_string(), label)
         });
         let inputs = html! {
             label {
-                (visit.say(Text::Beds))
+                (t!(visit, "web-operator-number-beds"))
                 input name="beds" type="number" min="1" max=(BEDS_PER_SERVICE_MAX) required
                     value=(self.value("beds"));
             }
-            (self.select("area", Text::Area, areas.collect()))
-            (self.select("age", Text::Age, ages.collect()))
-            (self.yes_or_no("isolation", Text::Isolation))
-            (self.yes_or_no("ventilator", Text::Ventilator))
+            (self.select("area", t!("web-operator-area"), areas.collect()))
+            (self.select("age", t!("web-operator-age-group"), ages.collect()))
+            (self.yes_or_no("isolation", t!("web-operator-isolation")))
+            (self.yes_or_no("ventilator", t!("web-operator-ventilator")))
         };
-        self.render([Text::Ward, Text::WardHint, Text::AddWard], &inputs)
+        self.render(
+            [
+                t!("web-operator-new-ward"),
+                t!("web-operator-beds-offered-once-ward"),
+                t!("web-operator-add-ward"),
+            ],
+            &inputs,
+        )
     }
 
     fn clinic(&self) -> Markup {
         let all = (1..).take_while(|number| v1::Specialty::try_from(*number).is_ok());
         let option = |number: i32| (number.to_string(), self.visit.title(words::specialty(number)));
         let inputs = html! {
-            (self.select("specialty", Text::Specialty, all.map(option).collect()))
-            (self.yes_or_no("remote", Text::Remote))
+            (self.select("specialty", t!("web-operator-specialty"), all.map(option).collect()))
+            (self.yes_or_no("remote", t!("web-operator-remote")))
         };
-        self.render([Text::Clinic, Text::ClinicHint, Text::AddClinic], &inputs)
+        self.render(
+            [
+                t!("web-operator-new-service-appointments"),
+                t!("web-operator-appointments-once-facility"),
+                t!("web-operator-add-service-2"),
+            ],
+            &inputs,
+        )
     }
 
-    fn render(&self, [title, hint, button]: [Text; 3], inputs: &Markup) -> Markup {
+    fn render(&self, [title, hint, button]: [Message; 3], inputs: &Markup) -> Markup {
         let visit = self.visit;
         let inside = html! {
             div.numbers {
                 label {
-                    (visit.say(Text::Code))
+                    (t!(visit, "web-operator-code-lower-case"))
                     input name="code" value=(self.value("code")) required autocomplete="off";
                 }
                 (inputs)
@@ -219,7 +205,7 @@ impl Form<'_> {
     }
 
     /// A list of options, each a value and its text.
-    fn select(&self, field: &str, label: Text, options: Vec<(String, String)>) -> Markup {
+    fn select(&self, field: &str, label: Message, options: Vec<(String, String)>) -> Markup {
         html! { label {
             (self.visit.say(label))
             select name=(field) { @for (value, text) in &options {
@@ -228,8 +214,8 @@ impl Form<'_> {
         } }
     }
 
-    fn yes_or_no(&self, field: &str, label: Text) -> Markup {
-        let options = [("", Text::No), ("yes", Text::Yes)];
+    fn yes_or_no(&self, field: &str, label: Message) -> Markup {
+        let options = [("", t!("web-operator-no")), ("yes", t!("web-operator-yes"))];
         let options = options.map(|(value, text)| (value.into(), self.visit.say(text).into()));
         self.select(field, label, options.into())
     }

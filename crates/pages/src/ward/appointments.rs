@@ -7,36 +7,19 @@ use crate::forms::Line;
 use crate::visit::Visit;
 use crate::{forms, remote};
 use client::records;
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::CommitmentStatus as Status;
 
-catalogue! {
-    Text {
-        Find: "Buscar una cita" | "Find an appointment";
-        Number: "Su folio, como 27." | "Its number, like 27.";
-        Open: "Ver" | "Show";
-        With: "Intercambiar con otra cita del servicio"
-            | "Exchange with another appointment of the service";
-        Ask: "¿Intercambiar estas dos citas?" | "Exchange these two appointments?";
-        Yes: "Sí, intercambiarlas" | "Yes, exchange them";
-        No: "No cambiar nada" | "Change nothing";
-        Done: "Citas intercambiadas: avisa a las dos personas"
-            | "Appointments exchanged: tell both patients";
-        Now: "El folio {} ahora es el {}: {}" | "Number {} is now {}: {}";
-        Clash: "Una de ellas tiene otra cita a su nueva hora: folio {}."
-            | "One of them has another appointment at their new hour: number {}.";
-    }
-}
-
-fn number(visit: &Visit<'_>, name: &str, label: Text) -> Markup {
-    let [label, hint, button] = [label, Text::Number, Text::Open].map(|text| visit.say(text));
+fn number(visit: &Visit<'_>, name: &str, label: Message) -> Markup {
+    let [label, hint, button] =
+        [label, t!("web-ward-number-like-27"), t!("web-ward-show")].map(|text| visit.say(text));
     Line { name, label, hint, value: "", wrong: None, button }.shown(false)
 }
 
 /// The form that leads to an appointment of any day.
 pub fn finder(visit: &Visit<'_>) -> Markup {
-    html! { form action="booking" { (number(visit, "id", Text::Find)) } }
+    html! { form action="booking" { (number(visit, "id", t!("web-ward-find-appointment"))) } }
 }
 
 /// The page of the booking `id`.
@@ -49,11 +32,11 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         (remote::fall_backs(visit, &booking))
         @if it.status() == Status::Booked && it.slot_start_time.is_some() {
             @let to = with("id", it.id).to("cancel");
-            p.screen { a.button href=(to) { (visit.say(booking::Text::Cancel)) } }
+            p.screen { a.button href=(to) { (t!(visit, "web-booking-cancel-booking")) } }
         }
         @if it.status() == Status::Booked && it.slot_start_time.is_some() && it.joint_count == 1 {
             form.screen action="exchange" {
-                (forms::hidden(&with("id", it.id))) (number(visit, "other", Text::With))
+                (forms::hidden(&with("id", it.id))) (number(visit, "other", t!("web-ward-exchange-another-appointment")))
             }
         }
     };
@@ -68,11 +51,11 @@ pub async fn ask_to_exchange(visit: &Visit<'_>) -> Answer {
     let body = html! {
         div.columns { div { (one.slip(visit)) } div { (other.slip(visit)) } }
         div.actions {
-            (forms::main_button("exchange", both, visit.say(Text::Yes)))
-            a.button href=(booking::address(one.it.id)) { (visit.say(Text::No)) }
+            (forms::main_button("exchange", both, t!(visit, "web-ward-yes-exchange")))
+            a.button href=(booking::address(one.it.id)) { (t!(visit, "web-ward-change-nothing")) }
         }
     };
-    visit.page(visit.say(Text::Ask), body)
+    visit.page(t!(visit, "web-ward-exchange-two-appointments"), body)
 }
 
 /// Exchanges them, and says their new numbers.
@@ -83,13 +66,13 @@ pub async fn exchange(visit: &Visit<'_>) -> Answer {
     let both = done.exchanged.iter().map(|one| {
         let (was, when) =
             (records::code(&one.transferred_from), visit.when(one.slot_start_time, &one.time_zone));
-        (visit.fill(Text::Now, &[&was, &one.id, &when]), booking::address(one.id))
+        (t!(visit, "web-ward-number-now", was, id = one.id, when), booking::address(one.id))
     });
     let body = html! {
         @for other in &done.in_the_way {
-            (forms::alarm(&visit.fill(Text::Clash, &[&records::code(other)])))
+            (forms::alarm(&t!(visit, "web-ward-another-appointment-new", number = records::code(other))))
         }
         (forms::choices(both))
     };
-    visit.page(visit.say(Text::Done), body)
+    visit.page(t!(visit, "web-ward-appointments-exchanged"), body)
 }

@@ -8,68 +8,28 @@ use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{forms, frame};
 use client::records;
+use i18n::{Message, t};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1;
 
-catalogue! {
-    Text {
-        Beds: "Camas" | "Beds";
-        AllSame: "Todo sigue igual" | "All as before";
-        Same: "Sigue igual" | "As before";
-        Count: "Contar de nuevo" | "Count again";
-        Offers: "Se ofrecen: {}" | "On offer: {}";
-        Kept: "Apartadas para quien viene: {}" | "Kept for those on their way: {}";
-        Aside: "Vacías sin ofrecer: {}" | "Empty and not offered: {}";
-        Over: "Reservas sin cama: {}" | "Bookings without a bed: {}";
-        Claimed: "Contaste {} y hay {} registradas: corrige, o avisa a quien opera el servicio."
-            | "You counted {} and {} are registered: correct it, or tell the operator.";
-        Admit: "Ingreso sin reserva" | "Walk-in admitted";
-        Leave: "Egreso sin reserva" | "Walk-in left";
-        Clean: "A limpieza" | "Start cleaning";
-        Ready: "Ya está lista" | "Ready";
-        Block: "Sin personal u oxígeno" | "No staff or oxygen";
-        Unblock: "Desbloquear" | "Unblock";
-        Break: "Se descompuso" | "Broke down";
-        Repaired: "Reparada" | "Repaired";
-        Changed: "Los números cambiaron hace un momento. Revísalos, y toca otra vez si hace falta."
-            | "The numbers changed a moment ago. Look at them, and tap again if need be.";
-        Hint: "Cada cama cuenta una vez; hay {} registradas. Si el paciente no ha llegado, su cama \
-               cuenta como libre: el sistema se la guarda."
-            | "Each bed counts once; {} are registered. If its patient has not arrived, a bed \
-               counts as free: the system keeps it for them.";
-        Number: "{}: escribe un número entero de 0 a {}." | "{}: write a whole number, 0 to {}.";
-        Send: "Reportar" | "Report";
-        Unplaced: "Llegaron sin cama libre: {}. Cuenta de nuevo."
-            | "Arrived without a free bed: {}. Count again.";
-        Overtaken: "Alguien llegó o contó mientras tanto. Abajo están los números de ahora; tú \
-                    habías escrito {}."
-            | "Somebody arrived or counted meanwhile. Below are the numbers as they are now; you \
-               had written {}.";
-        TooFew: "Hay {} pacientes con reserva: cuéntalos en «Ocupadas», o anota antes su egreso."
-            | "{} patients have a booking: count them as occupied, or discharge them first.";
-        Partial: "Contadas: {} de {} registradas" | "Counted: {} of {} registered";
-    }
-}
-
 /// What a tap does: beside which heap it stands, from which it takes a bed, and where it puts it.
-const TAPS: [(Text, Heap, Heap, Heap); 8] = [
-    (Text::Admit, Heap::Free, Heap::Free, Heap::Occupied),
-    (Text::Leave, Heap::Occupied, Heap::Occupied, Heap::Dirty),
-    (Text::Clean, Heap::Dirty, Heap::Dirty, Heap::Cleaning),
-    (Text::Ready, Heap::Cleaning, Heap::Cleaning, Heap::Free),
-    (Text::Block, Heap::Blocked, Heap::Free, Heap::Blocked),
-    (Text::Unblock, Heap::Blocked, Heap::Blocked, Heap::Free),
-    (Text::Break, Heap::Broken, Heap::Free, Heap::Broken),
-    (Text::Repaired, Heap::Broken, Heap::Broken, Heap::Free),
+const TAPS: [(Message, Heap, Heap, Heap); 8] = [
+    (t!("web-ward-walk-admitted"), Heap::Free, Heap::Free, Heap::Occupied),
+    (t!("web-ward-walk-left"), Heap::Occupied, Heap::Occupied, Heap::Dirty),
+    (t!("web-ward-start-cleaning"), Heap::Dirty, Heap::Dirty, Heap::Cleaning),
+    (t!("web-ward-ready"), Heap::Cleaning, Heap::Cleaning, Heap::Free),
+    (t!("web-ward-no-staff-oxygen"), Heap::Blocked, Heap::Free, Heap::Blocked),
+    (t!("web-ward-unblock"), Heap::Blocked, Heap::Blocked, Heap::Free),
+    (t!("web-ward-broke-down"), Heap::Broken, Heap::Free, Heap::Broken),
+    (t!("web-ward-repaired"), Heap::Broken, Heap::Broken, Heap::Free),
 ];
 
 /// All wards of the facility.
 pub fn board(visit: &Visit<'_>, wards: &[v1::Capacity], bookings: &[v1::Commitment]) -> Markup {
     html! { @if !wards.is_empty() {
-        h2 { (visit.say(Text::Beds)) }
-        (forms::main_button("same", with("ward", &visit.caller.facility), visit.say(Text::AllSame)))
+        h2 { (t!(visit, "web-ward-beds")) }
+        (forms::main_button("same", with("ward", &visit.caller.facility), t!(visit, "web-ward-all-before")))
         div.wards { @for ward in wards { (card(visit, ward, bookings)) } }
     } }
 }
@@ -90,22 +50,22 @@ fn card(visit: &Visit<'_>, ward: &v1::Capacity, bookings: &[v1::Commitment]) -> 
     html! { div.card id=(records::code(&ward.name)) {
         h3 { (visit.kind(ward.kind)) }
         p {
-            strong { (visit.fill(Text::Offers, &[&offered])) } " · "
+            strong { (t!(visit, "web-ward-offer-offered", offered)) } " · "
             (visit.heard(ward.heard_time, ward.freshness()))
-            br; (visit.fill(Text::Kept, &[&kept]))
+            br; (t!(visit, "web-ward-kept-way", kept))
             @let all = count.heaps.iter().sum::<u32>() + count.aside;
-            @if all < ward.registered { br; (visit.fill(Text::Partial, &[&all, &ward.registered])) }
-            @if count.aside > 0 { br; (visit.fill(Text::Aside, &[&count.aside])) }
+            @if all < ward.registered { br; (t!(visit, "web-ward-counted-registered-2", all, registered = ward.registered)) }
+            @if count.aside > 0 { br; (t!(visit, "web-ward-empty-not-offered", aside = count.aside)) }
         }
-        @if count.unplaced > 0 { p.alarm { (visit.fill(Text::Unplaced, &[&count.unplaced])) } }
-        @if ward.overcommitted > 0 { p.alarm { (visit.fill(Text::Over, &[&ward.overcommitted])) } }
+        @if count.unplaced > 0 { p.alarm { (t!(visit, "web-ward-arrived-without-free-bed", unplaced = count.unplaced)) } }
+        @if ward.overcommitted > 0 { p.alarm { (t!(visit, "web-ward-bookings-without-bed", overcommitted = ward.overcommitted)) } }
         @if let Some(claimed) = ward.claimed_beds {
-            p.alarm { (visit.fill(Text::Claimed, &[&claimed, &ward.registered])) }
+            p.alarm { (t!(visit, "web-ward-counted-registered", claimed, registered = ward.registered)) }
         }
         (forms::form("tap", named.clone().with("seen", count.seen()), heaps))
         div.actions {
-            a.button href=(named.to("count")) { (visit.say(Text::Count)) }
-            @if ward.beds.is_some() { (forms::button("same", named, visit.say(Text::Same))) }
+            a.button href=(named.to("count")) { (t!(visit, "web-ward-count-again")) }
+            @if ward.beds.is_some() { (forms::button("same", named, t!(visit, "web-ward-before"))) }
         }
     } }
 }
@@ -153,7 +113,7 @@ pub async fn tap(visit: &Visit<'_>) -> Answer {
     let (_, _, from, to) = *TAPS.get(visit.needs::<usize>("tap")?).ok_or(Failure::NoPage)?;
     let (_, count) = standing(visit, visit.fields.text("ward")).await?;
     match count.moved(from, to).filter(|_| count.seen() == visit.fields.text("seen")) {
-        None => Err(Failure::Wrong(visit.say(Text::Changed).to_owned())),
+        None => Err(Failure::Wrong(t!(visit, "web-ward-numbers-changed-moment-ago").to_owned())),
         moved => reported(visit, moved).await,
     }
 }
@@ -181,13 +141,13 @@ fn numbers(visit: &Visit<'_>, ward: &v1::Capacity, count: Count, wrong: Option<&
     };
     let inside = html! {
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
-        p.hint { (visit.fill(Text::Hint, &[&ward.registered])) }
+        p.hint { (t!(visit, "web-ward-each-bed-counts-once", registered = ward.registered)) }
         div.numbers { @for heap in Heap::ALL { label {
             (visit.say(*heap))
             input name=(field(*heap)) value=(value(*heap)) inputmode="numeric" required
                 autocomplete="off" autofocus[*heap == Heap::Free];
         } } }
-        p { button.main { (visit.say(Text::Send)) } }
+        p { button.main { (t!(visit, "web-ward-report")) } }
     };
     let named = with("ward", &ward.name).with("seen", count.seen());
     visit.page(&visit.kind(ward.kind), forms::form("count", named, inside))
@@ -202,16 +162,23 @@ pub async fn counted(visit: &Visit<'_>) -> Answer {
         match visit.fields.parsed(&field(*heap)).filter(|beds| *beds <= BEDS_PER_SERVICE_MAX) {
             Some(beds) => heaps[*heap as usize] = beds,
             None => {
-                return again(
-                    &visit.fill(Text::Number, &[&visit.say(*heap), &BEDS_PER_SERVICE_MAX]),
-                );
+                return again(&t!(
+                    visit,
+                    "web-ward-write-whole-number",
+                    label = visit.say(*heap),
+                    beds_per_service_max = BEDS_PER_SERVICE_MAX
+                ));
             }
         }
     }
     if count.seen() != visit.fields.text("seen") && count.heaps != heaps {
-        return again(&visit.fill(Text::Overtaken, &[&count.anew(heaps).seen()]));
+        return again(&t!(
+            visit,
+            "web-ward-somebody-arrived-counted",
+            entered = count.anew(heaps).seen()
+        ));
     } else if heaps[Heap::Occupied as usize] < count.booked {
-        return again(&visit.fill(Text::TooFew, &[&count.booked]));
+        return again(&t!(visit, "web-ward-patients-booking", booked = count.booked));
     }
     reported(visit, Some(count.anew(heaps))).await.or_else(|failure| again(&failure.told(visit)))
 }

@@ -1,17 +1,35 @@
 //! A ward's beds as six heaps, between which a tap moves one.
 
-use terminal::catalogue;
+use i18n::{Message, t};
 use wire::v1::{self, CommitmentStatus};
 
-catalogue! {
-    /// How a bed stands. Each bed is in one.
-    Heap {
-        Free: "Libres" | "Free";
-        Occupied: "Ocupadas" | "Occupied";
-        Dirty: "Sucias" | "Dirty";
-        Cleaning: "En limpieza" | "Being cleaned";
-        Blocked: "Bloqueadas" | "Blocked";
-        Broken: "Descompuestas" | "Out of order";
+/// How a bed stands. Each bed is in one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Heap {
+    Free,
+    Occupied,
+    Dirty,
+    Cleaning,
+    Blocked,
+    Broken,
+}
+
+impl Heap {
+    /// Every state, in the order of the form.
+    pub const ALL: &[Self] =
+        &[Self::Free, Self::Occupied, Self::Dirty, Self::Cleaning, Self::Blocked, Self::Broken];
+}
+
+impl From<Heap> for Message {
+    fn from(heap: Heap) -> Self {
+        match heap {
+            Heap::Free => t!("web-ward-free"),
+            Heap::Occupied => t!("web-ward-occupied"),
+            Heap::Dirty => t!("web-ward-dirty"),
+            Heap::Cleaning => t!("web-ward-being-cleaned"),
+            Heap::Blocked => t!("web-ward-blocked"),
+            Heap::Broken => t!("web-ward-out-order"),
+        }
     }
 }
 

@@ -16,25 +16,9 @@ use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{forms, frame, live, places, remote, when};
 use client::records::{self, words};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status};
-
-catalogue! {
-    Text {
-        Offers: "Piden lugar" | "Asking for a place";
-        Coming: "Vienen en camino" | "On their way";
-        Since: "espera desde hace {}" | "has waited for {}";
-        Until: "contesta antes de las {}" | "answer by {}";
-        Referral: "Referencia {}" | "Referral {}";
-        Ward: "Para: {}" | "For: {}";
-        Waiting: "Piden lugar: {}. Ver" | "Asking for a place: {}. See";
-        From: "Envía:" | "Sent by:";
-        Accept: "Aceptar" | "Accept";
-        Refuse: "Rechazar" | "Refuse";
-        Why: "Referencia {}: ¿por qué no?" | "Referral {}: why not?";
-    }
-}
 
 routes! {
     GET "" => home;
@@ -124,22 +108,22 @@ async fn home(visit: &Visit<'_>) -> Answer {
         div.columns {
             div id="offers" data-live {
                 @let rows = offers.iter().map(|one| offer(visit, one, &here, &directory));
-                (forms::counted(visit.say(Text::Offers), rows))
+                (forms::counted(t!(visit, "web-ward-asking-place"), rows))
             }
             div id="coming" data-live {
                 @let rows = coming.iter().map(|one| patients::coming(visit, one, &here, sent(one)));
-                (forms::counted(visit.say(Text::Coming), rows))
+                (forms::counted(t!(visit, "web-ward-way"), rows))
             }
         }
         div.actions {
-            a.button href="patients" { (visit.say(patients::Text::InBeds)) }
-            a.button href="day" { (visit.say(patients::Text::Today)) }
-            a.button href="services" { (visit.say(schedule::Text::Title)) }
+            a.button href="patients" { (t!(visit, "web-ward-patients-booking-2")) }
+            a.button href="day" { (t!(visit, "web-ward-today-appointments")) }
+            a.button href="services" { (t!(visit, "web-ward-opening-hours")) }
         }
         div id="beds" data-live {
             // Whoever is among the beds sees that an offer has come.
             div.calling { @if !offers.is_empty() && !wards.is_empty() {
-                a.late href="#offers" { (visit.fill(Text::Waiting, &[&offers.len()])) }
+                a.late href="#offers" { (t!(visit, "web-ward-asking-place-see", offers_count = offers.len())) }
             } }
             (beds::board(visit, &wards, &all))
         }
@@ -158,32 +142,32 @@ fn offer(
     html! {
         p {
             (visit.triage(one.urgency)) " " strong {
-                (visit.fill(Text::Referral, &[&id])) " · " (visit.need(one.need.as_ref()))
+                (t!(visit, "web-ward-referral-id", id)) " · " (visit.need(one.need.as_ref()))
             }
             @let ward = visit.kind(places::kind_at(here, &offer.service));
-            @if ward != visit.need(one.need.as_ref()) { br; (visit.fill(Text::Ward, &[&ward])) }
-            br; (visit.since(visit.say(Text::Since), one.request_time)) " · "
+            @if ward != visit.need(one.need.as_ref()) { br; (t!(visit, "web-ward-ward", ward)) }
+            br; (visit.since(|age| t!(visit, "web-ward-waited-age", age), one.request_time)) " · "
             strong {
-                (visit.fill(Text::Until, &[&when::hour(offer.deadline_time, &offer.time_zone)]))
+                (t!(visit, "web-ward-answer-hour", hour = when::hour(offer.deadline_time, &offer.time_zone)))
             }
             (sender(visit, directory.of(&one.origin)))
         }
         div.actions {
-            a.button href=(named.to("refuse")) { (visit.say(Text::Refuse)) }
-            (forms::main_button("offer", named, visit.say(Text::Accept)))
+            a.button href=(named.to("refuse")) { (t!(visit, "web-ward-refuse")) }
+            (forms::main_button("offer", named, t!(visit, "web-ward-accept")))
         }
     }
 }
 
 fn sender(visit: &Visit<'_>, of: &v1::Facility) -> Markup {
-    html! { @if !of.name.is_empty() { br; (visit.say(Text::From)) " " (places::named(of)) } }
+    html! { @if !of.name.is_empty() { br; (t!(visit, "web-ward-sent")) " " (places::named(of)) } }
 }
 
 async fn ask_why(visit: &Visit<'_>) -> Answer {
     let reasons = (1..).take_while(|one| v1::OfferRefusal::try_from(*one).is_ok());
     let reasons = reasons.map(|one| (one, visit.title(words::offer_refusal(one))));
     let body = forms::one_of("offer", visit.fields.only(&["id", "offer"]), "refusal", reasons);
-    visit.page(&visit.fill(Text::Why, &[&visit.needs::<u64>("id")?]), body)
+    visit.page(&t!(visit, "web-ward-referral-why-not", id = visit.needs::<u64>("id")?), body)
 }
 
 async fn answer(visit: &Visit<'_>) -> Answer {

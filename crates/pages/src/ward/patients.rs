@@ -9,40 +9,19 @@ use crate::visit::Visit;
 use crate::workplace::HOME;
 use crate::{forms, frame, places, when};
 use client::records::{schedules, words};
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1::{self, CommitmentStatus as Status};
-
-catalogue! {
-    /// What is said of patients.
-    Text {
-        InBeds: "Pacientes con reserva" | "Patients with a booking";
-        Today: "Citas de hoy" | "Today's appointments";
-        Since: "reservada hace {}" | "booked {} ago";
-        Until: "se le espera hasta: {}" | "expected by {}";
-        Overdue: "ya debió llegar" | "should have arrived";
-        Emergency: "Urgencia" | "Emergency";
-        Arrive: "Llegó" | "Arrived";
-        Absent: "No llegó" | "Did not come";
-        Seen: "Atendido" | "Seen";
-        More: "Egreso o corrección" | "Discharge or correction";
-        Discharge: "Egresó: su cama queda sucia" | "Discharged: their bed is dirty";
-        Mistake: "La llegada se anotó por error" | "The arrival was recorded by mistake";
-        Beyond: "sobrecupo" | "overbooked";
-        Held: "aún sin confirmar" | "not confirmed yet";
-        Attends: "confirmó que viene" | "confirmed that they come";
-    }
-}
 
 /// A booking by its number and service.
 pub fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
     html! {
-        strong { (visit.say(booking::Text::Folio)) " " (one.id) }
+        strong { (t!(visit, "web-booking-number")) " " (one.id) }
         " · " (visit.kind(places::kind_at(here, &one.service)))
     }
 }
 
-fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Text) -> Markup {
+fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Message) -> Markup {
     let fields = with("id", one.id).with("what", what).with("page", &visit.page);
     forms::button("record", fields, visit.say(label))
 }
@@ -59,17 +38,17 @@ pub fn coming(
         p {
             @if let Some((urgency, _)) = sent { (visit.triage(urgency)) " " }
             @else if one.basis.unwrap_or_default().kind() == v1::BasisKind::Emergency {
-                span.late { (visit.say(Text::Emergency)) } " "
+                span.late { (t!(visit, "web-ward-emergency")) } " "
             }
             (named(visit, one, here)) br;
-            (visit.since(visit.say(Text::Since), one.grant_time)) " · "
-            @if is_held { (visit.say(Text::Held)) }
-            @else if one.overdue { span.late { (visit.say(Text::Overdue)) } }
-            @else { (visit.fill(Text::Until, &[&visit.soon(one.deadline_time, &one.time_zone)])) }
+            (visit.since(|age| t!(visit, "web-ward-booked-ago", age), one.grant_time)) " · "
+            @if is_held { (t!(visit, "web-ward-not-confirmed-yet")) }
+            @else if one.overdue { span.late { (t!(visit, "web-ward-should-arrived")) } }
+            @else { (t!(visit, "web-ward-expected-soon", time = visit.soon(one.deadline_time, &one.time_zone))) }
             @if let Some((_, origin)) = sent { (super::sender(visit, origin)) }
         }
-        @if one.overdue { (button(visit, one, "absent", Text::Absent)) }
-        @if !is_held { (button(visit, one, "arrived", Text::Arrive)) }
+        @if one.overdue { (button(visit, one, "absent", t!("web-ward-not-come"))) }
+        @if !is_held { (button(visit, one, "arrived", t!("web-ward-arrived"))) }
     }
 }
 
@@ -81,13 +60,13 @@ pub async fn in_beds(visit: &Visit<'_>) -> Answer {
     let rows = all.iter().map(|one| {
         html! {
             p { (named(visit, one, &here)) }
-            details { summary { (visit.say(Text::More)) } div.actions {
-                (button(visit, one, "discharged", Text::Discharge))
-                (button(visit, one, "mistake", Text::Mistake))
+            details { summary { (t!(visit, "web-ward-discharge-correction")) } div.actions {
+                (button(visit, one, "discharged", t!("web-ward-discharged-bed-dirty")))
+                (button(visit, one, "mistake", t!("web-ward-arrival-recorded-mistake")))
             } }
         }
     });
-    visit.page(&here.display_name, forms::counted(visit.say(Text::InBeds), rows))
+    visit.page(&here.display_name, forms::counted(t!(visit, "web-ward-patients-booking-2"), rows))
 }
 
 /// The appointments of today, and earlier ones of which nobody has said how they went.
@@ -104,8 +83,8 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
             p {
                 strong { (visit.soon(one.slot_start_time, &one.time_zone)) } " · "
                 (named(visit, one, &here)) " · " (visit.word(words::commitment_status(one.status)))
-                @if one.attending_time.is_some() { " · " (visit.say(Text::Attends)) }
-                @if !one.overcapacity_reason.is_empty() { " · " (visit.say(Text::Beyond)) }
+                @if one.attending_time.is_some() { " · " (t!(visit, "web-ward-confirmed-come")) }
+                @if !one.overcapacity_reason.is_empty() { " · " (t!(visit, "web-ward-overbooked")) }
                 @if one.modality != 0 {
                     " · " a href=(booking::address(one.id)) {
                         (visit.word(schedules::modality(one.modality)))
@@ -113,17 +92,17 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
                 }
             }
             @if one.status() == Status::Arrived {
-                (button(visit, one, "seen", Text::Seen))
+                (button(visit, one, "seen", t!("web-ward-seen")))
             } @else {
-                @if start(one) < visit.now { (button(visit, one, "absent", Text::Absent)) }
-                (button(visit, one, "arrived", Text::Arrive))
+                @if start(one) < visit.now { (button(visit, one, "absent", t!("web-ward-not-come"))) }
+                (button(visit, one, "arrived", t!("web-ward-arrived")))
             }
         }
     });
     let body = html! {
-        div id="day" data-live { (forms::counted(visit.say(Text::Today), rows)) }
+        div id="day" data-live { (forms::counted(t!(visit, "web-ward-today-appointments"), rows)) }
         (super::appointments::finder(visit))
-        p { a href="practitioner" { (visit.say(super::practitioner::Text::Title)) } }
+        p { a href="practitioner" { (t!(visit, "web-ward-practitioner-day")) } }
     };
     visit.live_page(&here.display_name, "live", body)
 }
@@ -146,7 +125,7 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
 async fn never_arrived(visit: &Visit<'_>) -> Answer {
     let it = Booking::named(visit).await?.it;
     let (name, recorded) = (it.name.clone(), Status::Arrived.into());
-    let reason = visit.say(Text::Mistake).to_owned();
+    let reason = t!(visit, "web-ward-arrival-recorded-mistake").to_owned();
     let done =
         change!(visit, Bookings.correct_booking(CorrectBookingRequest { name, recorded, reason }))?;
     match is_counted(&beds::standing(visit, &it.service).await?.0, &it) {

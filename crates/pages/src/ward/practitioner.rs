@@ -5,22 +5,10 @@ use crate::failure::{Answer, Failure};
 use crate::visit::Visit;
 use crate::{booking, forms, when};
 use client::records::{schedules, words};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1;
 use written::shifts::number;
-
-catalogue! {
-    /// The texts of a practitioner's day.
-    Text {
-        Title: "Citas por matrícula" | "A practitioner's day";
-        Day: "Día" | "Day";
-        Show: "Ver" | "Show";
-        Visits: "Citas del {}" | "Appointments on {}";
-        NoShift: "Esa matrícula no tiene turno ese día."
-            | "That practitioner has no shift that day.";
-    }
-}
 
 /// The page of the `practitioner` on the `date`, under the form that chooses them.
 pub async fn day(visit: &Visit<'_>) -> Answer {
@@ -36,17 +24,17 @@ pub async fn day(visit: &Visit<'_>) -> Answer {
         form.screen action="practitioner" {
             div.numbers {
                 label {
-                    (visit.say(booking::Text::Practitioner))
+                    (t!(visit, "web-booking-practitioner"))
                     input type="number" name="practitioner" min="1" required
                         value=(visit.fields.text("practitioner"));
                 }
-                label { (visit.say(Text::Day)) input type="date" name="date" value=(date); }
+                label { (t!(visit, "web-ward-day")) input type="date" name="date" value=(date); }
             }
-            p { button.main { (visit.say(Text::Show)) } }
+            p { button.main { (t!(visit, "web-ward-show-2")) } }
         }
         (list)
     };
-    visit.page(visit.say(Text::Title), body)
+    visit.page(t!(visit, "web-ward-practitioner-day"), body)
 }
 
 async fn appointments(
@@ -70,11 +58,11 @@ async fn appointments(
             a href=(booking::address(one.id)) { (patients::named(visit, one, here)) } " · "
             (visit.word(words::commitment_status(one.status)))
             @if one.modality != 0 { " · " (visit.word(schedules::modality(one.modality))) }
-            @if one.stranded { " · " span.late { (visit.say(booking::Text::MustMove)) } }
+            @if one.stranded { " · " span.late { (t!(visit, "web-booking-appointment-moved")) } }
         } }
     });
     Ok(html! {
-        (forms::counted(&visit.fill(Text::Visits, &[&found.date]), rows))
-        @if found.slots == 0 { p { (visit.say(Text::NoShift)) } }
+        (forms::counted(&t!(visit, "web-ward-appointments-date", date = found.date), rows))
+        @if found.slots == 0 { p { (t!(visit, "web-ward-practitioner-no-shift-day")) } }
     })
 }

@@ -10,51 +10,13 @@ use crate::{calls, forms, frame, places, when};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use client::records::schedules;
+use i18n::t;
 use maud::{Markup, html};
 use prost::Message;
-use terminal::catalogue;
 use terminal::output::{Cell, Column};
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 use written::shifts::{minute, number};
-
-catalogue! {
-    /// What is said of hours.
-    Text {
-        Title: "Horarios de consulta" | "Opening hours";
-        Shifts: "Turnos" | "Shifts";
-        Holidays: "Días de descanso" | "Days of rest";
-        Opening: "Cuándo se puede reservar" | "When slots can be booked";
-        OpenUntil: "Hay citas abiertas hasta el {}." | "Slots are open until {}.";
-        Horizon: "Con cuántos días de anticipación, de 1 a 366" | "How many days ahead, 1 to 366";
-        Release: "A qué hora se abre un día más" | "At what time one more day opens";
-        Overbooking: "Sobrecupo" | "Overbooking";
-        NoShows: "Atendidos: {}. Inasistencias: {}. Los días que se abran tendrán {} % más lugares."
-            | "Seen: {}. No-shows: {}. Days that open get {} % more places.";
-        Most: "Sobrecupo máximo, de 0 a 20 %" | "The most overbooking, 0 to 20 %";
-        Remote: "Teleconsulta" | "Teleconsultation";
-        Link: "Enlace (https://video.example/{room})" | "Link (https://video.example/{room})";
-        Telephone: "Teléfono al que llama el paciente" | "The number that patients call";
-        Known: "Ya hay uno, que solo se muestra a la hora de cada cita. Vacío lo quita."
-            | "There is one, shown only at the time of each appointment. Empty removes it.";
-        Save: "Guardar" | "Save";
-        Reopen: "Abrir de nuevo" | "Open again";
-        Remove: "Quitar" | "Remove";
-        Exceptions: "Cierres y sesiones extra" | "Closures and extra sessions";
-        Strands: "Hay citas que se quedarían sin su hora"
-            | "Some appointments would lose their hour";
-        StrandsHow: "No se cancelan: aparecerán aquí, cada una con otro lugar."
-            | "They are not cancelled: they will be listed here, each with another place.";
-        AlsoRest: "Todo cambio aplica también los días de descanso nuevos."
-            | "Every change also applies new days of rest.";
-        Yes: "Sí, hacer el cambio" | "Yes, make the change";
-        No: "No cambiar nada" | "Change nothing";
-        Outdated: "Cambió la zona horaria, sus reglas o el sistema: hay que recalcular las horas."
-            | "The time zone, its rules or the system have changed: compute the hours again.";
-        Replaces: "El primer turno sustituye a todas las citas que se publicaron de otro modo."
-            | "The first shift replaces all slots that were published in another way.";
-    }
-}
 
 /// The columns that are the same for all shifts.
 const OF_SERVICE: [&str; 5] = ["service", "open_date", "time_zone", "zone_data", "outdated"];
@@ -68,7 +30,7 @@ pub async fn services(visit: &Visit<'_>) -> Answer {
         (title(visit, one.kind, &one.name), with("service", &one.name).to("schedule"))
     };
     let all = all.iter().map(choice);
-    visit.page(visit.say(Text::Title), forms::choices(all))
+    visit.page(t!(visit, "web-ward-opening-hours"), forms::choices(all))
 }
 
 /// A facility may have several services of one kind.
@@ -106,7 +68,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let stranded = stranded::list(visit, &here).await?;
     let named = with("service", &hours.service);
     let remove = |field: &str, key: &str| {
-        forms::button("schedule", named.clone().with(field, key), visit.say(Text::Remove))
+        forms::button("schedule", named.clone().with(field, key), t!(visit, "web-ward-remove"))
     };
     let row = |columns: &[Column], cells: &[Cell]| row(visit, columns, cells);
     let shifts = hours.shifts.iter().map(|one| {
@@ -126,27 +88,27 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let blocked = hours.blocked_times.iter().map(|one| {
         let cells = schedules::exception(&hours, one, "");
         let time = named.clone().with("blocked", key(one));
-        let reopen = forms::button("reopen", time, visit.say(Text::Reopen));
+        let reopen = forms::button("reopen", time, t!(visit, "web-ward-open-again"));
         html! { (row(schedules::EXCEPTION.columns(), &cells)) (reopen) }
     });
     let exceptions = exceptions.chain(blocked).collect::<Vec<_>>().into_iter();
     let body = html! {
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
         p { (here.display_name) ", " (visit.clocks(&here.time_zone)) }
-        @if hours.outdated { p.alarm { (visit.say(Text::Outdated)) } }
+        @if hours.outdated { p.alarm { (t!(visit, "web-ward-time-zone-rules-system")) } }
         (stranded)
-        (forms::counted(visit.say(Text::Shifts), shifts))
-        @if hours.shifts.is_empty() { p { (visit.say(Text::Replaces)) } }
+        (forms::counted(t!(visit, "web-ward-shifts"), shifts))
+        @if hours.shifts.is_empty() { p { (t!(visit, "web-ward-first-shift-replaces-all")) } }
         (SHIFT.shown(visit, &hours.service))
-        (forms::counted(visit.say(Text::Exceptions), exceptions))
+        (forms::counted(t!(visit, "web-ward-closures-extra-sessions"), exceptions))
         (CLOSURE.shown(visit, &hours.service))
         (shifts::extra(visit, &hours.service))
         (holidays(visit, &hours))
         @if !hours.shifts.is_empty() {
-            p { a href=(named.to("recompute")) { (visit.say(stranded::Text::Recompute)) } }
+            p { a href=(named.to("recompute")) { (t!(visit, "web-ward-compute-hours-again")) } }
             (settings(visit, &hours, &here))
         }
-        p { a href=(named.to("subscription")) { (visit.say(crate::subscription::Text::Title)) } }
+        p { a href=(named.to("subscription")) { (t!(visit, "web-appointments-calendar")) } }
     };
     visit.page(&title(visit, places::kind_at(&here, &hours.service), &hours.service), body)
 }
@@ -182,22 +144,22 @@ pub async fn reopen(visit: &Visit<'_>) -> Answer {
 
 fn holidays(visit: &Visit<'_>, hours: &v1::Schedule) -> Markup {
     html! { @if !hours.holidays.is_empty() { details {
-        summary { (visit.say(Text::Holidays)) }
+        summary { (t!(visit, "web-ward-days-rest")) }
         ul { @for one in &hours.holidays { li { (one.date) ": " (one.display_name) } } }
     } } }
 }
 
 /// The horizon, overbooking, and how teleconsultations are reached: a form for each value.
 fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Markup {
-    let line = |name: &str, label: Text, value: &str, is_known: bool| {
+    let line = |name: &str, label: i18n::Message, value: &str, is_known: bool| {
         let is_sent = visit.fields.text("set") == name;
         let inside = html! {
             label for=(name) { (visit.say(label)) }
-            @if is_known { p.hint { (visit.say(Text::Known)) } }
+            @if is_known { p.hint { (t!(visit, "web-ward-shown-only-time-each")) } }
             div.line {
                 @let value = if is_sent { visit.fields.text(name) } else { value };
                 input id=(name) name=(name) value=(value) autocomplete="off";
-                button { (visit.say(Text::Save)) }
+                button { (t!(visit, "web-ward-save")) }
             }
         };
         forms::form("schedule", with("service", &hours.service).with("set", name), inside)
@@ -205,17 +167,17 @@ fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Mar
     let v1::Schedule { fulfilled, no_shows, overbooking_percent, .. } = hours;
     let release = format!("{:02}:{:02}", hours.release_minute / 60, hours.release_minute % 60);
     html! {
-        h2 { (visit.say(Text::Opening)) }
-        p { (visit.fill(Text::OpenUntil, &[&hours.open_date])) }
-        (line("horizon", Text::Horizon, &hours.horizon_days.to_string(), false))
-        (line("release", Text::Release, &release, false))
-        h2 { (visit.say(Text::Overbooking)) }
-        p { (visit.fill(Text::NoShows, &[fulfilled, no_shows, overbooking_percent])) }
-        (line("overbooking", Text::Most, &hours.overbooking_max_percent.to_string(), false))
+        h2 { (t!(visit, "web-ward-when-slots-booked")) }
+        p { (t!(visit, "web-ward-slots-open-until", open_date = hours.open_date)) }
+        (line("horizon", t!("web-ward-how-many-days-ahead"), &hours.horizon_days.to_string(), false))
+        (line("release", t!("web-ward-time-more-day-opens"), &release, false))
+        h2 { (t!(visit, "web-ward-overbooking")) }
+        p { (t!(visit, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
+        (line("overbooking", t!("web-ward-most-overbooking-0-20"), &hours.overbooking_max_percent.to_string(), false))
         @if places::is_remote(places::kind_at(here, &hours.service)) {
-            h2 { (visit.say(Text::Remote)) }
-            (line("link", Text::Link, "", hours.has_video_link))
-            (line("telephone", Text::Telephone, "", hours.has_telephone))
+            h2 { (t!(visit, "web-ward-teleconsultation")) }
+            (line("link", t!("web-ward-link-https-video-example"), "", hours.has_video_link))
+            (line("telephone", t!("web-ward-number-patients-call"), "", hours.has_telephone))
         }
     }
 }
@@ -228,14 +190,14 @@ pub async fn change(visit: &Visit<'_>) -> Answer {
             let agreed = visit.fields.clone().with("strand", 1);
             let tried = Box::pin(changed(visit, true)).await?;
             let body = html! {
-                p { (visit.say(Text::StrandsHow)) " " (visit.say(Text::AlsoRest)) }
+                p { (t!(visit, "web-ward-not-cancelled")) " " (t!(visit, "web-ward-every-change-also-applies")) }
                 (stranded::affected(visit, &tried).await?)
                 div.actions {
-                    (forms::main_button("schedule", agreed, visit.say(Text::Yes)))
-                    a.button href=(address(visit)) { (visit.say(Text::No)) }
+                    (forms::main_button("schedule", agreed, t!(visit, "web-ward-yes-make-change")))
+                    a.button href=(address(visit)) { (t!(visit, "web-ward-change-nothing-2")) }
                 }
             };
-            visit.page(visit.say(Text::Strands), body)
+            visit.page(t!(visit, "web-ward-appointments-lose-hour"), body)
         }
         Err(failure) => shown(visit, Some(&told(visit, &failure))).await,
     }
@@ -246,13 +208,13 @@ fn told(visit: &Visit<'_>, failure: &Failure) -> String {
     let told = failure.told(visit);
     let Some(field) = failure.field() else { return told };
     let label = match field.rsplit('.').next().unwrap_or_default() {
-        "shifts" => Some(visit.say(Text::Shifts)),
-        "exception" => Some(visit.say(Text::Exceptions)),
-        "horizon_days" => Some(visit.say(Text::Horizon)),
-        "release_minute" => Some(visit.say(Text::Release)),
-        "overbooking_max_percent" => Some(visit.say(Text::Overbooking)),
-        "video_link" => Some(visit.say(Text::Link)),
-        "telephone" => Some(visit.say(Text::Telephone)),
+        "shifts" => Some(t!(visit, "web-ward-shifts")),
+        "exception" => Some(t!(visit, "web-ward-closures-extra-sessions")),
+        "horizon_days" => Some(t!(visit, "web-ward-how-many-days-ahead")),
+        "release_minute" => Some(t!(visit, "web-ward-time-more-day-opens")),
+        "overbooking_max_percent" => Some(t!(visit, "web-ward-overbooking")),
+        "video_link" => Some(t!(visit, "web-ward-link-https-video-example")),
+        "telephone" => Some(t!(visit, "web-ward-number-patients-call")),
         other => shifts::label(visit, other),
     };
     label.map_or_else(|| told.clone(), |label| told.replacen(&field, &format!("«{label}»"), 1))
@@ -286,7 +248,7 @@ async fn changed(visit: &Visit<'_>, preview: bool) -> Result<v1::ScheduleRespons
     match shifts.iter().position(|one| key(one) == fields.text("shift")) {
         Some(at) => drop(shifts.splice(at..=at, new)),
         None if new.is_some() && fields.has("shift") => {
-            return Err(Failure::Wrong(visit.say(stranded::Text::Changed).to_owned()));
+            return Err(Failure::Wrong(t!(visit, "web-ward-list-changed-nothing-done").to_owned()));
         }
         None => shifts.extend(new),
     }

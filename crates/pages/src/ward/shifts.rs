@@ -5,53 +5,15 @@ use crate::fields::{Fields, with};
 use crate::forms;
 use crate::visit::Visit;
 use client::records::schedules;
+use i18n::{Message, t};
 use maud::{Markup, html};
-use terminal::catalogue;
 use terminal::output::Cell;
 use wire::v1;
 use written::shifts::{Cells, Column};
 use written::table::Column as _;
 use written::values::ValueError;
 
-catalogue! {
-    Text {
-        Days: "Días (lun-vie)" | "Days (mon-fri)";
-        From: "Desde (8:00)" | "From (8:00)";
-        To: "Hasta (14:00)" | "To (14:00)";
-        Minutes: "Minutos por cita" | "Minutes a visit";
-        Who: "Matrícula de quien atiende (opcional)" | "Practitioner's number (optional)";
-        More: "Cupo, pausas y semanas" | "Capacity, pauses and weeks";
-        Capacity: "Personas por cita (1)" | "People a slot (1)";
-        Buffer: "Minutos entre citas (0)" | "Minutes between visits (0)";
-        EveryWeeks: "Cada cuántas semanas, desde el primer día (1)"
-            | "Every so many weeks, from the first day (1)";
-        MonthWeeks: "Solo estas semanas del mes (1, 3, última)"
-            | "Only these weeks of a month (1, 3, last)";
-        First: "Primer día" | "First day";
-        Last: "Último día (opcional)" | "Last day (optional)";
-        Holidays: "En días de descanso" | "On days of rest";
-        Closed: "Cerrado" | "Closed";
-        Open: "Abierto" | "Open";
-        Quotas: "Cuotas: cuántas citas del turno se guardan" | "Quotas: how many slots are kept";
-        WalkIn: "Fichas" | "Walk-in";
-        Desk: "Mesa" | "Desk";
-        App: "Por internet" | "On line";
-        FirstVisit: "Primera vez" | "First visits";
-        FollowUp: "Subsecuentes" | "Follow-ups";
-        Add: "Agregar el turno" | "Add the shift";
-        Edit: "Cambiar este turno" | "Change this shift";
-        Save: "Guardar el turno" | "Save the shift";
-        Absent: "Solo falta esta matrícula (opcional)"
-            | "Only this practitioner is away (optional)";
-        Part: "Cerrar solo unas horas" | "Close only some hours";
-        Close: "Cerrar esos días" | "Close those days";
-        Extra: "Abrir una sesión extra" | "Open an extra session";
-        AddExtra: "Agregar la sesión" | "Add the session";
-        Missing: "{}: falta." | "{}: is missing.";
-    }
-}
-
-type Field = (Column, Text);
+type Field = (Column, Message);
 
 /// One of the forms.
 pub struct Form {
@@ -60,52 +22,55 @@ pub struct Form {
     needed: &'static [Field],
     optional: &'static [Field],
     /// Fields that few need, under their headings.
-    folded: &'static [(Text, &'static [Field])],
-    button: Text,
+    folded: &'static [(Message, &'static [Field])],
+    button: Message,
 }
 
-const FROM: Field = (Column::From, Text::From);
-const TO: Field = (Column::To, Text::To);
-const MINUTES: Field = (Column::Minutes, Text::Minutes);
-const CAPACITY: Field = (Column::Capacity, Text::Capacity);
-const FIRST: Field = (Column::First, Text::First);
-const LAST: Field = (Column::Last, Text::Last);
-const WHO: Field = (Column::Practitioner, Text::Who);
+const FROM: Field = (Column::From, t!("web-ward-8-00"));
+const TO: Field = (Column::To, t!("web-ward-14-00"));
+const MINUTES: Field = (Column::Minutes, t!("web-ward-minutes-visit"));
+const CAPACITY: Field = (Column::Capacity, t!("web-ward-people-slot-1"));
+const FIRST: Field = (Column::First, t!("web-ward-first-day"));
+const LAST: Field = (Column::Last, t!("web-ward-last-day-optional"));
+const WHO: Field = (Column::Practitioner, t!("web-ward-practitioner-number"));
 
 const MORE: [Field; 7] = [
     CAPACITY,
-    (Column::Buffer, Text::Buffer),
-    (Column::Holidays, Text::Holidays),
+    (Column::Buffer, t!("web-ward-minutes-between-visits-0")),
+    (Column::Holidays, t!("web-ward-days-rest-2")),
     FIRST,
     LAST,
-    (Column::EveryWeeks, Text::EveryWeeks),
-    (Column::MonthWeeks, Text::MonthWeeks),
+    (Column::EveryWeeks, t!("web-ward-every-many-weeks-first")),
+    (Column::MonthWeeks, t!("web-ward-only-weeks-month-1")),
 ];
 
 const QUOTAS: [Field; 5] = [
-    (Column::WalkIn, Text::WalkIn),
-    (Column::Desk, Text::Desk),
-    (Column::App, Text::App),
-    (Column::FirstVisit, Text::FirstVisit),
-    (Column::FollowUp, Text::FollowUp),
+    (Column::WalkIn, t!("web-ward-walk")),
+    (Column::Desk, t!("web-ward-desk")),
+    (Column::App, t!("web-ward-line")),
+    (Column::FirstVisit, t!("web-ward-first-visits")),
+    (Column::FollowUp, t!("web-ward-follow-ups")),
 ];
 
 /// Hours that repeat.
 pub const SHIFT: Form = Form {
     name: "shift",
-    needed: &[(Column::Days, Text::Days), FROM, TO, MINUTES],
+    needed: &[(Column::Days, t!("web-ward-days-mon-fri")), FROM, TO, MINUTES],
     optional: &[WHO],
-    folded: &[(Text::More, &MORE), (Text::Quotas, &QUOTAS)],
-    button: Text::Add,
+    folded: &[
+        (t!("web-ward-capacity-pauses-weeks"), &MORE),
+        (t!("web-ward-quotas-how-many"), &QUOTAS),
+    ],
+    button: t!("web-ward-add-shift"),
 };
 
 /// Days or hours without visits, or without one practitioner.
 pub const CLOSURE: Form = Form {
     name: "closure",
     needed: &[FIRST],
-    optional: &[LAST, (Column::Practitioner, Text::Absent)],
-    folded: &[(Text::Part, &[FROM, TO])],
-    button: Text::Close,
+    optional: &[LAST, (Column::Practitioner, t!("web-ward-only-practitioner-away"))],
+    folded: &[(t!("web-ward-close-only-hours"), &[FROM, TO])],
+    button: t!("web-ward-close-days"),
 };
 
 /// Hours that are held once.
@@ -114,7 +79,7 @@ pub const EXTRA: Form = Form {
     needed: &[FIRST, FROM, TO, MINUTES],
     optional: &[LAST, CAPACITY, WHO],
     folded: &[],
-    button: Text::AddExtra,
+    button: t!("web-ward-add-session"),
 };
 
 impl Form {
@@ -148,7 +113,7 @@ impl Form {
         forms::form("schedule", hidden.with("set", self.name), inside)
     }
 
-    fn label(&self, column: Column) -> Option<Text> {
+    fn label(&self, column: Column) -> Option<Message> {
         let folded = self.folded.iter().flat_map(|(_, fields)| *fields);
         let mut all = self.needed.iter().chain(self.optional).chain(folded);
         all.find(|(one, _)| *one == column).map(|(_, label)| *label)
@@ -164,7 +129,11 @@ impl Form {
             self.label(column).map_or("", |_| visit.fields.text(column.heading()).trim())
         };
         if let Some((_, label)) = self.needed.iter().find(|(one, _)| typed(*one).is_empty()) {
-            return Err(Failure::Wrong(visit.fill(Text::Missing, &[&visit.say(*label)])));
+            return Err(Failure::Wrong(t!(
+                visit,
+                "web-ward-label-missing",
+                label = visit.say(*label)
+            )));
         }
         read(&Cells::new(&typed)).map_err(|(column, error)| {
             visit.unread_in(self.label(column).map_or("", |label| visit.say(label)), &error)
@@ -178,8 +147,8 @@ fn input(visit: &Visit<'_>, (column, label): Field, values: &Fields, needed: boo
         (visit.say(label))
         @match column {
             Column::Holidays => select name=(name) {
-                option value="" { (visit.say(Text::Closed)) }
-                option value="yes" selected[!value.is_empty()] { (visit.say(Text::Open)) }
+                option value="" { (t!(visit, "web-ward-closed")) }
+                option value="yes" selected[!value.is_empty()] { (t!(visit, "web-ward-open")) }
             },
             Column::First | Column::Last => {
                 input type="date" name=(name) value=(value) required[needed];
@@ -196,7 +165,7 @@ fn input(visit: &Visit<'_>, (column, label): Field, values: &Fields, needed: boo
 pub fn label(visit: &Visit<'_>, field: &str) -> Option<&'static str> {
     let form = [SHIFT, CLOSURE, EXTRA].into_iter().find(|one| one.is_sent(visit))?;
     let column = match field {
-        "quotas" => return Some(visit.say(Text::Quotas)),
+        "quotas" => return Some(t!(visit, "web-ward-quotas-how-many")),
         "from_minute" => Column::From,
         "until_minute" => Column::To,
         _ => Column::HEADINGS.iter().find(|(_, names)| names.contains(&field))?.0,
@@ -207,7 +176,7 @@ pub fn label(visit: &Visit<'_>, field: &str) -> Option<&'static str> {
 /// The form of an extra session, folded until it is needed.
 pub fn extra(visit: &Visit<'_>, service: &str) -> Markup {
     html! { details open[EXTRA.is_sent(visit)] {
-        summary { (visit.say(Text::Extra)) }
+        summary { (t!(visit, "web-ward-open-extra-session")) }
         (EXTRA.shown(visit, service))
     } }
 }
@@ -225,10 +194,11 @@ pub fn change(visit: &Visit<'_>, hours: &v1::Schedule, shift: &v1::Shift, key: &
         _ => all.with(column.key, cell.field()),
     });
     let is_sent = SHIFT.is_sent(visit) && visit.fields.text("shift") == key;
-    let (form, hidden) = (Form { button: Text::Save, ..SHIFT }, with("service", &hours.service));
+    let (form, hidden) =
+        (Form { button: t!("web-ward-save-shift"), ..SHIFT }, with("service", &hours.service));
     let values = if is_sent { &visit.fields } else { &known };
     html! { details open[is_sent] {
-        summary { (visit.say(Text::Edit)) }
+        summary { (t!(visit, "web-ward-change-shift")) }
         (form.filled(visit, hidden.with("shift", key), values))
     } }
 }

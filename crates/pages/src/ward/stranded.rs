@@ -1,38 +1,13 @@
 //! Who lost their hour by a closure, new hours or a change of the clocks, and where they go.
 
 use super::patients::named;
-use super::schedule::{self, address};
+use super::schedule::address;
 use crate::failure::{Answer, Failure};
 use crate::visit::Visit;
-use crate::{booking, calls, forms, frame};
+use crate::{calls, forms, frame};
+use i18n::t;
 use maud::{Markup, html};
-use terminal::catalogue;
 use wire::v1;
-
-catalogue! {
-    /// What is said of appointments without their hour.
-    Text {
-        Stranded: "Citas sin su hora: avisa a cada persona"
-            | "Without their hour: tell each person";
-        Total: "Faltan {} en total." | "{} in all are left.";
-        Move: "Pasar al {}" | "Move to {}";
-        MoveAll: "Pasar las {} que tienen lugar en esta unidad"
-            | "Move the {} that have a place at this facility";
-        Moved: "Citas cambiadas: avisa a cada persona" | "Appointments moved: tell each person";
-        Now: "ahora es el folio {}, {}" | "is now number {}, {}";
-        Stays: "conserva su hora: ya no está cerrada" | "keeps its hour, which is open again";
-        Changed: "La lista cambió y no se hizo nada: revísala otra vez."
-            | "The list has changed and nothing was done: check it again.";
-        Back: "Volver al horario" | "Back to the hours";
-        Recompute: "Recalcular las horas" | "Compute the hours again";
-        Why: "Aplica a los días ya abiertos los días de descanso y la zona horaria de hoy."
-            | "Applies today's days of rest and time zone to the days that are open already.";
-        Slots: "Citas posibles que se abren: {}. Que se quitan: {}."
-            | "Slots that open: {}. Slots that go: {}.";
-        Affected: "A quién avisar: guarda esta lista" | "Who must be told: keep this list";
-        Booked: "la hora que se le dijo cae ahora el {}" | "the hour they were told is now {}";
-    }
-}
 
 /// A field of this name and a booking's number says where it goes.
 const TO: &str = "to-";
@@ -52,7 +27,7 @@ pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fail
                 @let at = &directory.of(&to.service).display_name;
                 @let there = format!("{} · {at}", visit.when(to.start_time, &to.time_zone));
                 @let fields = service.clone().with("id", it.id).with("place", &to.name);
-                (forms::button("move", fields, &visit.fill(Text::Move, &[&there])))
+                (forms::button("move", fields, &t!(visit, "web-ward-move", time = there)))
             }
         }
     });
@@ -64,10 +39,10 @@ pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fail
     let count = near.clone().count();
     let moves = near.fold(service.clone(), |all, (id, to)| all.with(&format!("{TO}{id}"), to));
     Ok(html! {
-        @if all.total > 0 { (forms::counted(visit.say(Text::Stranded), rows)) }
-        @if count > 1 { (forms::button("move-all", moves, &visit.fill(Text::MoveAll, &[&count]))) }
+        @if all.total > 0 { (forms::counted(t!(visit, "web-ward-without-hour"), rows)) }
+        @if count > 1 { (forms::button("move-all", moves, &t!(visit, "web-ward-move-place-facility", count))) }
         @if all.total as usize > all.bookings.len() {
-            p { (visit.fill(Text::Total, &[&all.total])) }
+            p { (t!(visit, "web-ward-all-left", total = all.total)) }
         }
     })
 }
@@ -86,12 +61,12 @@ pub async fn move_all(visit: &Visit<'_>) -> Answer {
     for (step, (id, to)) in (0..).zip(moves.collect::<Vec<_>>()) {
         let moved = moved(visit, id, to, step).await;
         rows.push(html! { p {
-            strong { (visit.say(booking::Text::Folio)) " " (id) } " · "
+            strong { (t!(visit, "web-booking-number")) " " (id) } " · "
             @match moved {
-                Ok(None) => (visit.say(Text::Stays)),
+                Ok(None) => (t!(visit, "web-ward-keeps-hour-open-again")),
                 Ok(Some(new)) => {
                     @let when = visit.when(new.slot_start_time, &new.time_zone);
-                    (visit.fill(Text::Now, &[&new.id, &when]))
+                    (t!(visit, "web-ward-now-number", id = new.id, when))
                 }
                 Err(failure) => span.late { (failure.told(visit)) },
             }
@@ -99,9 +74,9 @@ pub async fn move_all(visit: &Visit<'_>) -> Answer {
     }
     let body = html! {
         ul.rows { @for row in rows { li { (row) } } }
-        p { a href=(address(visit)) { (visit.say(Text::Back)) } }
+        p { a href=(address(visit)) { (t!(visit, "web-ward-back-hours")) } }
     };
-    visit.page(visit.say(Text::Moved), body)
+    visit.page(t!(visit, "web-ward-appointments-moved"), body)
 }
 
 /// The booking that one becomes by a move; none where it is stranded no longer.
@@ -154,25 +129,27 @@ pub async fn affected(visit: &Visit<'_>, tried: &v1::ScheduleResponse) -> Result
         html! { p {
             (named(visit, &it, &here)) " · " (visit.when(it.slot_start_time, &it.time_zone))
             @if one.same_clock_time.is_some() {
-                " · " (visit.fill(Text::Booked, &[&visit.when(one.same_clock_time, &it.time_zone)]))
+                " · " (t!(visit, "web-ward-hour-told-now", when = visit.when(one.same_clock_time, &it.time_zone)))
             }
         } }
     });
-    Ok(html! { @if tried.affected_total > 0 { (forms::counted(visit.say(Text::Affected), rows)) } })
+    Ok(
+        html! { @if tried.affected_total > 0 { (forms::counted(t!(visit, "web-ward-must-told"), rows)) } },
+    )
 }
 
 async fn asking(visit: &Visit<'_>, tried: v1::ScheduleResponse) -> Answer {
     let agreed = visit.fields.only(&["service"]).with("listed", listed(&tried));
     let body = html! {
-        @if visit.posts() { (forms::alarm(visit.say(Text::Changed))) }
-        p { (visit.say(Text::Why)) " " (visit.fill(Text::Slots, &[&tried.opened, &tried.removed])) }
+        @if visit.posts() { (forms::alarm(t!(visit, "web-ward-list-changed-nothing-done"))) }
+        p { (t!(visit, "web-ward-applies-today-days-rest")) " " (t!(visit, "web-ward-slots-open", opened = tried.opened, removed = tried.removed)) }
         (affected(visit, &tried).await?)
         div.actions {
-            (forms::main_button("recompute", agreed, visit.say(schedule::Text::Yes)))
-            a.button href=(address(visit)) { (visit.say(schedule::Text::No)) }
+            (forms::main_button("recompute", agreed, t!(visit, "web-ward-yes-make-change")))
+            a.button href=(address(visit)) { (t!(visit, "web-ward-change-nothing-2")) }
         }
     };
-    visit.page(visit.say(Text::Recompute), body)
+    visit.page(t!(visit, "web-ward-compute-hours-again"), body)
 }
 
 /// Computes the hours again, unless that affects others than those who were listed.

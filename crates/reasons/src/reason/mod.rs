@@ -1,6 +1,7 @@
 //! One row of the table, and the sentences made of it.
 
 use crate::{Code, Exit, Language, Texts, table};
+use i18n::{Localize, Message};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -21,9 +22,9 @@ pub struct Reason {
     /// When the same request may be sent again, where that helps: nothing was decided.
     pub again: Option<Duration>,
     /// What happened.
-    pub what: Texts<&'static str>,
+    pub what: Message,
     /// What to do.
-    pub remedy: Texts<&'static str>,
+    pub remedy: Message,
     /// The command or the options that do it; empty where there are none.
     pub command: &'static str,
 }
@@ -53,7 +54,7 @@ impl Reason {
     pub fn told(&self, facts: &Facts, language: Language) -> String {
         let told = sentence(&self.what(facts, language));
         // What went wrong below says what to do itself.
-        if self.what.en.contains("{problem}") {
+        if self.what.variables(language).contains(&"problem") {
             return told;
         }
         format!("{told} {}", sentence(&self.remedy(facts, language)))
@@ -62,13 +63,13 @@ impl Reason {
     /// What happened.
     #[must_use]
     pub fn what(&self, facts: &Facts, language: Language) -> String {
-        fill(self.what.into_language(language), facts, language)
+        localize(self.what, facts, language)
     }
 
     /// What to do.
     #[must_use]
     pub fn remedy(&self, facts: &Facts, language: Language) -> String {
-        fill(self.remedy.into_language(language), facts, language)
+        localize(self.remedy, facts, language)
     }
 
     /// What to do on the command line.
@@ -97,11 +98,26 @@ pub fn problem(name: &str, facts: &[(&str, &str)]) -> Texts<String> {
     let facts: Facts = facts.iter().map(|(key, fact)| ((*key).into(), (*fact).into())).collect();
     let text = table::word("problem", name);
     Texts::each(|language| {
-        text.map_or_else(
-            || name.to_owned(),
-            |text| fill(text.into_language(language), &facts, language),
-        )
+        text.map_or_else(|| name.to_owned(), |text| localize(text, &facts, language))
     })
+}
+
+/// Formats a message whose variables are keys of `facts`.
+fn localize(message: Message, facts: &Facts, language: Language) -> String {
+    let keys = message.variables(language);
+    let values: Vec<_> = keys.iter().map(|key| fact(key, facts, language)).collect();
+    let arguments: Vec<_> = keys
+        .into_iter()
+        .zip(&values)
+        .map(|(key, value)| (key, value as &dyn i18n::Argument))
+        .collect();
+    language.localize_with(message, &arguments)
+}
+
+/// The value under `key` as it appears in a sentence; empty if there is none.
+fn fact<'a>(key: &str, facts: &'a Facts, language: Language) -> &'a str {
+    let value = facts.get(key).map_or("", String::as_str);
+    table::word(key, value).map_or(value, |word| word.into_language(language))
 }
 
 /// A text with what its `{keys}` stand for.
@@ -110,9 +126,8 @@ fn fill(text: &str, facts: &Facts, language: Language) -> String {
     while let Some((before, (key, after))) =
         rest.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     {
-        let value = facts.get(key).map_or("", String::as_str);
         filled += before;
-        filled += table::word(key, value).map_or(value, |texts| texts.into_language(language));
+        filled += fact(key, facts, language);
         rest = after;
     }
     filled + rest

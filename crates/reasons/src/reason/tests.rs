@@ -26,7 +26,11 @@ fn every_reason_says_what_happened_and_what_to_do() {
             assert!(text.len() <= 300 && !text.contains(['{', '}']), "{text}");
         }
         let Reason { what, remedy, .. } = reason;
-        for text in [what.es, what.en, remedy.es, remedy.en] {
+        for text in [what, remedy]
+            .map(|message| message.texts())
+            .iter()
+            .flat_map(|texts| [texts.es, texts.en])
+        {
             assert!(!text.is_empty() && !text.contains("  "), "{text}");
         }
         assert_ne!(reason.exit, Exit::Done, "{}", reason.name);

@@ -8,24 +8,25 @@ mod places;
 mod problems;
 mod words;
 
-use crate::{Code, Exit, Reason, Texts};
+use crate::{Code, Exit, Reason};
+use i18n::Message;
 use std::time::Duration;
 
 /// Makes rows:
-/// `number NAME: Code, Exit, what happened, what to do;`, each text as `Spanish | English`.
+/// `number NAME: Code, Exit, what happened, what to do;`, each text a message.
 /// `again 100,` before the texts: nothing was decided, and the same request may be sent again after
 /// so many milliseconds. A literal at the end is how a command does it.
 macro_rules! rows {
     ($($number:literal $name:ident: $code:ident, $exit:ident, $(again $milliseconds:literal,)?
-        $es:literal | $en:literal, $do_es:literal | $do_en:literal $(, $command:literal)?;)*) => {
+        t!($what:literal), $remedy:expr $(, $command:literal)?;)*) => {
         pub(super) const ROWS: &[Reason] = &[$(Reason {
             number: $number,
             name: stringify!($name),
             code: Code::$code,
             exit: Exit::$exit,
             again: first(&[$(Duration::from_millis($milliseconds))?]),
-            what: Texts { es: $es, en: $en },
-            remedy: Texts { es: $do_es, en: $do_en },
+            what: t!($what),
+            remedy: $remedy,
             command: concat!($($command)?),
         }),*];
     };
@@ -42,8 +43,8 @@ pub fn all() -> impl Iterator<Item = &'static Reason> {
 }
 
 /// What a value under a key is called in a sentence.
-pub fn word(key: &str, value: &str) -> Option<&'static Texts<&'static str>> {
+pub fn word(key: &str, value: &str) -> Option<Message> {
     let all = [words::WORDS, bounds::WORDS, access::WORDS, problems::WORDS].into_iter().flatten();
     let mut known = all.filter(|(of, said, _)| (*of, *said) == (key, value));
-    known.next().map(|(_, _, texts)| texts)
+    known.next().map(|(_, _, message)| *message)
 }

@@ -1,49 +1,42 @@
 //! What values of metadata are called in a sentence. A value without a word is written as it is.
 
-use crate::Texts;
+use i18n::{Message, t};
 
 /// One value under one key, in words.
-pub type Word = (&'static str, &'static str, Texts<&'static str>);
+pub type Word = (&'static str, &'static str, Message);
 
-/// Makes words: `"key" "value": "Spanish" | "English";`.
+/// Makes words: `"key" "value": message;`.
 macro_rules! words {
-    ($($key:literal $value:literal: $es:literal | $en:literal;)*) => {
+    ($($key:literal $value:literal: $message:expr;)*) => {
         /// The words of this file.
         pub const WORDS: &[crate::table::words::Word] =
-            &[$(($key, $value, crate::Texts { es: $es, en: $en })),*];
+            &[$(($key, $value, $message)),*];
     };
 }
 pub(super) use words;
 
 words! {
-    "booking" "": "otro en esta solicitud" | "another one in this request";
-    "cause" "": "esa hora no está disponible" | "that time is not available";
-    "cause" "PAST": "esa hora ya pasó" | "that time has passed";
-    "cause" "BEYOND_HORIZON": "ese día aún no se abre para reservar"
-        | "that day is beyond the booking horizon and not open yet";
-    "cause" "HOLIDAY": "es día de descanso" | "it is a holiday";
-    "cause" "CLOSED": "el servicio está cerrado o falta quien atiende"
-        | "the service is closed or the practitioner is absent";
-    "cause" "NO_SLOT": "el horario no tiene citas a esa hora" | "the schedule has no slot then";
-    "cause" "FULL": "ya no hay lugar" | "the slot is full";
-    "cause" "OTHER_QUOTA": "esa hora se guarda para otro canal u otro tipo de consulta"
-        | "the slot is kept for another channel or kind of visit";
-    "cause" "PRACTITIONER_BUSY": "quien atiende tiene un paciente en otro servicio"
-        | "the practitioner has a patient in another service";
-    "cause" "PATIENT_BUSY": "la persona tiene otra cita a esa hora"
-        | "the patient has another visit then";
-    "cause" "TOO_MANY_VISITS": "la persona ya tiene dos citas en el servicio ese día"
-        | "the patient already has two visits to the service that day";
-    "hold" "": "otro en esta solicitud" | "another one in this request";
-    "opens" "": "sin fijar" | "not set yet";
-    "purpose" "AVAILABILITY": "consultar si hay lugar" | "to look up places";
-    "purpose" "BOOKING": "reservar" | "to book";
-    "purpose" "TELECONSULTATION": "reservar una teleconsulta" | "to book a teleconsultation";
-    "purpose" "REFERRAL_DOCUMENTS": "ver sus documentos" | "to see their documents";
-    "purpose" "PRESCRIPTION": "recetar" | "to prescribe";
-    "status" "UNSPECIFIED": "no tiene; emite una primero" | "there is none; issue one first";
-    "status" "ACTIVE": "está vigente; renuévala o reponla" | "it is good; renew or replace it";
-    "status" "SUSPENDED": "está suspendida; reactívala antes" | "it is suspended; reinstate it \
-     first";
-    "status" "REVOKED": "está revocada; emite otra" | "it is revoked; issue another one";
+    "booking" "": t!("fact-booking-none");
+    "cause" "": t!("fact-cause-none");
+    "cause" "PAST": t!("fact-cause-past");
+    "cause" "BEYOND_HORIZON": t!("fact-cause-beyond-horizon");
+    "cause" "HOLIDAY": t!("fact-cause-holiday");
+    "cause" "CLOSED": t!("fact-cause-closed");
+    "cause" "NO_SLOT": t!("fact-cause-no-slot");
+    "cause" "FULL": t!("fact-cause-full");
+    "cause" "OTHER_QUOTA": t!("fact-cause-other-quota");
+    "cause" "PRACTITIONER_BUSY": t!("fact-cause-practitioner-busy");
+    "cause" "PATIENT_BUSY": t!("fact-cause-patient-busy");
+    "cause" "TOO_MANY_VISITS": t!("fact-cause-too-many-visits");
+    "hold" "": t!("fact-hold-none");
+    "opens" "": t!("fact-opens-none");
+    "purpose" "AVAILABILITY": t!("fact-purpose-availability");
+    "purpose" "BOOKING": t!("fact-purpose-booking");
+    "purpose" "TELECONSULTATION": t!("fact-purpose-teleconsultation");
+    "purpose" "REFERRAL_DOCUMENTS": t!("fact-purpose-referral-documents");
+    "purpose" "PRESCRIPTION": t!("fact-purpose-prescription");
+    "status" "UNSPECIFIED": t!("fact-status-unspecified");
+    "status" "ACTIVE": t!("fact-status-active");
+    "status" "SUSPENDED": t!("fact-status-suspended");
+    "status" "REVOKED": t!("fact-status-revoked");
 }

@@ -2,7 +2,8 @@
 
 use super::printer::record;
 use super::sheet::Rows;
-use crate::language::{Language, Texts};
+use crate::language::Language;
+use i18n::{Message, t};
 use serde_json::{Number, Value, json};
 
 /// One value of a record.
@@ -29,7 +30,7 @@ pub enum Cell {
         /// The code.
         code: &'static str,
         /// The names.
-        names: Texts<&'static str>,
+        names: Message,
     },
     /// Yes or no.
     Flag(bool),
@@ -113,8 +114,8 @@ impl Cell {
             Self::Decimal { value, places } => format!("{value:.places$}"),
             Self::Word { names, .. } => names.into_language(language).to_owned(),
             Self::Flag(flag) => {
-                let word = if *flag { ("sí", "yes") } else { ("no", "no") };
-                Texts { es: word.0, en: word.1 }.into_language(language).to_owned()
+                let word = if *flag { t!("output-yes") } else { t!("output-no") };
+                word.into_language(language).to_owned()
             }
             Self::Time { local, zone, .. } => shown(local, zone),
             Self::Age { seconds } => age(*seconds),

@@ -3,8 +3,9 @@
 use super::cell::Cell;
 use super::formula::guarded;
 use super::sheet::{Row, Rows, Sheet};
-use crate::language::{Language, Texts};
+use crate::language::Language;
 use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
+use i18n::Message;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 use std::io::{self, Write};
@@ -29,14 +30,14 @@ pub struct Column {
     /// Its key in JSON and CSV, the same in every language.
     pub key: &'static str,
     /// Its title in a table.
-    pub titles: Texts<&'static str>,
+    pub titles: Message,
 }
 
 impl Column {
-    /// A column by its key and its titles in Spanish and English.
+    /// A column by its key and its title.
     #[must_use]
-    pub const fn new(key: &'static str, es: &'static str, en: &'static str) -> Self {
-        Self { key, titles: Texts { es, en } }
+    pub const fn new(key: &'static str, titles: Message) -> Self {
+        Self { key, titles }
     }
 
     /// Whether a time stands under it.

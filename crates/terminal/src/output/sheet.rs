@@ -114,14 +114,14 @@ impl Rows {
 }
 
 /// Makes the columns of a table and the function that makes its rows:
-/// `COLUMNS row(arguments) { "key" "Spanish" | "English" => cell; … }`, with `let`s before them.
+/// `COLUMNS row(arguments) { "key" title => cell; … }`, with `let`s before them.
 /// `COLUMNS row(arguments) = { PART part(arguments); … }` puts other tables side by side; a part
 /// that is not there is an empty `Option`.
 #[macro_export]
 macro_rules! sheet {
     ($(#[$about:meta])* $visible:vis $COLUMNS:ident $row:ident($($given:ident: $type:ty),*) {
         $(let $known:pat = $value:expr;)*
-        $($key:literal $es:literal | $en:literal => $cell:expr;)*
+        $($key:literal $title:expr => $cell:expr;)*
     }) => {
         $(#[$about])*
         #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
@@ -131,7 +131,7 @@ macro_rules! sheet {
         $(#[$about])*
         $visible const $COLUMNS: $crate::output::Sheet<$COLUMNS> = {
             const COLUMNS: [$crate::output::Column; [$($key),*].len()] =
-                [$($crate::output::Column::new($key, $es, $en)),*];
+                [$($crate::output::Column::new($key, $title)),*];
             $crate::output::Sheet::of(&COLUMNS)
         };
 
@@ -168,7 +168,7 @@ macro_rules! sheet {
 /// The columns of several tables side by side.
 #[must_use]
 pub const fn joined<const N: usize>(parts: &[&[Column]]) -> [Column; N] {
-    let mut all = [Column::new("", "", ""); N];
+    let mut all = [parts[0][0]; N];
     let (mut part, mut at) = (0, 0);
     while part < parts.len() {
         let mut column = 0;

@@ -1,28 +1,29 @@
 //! The four forms on fixed data.
 
 use super::{Cell, Format, Printer, Row};
-use crate::language::{Language, Texts};
+use crate::language::Language;
 use crate::sheet;
+use i18n::t;
 
-const OPEN: Cell = Cell::Word { code: "open", names: Texts { es: "abierta", en: "open" } };
+const OPEN: Cell = Cell::Word { code: "open", names: t!("word-service-status-open") };
 
 sheet! {
     /// A ward.
     WARD ward(name: &str, free: u64, metres: u64, seconds: u64, start: Cell) {
-        "clues" "CLUES" | "CLUES" => Cell::text(name);
-        "status" "estado" | "status" => OPEN;
-        "free" "libres" | "free" => Cell::Whole(free);
-        "distance_metres" "distancia" | "distance" => Cell::Distance { metres };
-        "last_heard_seconds" "última noticia" | "last heard" => Cell::Age { seconds };
-        "start_time" "inicio" | "start" => start;
+        "clues" t!("column-facility-clues") => Cell::text(name);
+        "status" t!("column-commitment-status") => OPEN;
+        "free" t!("column-event-available") => Cell::Whole(free);
+        "distance_metres" t!("column-remedy-distance-metres") => Cell::Distance { metres };
+        "last_heard_seconds" t!("column-counts-last-heard-seconds") => Cell::Age { seconds };
+        "start_time" t!("column-connection-start-times") => start;
     }
 }
 
 sheet! {
     /// A name and something about it.
     PAIR pair(name: &str, other: Cell) {
-        "name" "nombre" | "name" => Cell::text(name);
-        "other" "otro" | "other" => other;
+        "name" t!("column-confirmed-name") => Cell::text(name);
+        "other" t!("column-certificate-state") => other;
     }
 }
 

@@ -242,7 +242,7 @@ fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> 
             silent.retain(|rule| *rule != spoken);
         }
     }
-    silent.iter().map(|rule| rule.words.en).collect()
+    silent.iter().map(|rule| rule.words.texts().en).collect()
 }
 
 /// Both sources have three colours: orange is not yet their red, and green needs no suggestion.

@@ -174,7 +174,7 @@ fn reasons_are_all_rules_that_spoke_and_only_of_this_version() {
         ..adult()
     };
     let suggestion = suggest(&findings).expect("much speaks");
-    let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.words.en).collect();
+    let said: Vec<_> = reasons(suggestion).map(|(_, rule)| rule.words.texts().en).collect();
     let wanted = [
         "chest pain that may be of the heart",
         "pain of 8 to 10",

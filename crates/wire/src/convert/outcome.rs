@@ -73,7 +73,7 @@ pub fn unasked(sequence: u64, reason: ErrorReason) -> v1::Outcome {
 pub fn unfit(sequence: u64, error: &InputError) -> v1::Outcome {
     let (reason, field, problem) = match error {
         InputError::Field(error) => {
-            (ErrorReason::InvalidArgument, error.field.clone(), error.problem.en())
+            (ErrorReason::InvalidArgument, error.field.clone(), error.problem.texts().en)
         }
         InputError::Unknown { field, name, refusal } => {
             (reason::of(refusal), field.clone(), format!("there is no {name}"))

@@ -3,6 +3,7 @@
 use crate::convert::{booking, request};
 use crate::input::{FieldError, Problem};
 use crate::{time, v1};
+use i18n::{Message, t};
 use ledger::limits::{
     CONTACT_BYTES_MAX, HOLIDAYS_MAX, OVERBOOKING_PERCENT_MAX, SHIFTS_MAX, SLOT_CAPACITY_MAX,
 };
@@ -64,16 +65,14 @@ fn contact(
         let parts = link.strip_prefix("https://").and_then(|rest| rest.split_once('/'));
         let fits = parts.is_some_and(|(host, path)| !host.is_empty() && path.contains(ROOM))
             && link.bytes().all(|byte| byte.is_ascii_graphic());
-        let es = "se escribe https://video.example/{room}; {room} será la sala de cada cita";
-        let en = "is written https://video.example/{room}; {room} becomes each appointment's room";
-        contact.link = text("video_link", link, fits, [es, en])?;
+        let texts = t!("field-written-https-video");
+        contact.link = text("video_link", link, fits, texts)?;
     }
     if let Some(number) = &given.telephone {
         let fits = (10..=15).contains(&number.bytes().filter(u8::is_ascii_digit).count())
             && number.chars().all(|one| one.is_ascii_digit() || "+ -()".contains(one));
-        let es = "debe tener de 10 a 15 dígitos, como 951 555 0100";
-        let en = "must have 10 to 15 digits, like 951 555 0100";
-        contact.telephone = text("telephone", number, fits, [es, en])?;
+        let texts = t!("field-must-10-15-digits");
+        contact.telephone = text("telephone", number, fits, texts)?;
     }
     Ok(Some(contact).filter(|one| !one.link.is_empty() || !one.telephone.is_empty()))
 }
@@ -82,10 +81,10 @@ fn text(
     field: &str,
     given: &str,
     fits: bool,
-    [es, en]: [&str; 2],
+    texts: Message,
 ) -> Result<Text<CONTACT_BYTES_MAX>, FieldError> {
     if !fits && !given.is_empty() {
-        return Err(FieldError::new(field, Problem::Unfit { es: es.into(), en: en.into() }));
+        return Err(FieldError::new(field, Problem::Unfit(texts.into())));
     }
     Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
@@ -95,9 +94,8 @@ fn quotas(given: v1::Quotas, slots: u16) -> Result<Added<Quotas>, FieldError> {
     let all = [given.walk_in, given.desk, given.app, given.first_visit, given.follow_up];
     let sum: u64 = all.into_iter().map(u64::from).sum();
     if sum > slots.into() {
-        let es = format!("suman {sum} citas y el turno tiene {slots}; guarda menos");
-        let en = format!("add up to {sum} slots and the shift has {slots}; keep fewer");
-        return Err(FieldError::new("quotas", Problem::Unfit { es, en }));
+        let texts = t!("field-add-up-slots-shift", sum, slots);
+        return Err(FieldError::new("quotas", Problem::Unfit(texts)));
     }
     let [walk_in, desk, app, first_visit, follow_up] = all.map(|count| count as u16);
     Ok(Added((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
@@ -197,9 +195,8 @@ fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
         return Ok(());
     }
     let [given, least] = [given, least].map(time::day_text);
-    let es = format!("es {given}; indica {least} o un día posterior");
-    let en = format!("is {given}; give {least} or a later day");
-    Err(FieldError::new(field, Problem::Unfit { es, en }))
+    let texts = t!("field-give-later-day", given, least);
+    Err(FieldError::new(field, Problem::Unfit(texts)))
 }
 
 /// An institution's days of rest, in the order of time.

@@ -110,9 +110,9 @@ fn metadata_is_what_the_description_says() {
 fn texts_name_nothing_that_is_not_told() {
     for refusal in refusals() {
         let (row, facts) = (reason::row(of(&refusal)), reason::metadata(&refusal));
-        for text in [row.what.es, row.what.en, row.remedy.es, row.remedy.en] {
-            let keys = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
-            for (key, _) in keys {
+        for language in [Language::Es, Language::En] {
+            let keys = [row.what, row.remedy].map(|message| message.variables(language));
+            for key in keys.concat() {
                 assert!(facts.contains_key(key), "{}: {key} is not told", row.name);
             }
         }

@@ -117,7 +117,7 @@ fn judge<T>(result: Result<T, impl Into<InputError>>) -> bool {
         Ok(_) => true,
         Err(InputError::Field(error)) => {
             assert!(!error.field.is_empty());
-            assert!(!error.problem.en().is_empty() && !error.problem.es().is_empty());
+            assert!(!error.problem.texts().en.is_empty() && !error.problem.texts().es.is_empty());
             false
         }
         Err(InputError::Unknown { field, name, .. }) => {

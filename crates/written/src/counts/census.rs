@@ -4,6 +4,7 @@
 //! a single list of columns, and its free beds may or may not include the blocked ones. Its total
 //! settles that. Without a total, the reading that leaves fewer beds available applies.
 
+use i18n::t;
 use terminal::language::Texts;
 
 /// The numbers of one row.
@@ -74,27 +75,15 @@ impl Census {
 }
 
 fn mismatch() -> Texts<String> {
-    Texts {
-        es: "las cuentas no suman el total de camas; revísalas".to_owned(),
-        en: "the counts do not add up to the total of beds; check them".to_owned(),
-    }
+    t!("input-counts-not-add-up").into()
 }
 
 fn reduced(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
-    let [es, en] = match has_total {
-        true => [
-            "según el total, las demás no se pueden usar",
-            "the total shows that the others are unusable",
-        ],
-        false => [
-            "se descuentan las que no se pueden usar; si ya estaban descontadas, da el total",
-            "unusable beds are subtracted; if they already were, give the total",
-        ],
+    let texts = match has_total {
+        true => t!("input-total-shows-others"),
+        false => t!("input-unusable-beds-subtracted"),
     };
-    Texts {
-        es: format!("se ofrecen {usable} de {vacant} camas libres: {es}"),
-        en: format!("{usable} of {vacant} free beds are offered: {en}"),
-    }
+    t!("input-free-beds-offered", usable, vacant, detail = texts)
 }
 
 /// What somebody counted, where they said it: free, occupied, dirty, being cleaned and broken beds;

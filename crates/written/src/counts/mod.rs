@@ -14,10 +14,11 @@ use crate::values::time::{self, Time};
 use crate::values::units;
 use calendar::{LocalDate, Zone};
 use client::records;
+use i18n::t;
 use ledger::Refusal;
 use ledger::model::Clues;
 use std::collections::{BTreeMap, BTreeSet};
-use terminal::language::{Language, Texts};
+use terminal::language::Texts;
 use wire::convert::capacity;
 use wire::v1::{BedCount, Capacity, WardCount};
 use wire::{FieldError, Problem, reason};
@@ -138,7 +139,7 @@ pub fn is_as_before(text: &str) -> bool {
 pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
     if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
-        let problem = wrong("falta; si no hay ninguna, es 0", "is missing; where there is none, 0");
+        let problem = wrong(t!("input-missing-where-none"));
         return Err(at(*column, &problem));
     }
     let [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, _] =
@@ -146,26 +147,16 @@ pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>>
     let beds =
         BedCount { free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed };
     let said = WardCount { name, beds: Some(beds), available: numbers[9], ..Default::default() };
-    let counted = capacity::counted(&said).map_err(|FieldError { field, problem }| match problem {
-        Problem::Missing => at(
-            Column::Available,
-            &wrong(
-                "falta: di en cuántas de las libres cabe un paciente, porque hay camas bloqueadas, \
-                 de contingencia o cerradas",
-                "is missing: say how many of the free beds can take a patient, since some are \
-                 blocked, surge or closed",
-            ),
-        ),
-        problem => Texts {
-            es: format!("{field}: {}", problem.es()),
-            en: format!("{field}: {}", problem.en()),
-        },
-    })?;
+    let counted =
+        capacity::counted(&said).map_err(|FieldError { field, problem }| match problem {
+            Problem::Missing => at(Column::Available, &wrong(t!("input-missing-say-how"))),
+            problem => t!("input-field-problem", field, problem = problem.texts()),
+        })?;
     let bound = counted.and_then(|(beds, available)| beds.contradiction(available));
     bound.map_or(Ok(said), |bound| {
         let refusal = Refusal::Inconsistent { bound };
         let (row, facts) = (reason::row(reason::of(&refusal)), reason::metadata(&refusal));
-        Err(Texts { es: row.what(&facts, Language::Es), en: row.what(&facts, Language::En) })
+        Err(Texts::each(|language| row.what(&facts, language)))
     })
 }
 
@@ -191,7 +182,7 @@ pub fn read_counts(
                 None => counts.push(count),
             },
             Ok(None) => {
-                let note = wrong("no tiene cuentas y se omite", "has no counts and is skipped");
+                let note = wrong(t!("input-no-counts-skipped"));
                 warnings.add_at(line.number, note.texts());
             }
             Err(problem) => faults.add(line.number, problem),
@@ -202,10 +193,7 @@ pub fn read_counts(
 }
 
 fn twice(line: u64) -> Texts<String> {
-    Texts {
-        es: format!("el mismo servicio está en la línea {line}"),
-        en: format!("the same service is on line {line}"),
-    }
+    t!("input-same-service-line", line)
 }
 
 fn one(
@@ -222,10 +210,7 @@ fn one(
     let counted = counted(row, warnings)?;
     if cells().any(is_as_before) {
         if !cells().all(|cell| cell.is_empty() || is_as_before(cell)) {
-            let problem = wrong(
-                "«igual» va solo: deja vacías las demás cuentas, o escríbelas todas",
-                "`as-before` stands alone: leave the other counts empty, or write them all",
-            );
+            let problem = wrong(t!("input-before-stands-alone"));
             return Err(problem.texts());
         }
         let said = WardCount { name, as_before: true, ..Default::default() };
@@ -243,14 +228,8 @@ fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
 }
 
 fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
-    const NO_NUMBER: ValueError = wrong(
-        "debe ser un número de camas, o «igual» si nada ha cambiado",
-        "must be a number of beds, or `as-before` where nothing has changed",
-    );
-    const MERGED: ValueError = wrong(
-        "está combinada con la fila de arriba; da a cada servicio su propia cuenta",
-        "is merged with the row above; give each service its own count",
-    );
+    const NO_NUMBER: ValueError = wrong(t!("input-must-number-beds-before"));
+    const MERGED: ValueError = wrong(t!("input-merged-row-above"));
     match cell(row, column) {
         "" => Ok(None),
         _ if row.is_merged(column) => Err(at(column, &MERGED)),
@@ -288,12 +267,7 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts
         "" if date.contains(':') => (Column::CountedDate, date),
         "" if date.is_empty() => return Ok(None),
         "" => {
-            warnings.add(
-                "la tabla tiene fecha pero no hora, así que las camas se dan por contadas ahora; \
-                 agrega la columna «hora de corte»",
-                "the table has a date but no time, so the count is dated now; add the column \
-                 `counted`",
-            );
+            warnings.add(t!("input-table-date-but-no"));
             return Ok(None);
         }
         hour => (Column::Counted, hour),
@@ -328,19 +302,13 @@ pub(crate) fn service<C: table::Column>(
     let clues = match (row.of(of_clues), facility) {
         ("", Some(facility)) => facility,
         ("", None) => {
-            let problem = wrong(
-                "falta; dala en esta columna, o una vez para todas en el comando",
-                "is missing; give it in this column, or once for all in the command",
-            );
+            let problem = wrong(t!("input-missing-give-column"));
             return Err(at(of_clues, &problem));
         }
         (text, _) => values::clues(text).map_err(|error| at(of_clues, &error))?,
     };
     let code = crate::service::code(row.of(of_code)).ok_or_else(|| {
-        let problem = wrong(
-            "debe ser la clave o el nombre de un servicio, como en cupo facility get CLUES",
-            "must be a service's code or name, as in cupo facility get CLUES",
-        );
+        let problem = wrong(t!("input-must-service-code-name"));
         at(of_code, &problem)
     })?;
     let name = format!("facilities/{clues}/services/{}", code.as_str());
@@ -364,10 +332,7 @@ pub fn known(
             wards.get_key_value(crate::service::resolve(name, wards.keys(), warnings)?)
         });
         let Some((name, ward)) = ward else {
-            let problem = wrong(
-                "ese establecimiento no tiene esas camas; mira cupo ward list CLUES",
-                "that facility has no such beds; see cupo ward list CLUES",
-            );
+            let problem = wrong(t!("input-facility-no-beds"));
             faults.add(count.line, at(Column::Service, &problem));
             continue;
         };

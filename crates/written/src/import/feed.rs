@@ -6,6 +6,7 @@ use crate::values::date::{self, readings};
 use crate::values::error::wrong;
 use crate::values::{self, choices};
 use calendar::LocalDate;
+use i18n::t;
 use ledger::model::Day;
 use terminal::language::Texts;
 use wire::v1::{AffiliationLine, PersonReference, person_reference};
@@ -128,8 +129,7 @@ impl Feed {
         self.order.learn(readings);
         let day = day_first.or(month_first).ok_or_else(|| at(column, &date::no_day(text)))?;
         if day.day() == Day::MAX {
-            let problem =
-                wrong("está demasiado lejos; revisa el año", "is too far ahead; check the year");
+            let problem = wrong(t!("import-too-far-ahead"));
             return Err(at(column, &problem));
         }
         Ok(readings.map(|reading| LocalDate::of(reading.unwrap_or(day).day())))
@@ -147,7 +147,7 @@ impl Feed {
         }
         for (number, line) in &self.lines {
             if !line.until_date.is_empty() && line.until_date < line.from_date {
-                let problem = wrong("es antes de from", "is before from");
+                let problem = wrong(t!("import-before"));
                 self.faults.add(*number, at(Column::Until, &problem));
             }
         }
@@ -158,10 +158,7 @@ impl Feed {
 /// What is wrong with a line, without what can be read of it.
 fn unnamed(broken: &Broken) -> Texts<String> {
     match broken {
-        Broken::Damaged { column, .. } => Texts {
-            es: format!("{column}: tiene letras dañadas; escríbelo otra vez"),
-            en: format!("{column}: has damaged letters; write it again"),
-        },
+        Broken::Damaged { column, .. } => t!("import-damaged-letters-write", column),
         _ => broken.texts(),
     }
 }
@@ -169,7 +166,7 @@ fn unnamed(broken: &Broken) -> Texts<String> {
 fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
     let person = match (row.of(Column::Curp), row.of(Column::Number)) {
         ("", "") => {
-            let problem = wrong("no tiene CURP ni número", "it has neither a CURP nor a number");
+            let problem = wrong(t!("import-neither-curp-nor-number"));
             return Err(problem.texts());
         }
         (curp, "") => {
@@ -181,10 +178,7 @@ fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
             person_reference::Person::Number(number.as_bytes().to_vec().into())
         }
         _ => {
-            let problem = wrong(
-                "tiene CURP y número: deja uno",
-                "it gives both a CURP and a number: give one",
-            );
+            let problem = wrong(t!("import-gives-both-curp-number"));
             return Err(problem.texts());
         }
     };

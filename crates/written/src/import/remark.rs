@@ -2,9 +2,10 @@
 
 use super::columns::Column;
 use crate::table::{self, Broken};
+use i18n::t;
 use ledger::limits::ADDRESS_BYTES_MAX;
 use ledger::model::{CluesError, TextError};
-use terminal::language::{Language, Texts};
+use terminal::language::Texts;
 use wire::v1::ErrorReason;
 
 /// Something worth telling about a row that is imported nevertheless.
@@ -177,71 +178,27 @@ impl Warning {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match self {
-            Self::CheckDigit { expected } => [
-                format!("el dígito verificador de la CLUES debería ser {expected}"),
-                format!("the check digit of the CLUES should be {expected}"),
-            ],
-            Self::FormerCheckDigit { code } => [
-                format!("el dígito verificador de la clave anterior {code} no corresponde"),
-                format!("the check digit of the former code {code} does not hold"),
-            ],
-            Self::FormerMalformed { text } => [
-                format!("la clave anterior «{text}» no es una CLUES y se omite"),
-                format!("the former code `{text}` is no CLUES and is left out"),
-            ],
-            Self::FormerTaken { code, line } => [
-                format!("la clave anterior {code} es la de la línea {line} y se omite"),
-                format!("the former code {code} is that of line {line} and is left out"),
-            ],
-            Self::StateDiffers => pair(
-                "la CLUES y la columna nombran entidades distintas; vale la columna",
-                "the CLUES and the column name different states; the column counts",
-            ),
-            Self::MunicipalityMissing => pair(
-                "no dice en qué municipio está; se usa la zona horaria de la entidad",
-                "it does not say in which municipality it is; the state's time zone is used",
-            ),
-            Self::PositionMissing { town } => [
-                format!("no tiene posición; se usa la de {town}"),
-                format!("it has no position; that of {town} is used"),
-            ],
-            Self::PositionSwapped => {
-                pair("latitud y longitud estaban al revés", "latitude and longitude were swapped")
+        let texts = match self {
+            Self::CheckDigit { expected } => t!("import-check-digit-clues-should", expected),
+            Self::FormerCheckDigit { code } => t!("import-check-digit-former-code", code),
+            Self::FormerMalformed { text } => t!("import-former-code-no-clues", text),
+            Self::FormerTaken { code, line } => t!("import-former-code-line-left", code, line),
+            Self::StateDiffers => t!("import-clues-column-name").into(),
+            Self::MunicipalityMissing => t!("import-not-say-municipality").into(),
+            Self::PositionMissing { town } => t!("import-no-position", town),
+            Self::PositionSwapped => t!("import-latitude-longitude-swapped").into(),
+            Self::PositionSign => t!("import-longitude-minus-missing").into(),
+            Self::PositionFar => t!("import-far-every-main-town").into(),
+            Self::LevelUnknown { text } => t!("import-unknown-level-care", text),
+            Self::StatusUnknown { text } => t!("import-unknown-status", text),
+            Self::BedsUnreadable { text } => t!("import-number-beds-cannot-read", text),
+            Self::AddressUnreadable => {
+                t!("import-address-left-out", address_bytes_max = ADDRESS_BYTES_MAX)
             }
-            Self::PositionSign => {
-                pair("a la longitud le faltaba el signo", "the longitude's minus was missing")
-            }
-            Self::PositionFar => pair(
-                "está lejos de toda ciudad principal de su entidad",
-                "it is far from every main town of its state",
-            ),
-            Self::LevelUnknown { text } => [
-                format!("nivel de atención desconocido: «{text}»"),
-                format!("unknown level of care: `{text}`"),
-            ],
-            Self::StatusUnknown { text } => [
-                format!("estatus desconocido: «{text}»; se toma como en operación"),
-                format!("unknown status: `{text}`; taken as operating"),
-            ],
-            Self::BedsUnreadable { text } => [
-                format!("el número de camas «{text}» no se entiende y se omite"),
-                format!("the number of beds `{text}` cannot be read and is left out"),
-            ],
-            Self::AddressUnreadable => [
-                format!("se omite el domicilio: es texto de hasta {ADDRESS_BYTES_MAX} bytes"),
-                format!("the address is left out: it is text of up to {ADDRESS_BYTES_MAX} bytes"),
-            ],
-            Self::TelephoneUnreadable { text } => [
-                format!("el teléfono «{text}» no tiene diez dígitos y se omite"),
-                format!("the telephone `{text}` does not have ten digits and is left out"),
-            ],
-            Self::ServiceClosed { name } => [
-                format!("{name} está cerrado y así sigue; se abre con cupo facility reopen"),
-                format!("{name} is closed and stays so; cupo facility reopen opens it"),
-            ],
+            Self::TelephoneUnreadable { text } => t!("import-telephone-not-ten-digits", text),
+            Self::ServiceClosed { name } => t!("import-closed-stays", name),
         };
-        Texts { es, en }
+        texts
     }
 }
 
@@ -261,22 +218,16 @@ impl Skip {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match self {
-            Self::OutOfOperation => pair("fuera de operación", "out of operation"),
-            Self::NotYetOpen => pair("aún no entra en operación", "not yet open"),
+        let texts = match self {
+            Self::OutOfOperation => t!("import-out-operation").into(),
+            Self::NotYetOpen => t!("import-not-yet-open").into(),
             Self::NotCare { what } => {
-                [format!("no es un lugar de atención: {what}"), format!("no place of care: {what}")]
+                t!("import-no-place-care", what)
             }
-            Self::Closed => pair(
-                "aquí se cerró, y así sigue; se abre con cupo facility reopen",
-                "it was closed here and stays so; cupo facility reopen opens it",
-            ),
-            Self::GivenUp { present } => [
-                format!("la clave es anterior: el establecimiento es ahora {present}"),
-                format!("the code is a former one: the facility is {present} now"),
-            ],
+            Self::Closed => t!("import-closed-stays-cupo").into(),
+            Self::GivenUp { present } => t!("import-code-former", present),
         };
-        Texts { es, en }
+        texts
     }
 }
 
@@ -317,66 +268,56 @@ impl Refusal {
     /// Its text, without the column.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match &self.problem {
+        let texts = match &self.problem {
             Problem::Line(broken) => return broken.texts(),
-            Problem::Missing => pair("está vacío", "it is empty"),
-            Problem::BadClues(error) => [bad_clues(*error), error.to_string()],
+            Problem::Missing => t!("import-empty").into(),
+            Problem::BadClues(error) => bad_clues(*error),
             Problem::NotANumber { text } => {
-                [format!("«{text}» no es un número"), format!("`{text}` is no number")]
+                t!("import-no-number", text)
             }
             Problem::UnknownState { text } => {
-                [format!("no hay entidad «{text}»"), format!("there is no state `{text}`")]
+                t!("import-no-state", text)
             }
-            Problem::OtherState { text, state } => [
-                format!("«{text}» no es de la entidad {state:02}"),
-                format!("`{text}` is not of state {state:02}"),
-            ],
-            Problem::OutsideMexico => {
-                pair("la posición no está en México", "the position is not in Mexico")
+            Problem::OtherState { text, state } => {
+                t!("import-not-state", text, state = format!("{state:02}"))
             }
-            Problem::BadText(error) => [bad_text(*error), format!("the text {error}")],
-            Problem::Duplicate { line } => [
-                format!("la misma clave está en la línea {line}"),
-                format!("the same code is on line {line}"),
-            ],
+            Problem::OutsideMexico => t!("import-position-not-mexico").into(),
+            Problem::BadText(error) => bad_text(*error),
+            Problem::Duplicate { line } => t!("import-same-code-line", line),
             Problem::Cluster { reason, details } => by_cluster(*reason, details),
         };
-        Texts { es, en }
+        texts
     }
 }
 
 /// What the cluster's reason means for a row, and what to do about it.
-fn by_cluster(reason: ErrorReason, details: &[(String, String)]) -> [String; 2] {
+fn by_cluster(reason: ErrorReason, details: &[(String, String)]) -> Texts<String> {
     let (row, facts) = (wire::reason::row(reason), details.iter().cloned().collect());
-    let Texts { es, en } = row.remedy_here(&facts);
+    let texts = row.remedy_here(&facts);
     let what = |language| row.what(&facts, language);
-    [
-        format!("el clúster la rechazó, {}: {}; {es}", row.name, what(Language::Es)),
-        format!("the cluster refused it, {}: {}; {en}", row.name, what(Language::En)),
-    ]
+    t!(
+        "import-cluster-refused",
+        name = row.name,
+        what = Texts::each(|language| what(language)),
+        detail = texts
+    )
 }
 
-fn bad_clues(error: CluesError) -> String {
+fn bad_clues(error: CluesError) -> Texts<String> {
     match error {
-        CluesError::Length { bytes } => format!("una CLUES tiene 11 caracteres, no {bytes}"),
+        CluesError::Length { bytes } => t!("import-clues-11-characters-not", bytes),
         CluesError::Character { position } => {
-            let what = if position < 5 { "una letra A-Z" } else { "un dígito" };
-            format!("el carácter {} de una CLUES debe ser {what}", position + 1)
+            let what = if position < 5 { t!("import-letter-z") } else { t!("import-digit") };
+            t!("import-character-clues-must", position = position + 1, what)
         }
     }
 }
 
-fn bad_text(error: TextError) -> String {
+fn bad_text(error: TextError) -> Texts<String> {
     match error {
-        TextError::TooLong { bytes, bytes_max } => {
-            format!("el texto tiene {bytes} bytes; se aceptan {bytes_max} cuando más")
-        }
-        TextError::ControlCharacter => "el texto tiene un carácter de control; quítalo".to_owned(),
+        TextError::TooLong { bytes, bytes_max } => t!("import-text-bytes", bytes, bytes_max),
+        TextError::ControlCharacter => t!("import-text-holds-control").into(),
     }
-}
-
-fn pair(es: &str, en: &str) -> [String; 2] {
-    [es.to_owned(), en.to_owned()]
 }
 
 #[cfg(test)]

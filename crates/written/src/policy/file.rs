@@ -5,6 +5,7 @@ use crate::values;
 use crate::values::choices;
 use crate::values::error::ValueError;
 use crate::values::time;
+use i18n::{Texts, t};
 use ledger::model::Moment;
 use prost_types::{Duration, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -16,8 +17,8 @@ use wire::v1;
 #[derive(Debug, thiserror::Error)]
 pub enum PolicyFileError {
     /// It is no such TOML.
-    #[error("{0}")]
-    Malformed(#[from] toml::de::Error),
+    #[error("{}", .0.en)]
+    Malformed(Texts<String>),
     /// A value is none.
     #[error("{key} = {given:?}: {problem}")]
     Value {
@@ -35,12 +36,12 @@ impl Explain for PolicyFileError {
         Explanation::new(
             Exit::Usage,
             "POLICY_WRONG",
-            ["el archivo no es una política", "the file is no policy"],
-            [self.to_string(), self.to_string()],
-            [
-                "compáralo con el que escribe: cupo policy sample",
-                "compare it with what this prints: cupo policy sample",
-            ],
+            t!("input-file-no-policy"),
+            match self {
+                Self::Malformed(problem) => problem.clone(),
+                Self::Value { .. } => Texts::same(self),
+            },
+            t!("input-compare-prints"),
         )
     }
 }
@@ -139,7 +140,7 @@ struct Cohort {
 /// # Errors
 /// When it is no such TOML, or a word, a time or a length in it is none.
 pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
-    let file: File = toml::from_str(text)?;
+    let file: File = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
     let institution = match file.unaffiliated_institution.as_str() {
         "" => String::new(),
         code => value("unaffiliated_institution", code, choices::institution)?,

@@ -3,27 +3,25 @@
 use super::limits::EXPANSION_MAX;
 use crate::table;
 use crate::values::error::ValueError;
+use i18n::t;
 use std::{fmt, io};
 use terminal::language::Texts;
 use terminal::{Exit, Explain, Explanation};
 
 /// Why a table is not taken. Nothing was done with any part of it.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.texts().en)]
 pub enum TableError {
     /// It cannot be read.
-    #[error("the file cannot be read: {0}")]
     Unreadable(#[from] io::Error),
     /// It holds nothing.
-    #[error("the file is empty")]
     Empty,
     /// It is larger than is read.
-    #[error("the file has more than {bytes_max} bytes")]
     TooLarge {
         /// Bytes allowed.
         bytes_max: usize,
     },
     /// A line is longer than any table's.
-    #[error("line {line} has more than {bytes_max} bytes")]
     LineTooLong {
         /// Which, from 1.
         line: usize,
@@ -31,48 +29,38 @@ pub enum TableError {
         bytes_max: usize,
     },
     /// A gzip file or a workbook decompresses to more than its limit.
-    #[error(
-        "the file decompresses to more than {bytes_max} bytes, the limit for a file of its size"
-    )]
     ExpandsTooFar {
         /// Bytes allowed.
         bytes_max: usize,
     },
     /// A cell of a workbook is larger than a whole line may be.
-    #[error("a cell of the workbook has more than {bytes_max} bytes")]
     CellTooLarge {
         /// Bytes allowed.
         bytes_max: usize,
     },
     /// The sheets of a workbook that is loaded whole span too many cells.
-    #[error("the sheets of the workbook span more than {cells_max} cells")]
     TooManyCells {
         /// Cells allowed.
         cells_max: usize,
     },
     /// A gzip file is truncated or corrupt.
-    #[error("the gzip file is truncated or corrupt")]
     CorruptGzip,
     /// Only a hidden sheet has the table.
-    #[error("only the hidden sheet {sheet:?} has the table, and hidden sheets are not read")]
     HiddenSheet {
         /// The sheet's name.
         sheet: String,
     },
     /// It is compressed.
-    #[error("the file is compressed")]
     Packed {
         /// What unpacks it.
         with: &'static str,
     },
     /// It is a workbook that cannot be opened.
-    #[error("the workbook cannot be opened: {problem}")]
     Workbook {
         /// Why.
         problem: String,
     },
     /// A column is missing without which no row means anything.
-    #[error("there is no column `{column}`; the heading has: {seen}")]
     ColumnMissing {
         /// Its heading.
         column: &'static str,
@@ -80,10 +68,8 @@ pub enum TableError {
         seen: String,
     },
     /// A table of holidays has no rows, so it would erase the list.
-    #[error("the table has no days, so it would erase the institution's list")]
     NoHolidays,
     /// Some lines are wrong.
-    #[error("{}", .0.texts().en)]
     Lines(Faults),
 }
 
@@ -93,84 +79,47 @@ impl TableError {
         Self::Workbook { problem: problem.to_string() }
     }
 
-    fn spanish(&self) -> String {
+    fn texts(&self) -> Texts<String> {
         match self {
-            Self::Unreadable(error) => format!("no se puede leer el archivo: {error}"),
-            Self::Empty => "el archivo está vacío".to_owned(),
-            Self::TooLarge { bytes_max } => format!("el archivo tiene más de {bytes_max} bytes"),
-            Self::LineTooLong { line, bytes_max } => {
-                format!("la línea {line} tiene más de {bytes_max} bytes")
+            Self::Unreadable(error) => {
+                let error = i18n::io_error(error);
+                t!("import-file-cannot-read", error)
             }
-            Self::ExpandsTooFar { bytes_max } => format!(
-                "al descomprimirse, el archivo pasa de {bytes_max} bytes, el límite para su tamaño"
-            ),
-            Self::CellTooLarge { bytes_max } => {
-                format!("una celda del libro tiene más de {bytes_max} bytes")
-            }
-            Self::TooManyCells { cells_max } => {
-                format!("las hojas del libro abarcan más de {cells_max} celdas")
-            }
-            Self::CorruptGzip => "el archivo gzip está incompleto o dañado".to_owned(),
+            Self::Empty => t!("import-file-empty").into(),
+            Self::TooLarge { bytes_max } => t!("import-file-more-bytes", bytes_max),
+            Self::LineTooLong { line, bytes_max } => t!("import-line-more-bytes", line, bytes_max),
+            Self::ExpandsTooFar { bytes_max } => t!("import-file-decompresses-more", bytes_max),
+            Self::CellTooLarge { bytes_max } => t!("import-cell-workbook-more-bytes", bytes_max),
+            Self::TooManyCells { cells_max } => t!("import-sheets-workbook-span-more", cells_max),
+            Self::CorruptGzip => t!("import-gzip-file-truncated").into(),
             Self::HiddenSheet { sheet } => {
-                format!("solo la hoja oculta {sheet:?} tiene la tabla, y las ocultas no se leen")
+                t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
             }
-            Self::Packed { .. } => "el archivo está comprimido".to_owned(),
-            Self::Workbook { .. } => {
-                "el libro no se puede abrir: está dañado o tiene contraseña".to_owned()
-            }
-            Self::ColumnMissing { column, seen } => {
-                format!("falta la columna «{column}»; el encabezado tiene: {seen}")
-            }
-            Self::NoHolidays => {
-                "la tabla no tiene días, así que borraría la lista de la institución".to_owned()
-            }
-            Self::Lines(faults) => faults.texts().es,
+            Self::Packed { .. } => t!("import-file-compressed").into(),
+            Self::Workbook { problem } => t!("import-workbook-cannot-opened", problem),
+            Self::ColumnMissing { column, seen } => t!("import-no-column", column, seen),
+            Self::NoHolidays => t!("import-table-no-days-erase").into(),
+            Self::Lines(faults) => faults.texts(),
         }
     }
 
     /// What the user can do, in Spanish and English.
-    fn remedy(&self) -> [String; 2] {
+    fn remedy(&self) -> Texts<String> {
         match self {
-            Self::ExpandsTooFar { .. } => [
-                format!(
-                    "un archivo puede crecer hasta {EXPANSION_MAX} veces su tamaño; guarda solo la \
-                     tabla, como CSV sin comprimir"
-                ),
-                format!(
-                    "a file may expand to {EXPANSION_MAX} times its size; save only the table, as \
-                     uncompressed CSV"
-                ),
-            ],
-            Self::CellTooLarge { .. } | Self::TooManyCells { .. } => [
-                "borra lo que no sea parte de la tabla, o guárdala como CSV".into(),
-                "delete whatever is not part of the table, or save the table as CSV".into(),
-            ],
-            Self::CorruptGzip => {
-                ["cópialo o comprímelo de nuevo".into(), "copy or compress it again".into()]
+            Self::ExpandsTooFar { .. } => {
+                t!("import-file-expand-times-size", expansion_max = EXPANSION_MAX)
             }
-            Self::NoHolidays => [
-                "escribe un día por fila; para borrar la lista, usa --clear en vez de --file"
-                    .into(),
-                "write one day in each row; to erase the list, use --clear instead of --file"
-                    .into(),
-            ],
-            Self::HiddenSheet { .. } => [
-                "si es la hoja correcta, muéstrala y guarda el libro".into(),
-                "if it is the right sheet, unhide it and save the workbook".into(),
-            ],
+            Self::CellTooLarge { .. } | Self::TooManyCells { .. } => {
+                t!("import-delete-whatever-not-part").into()
+            }
+            Self::CorruptGzip => t!("import-copy-compress-again").into(),
+            Self::NoHolidays => t!("import-write-day-each-row").into(),
+            Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
             Self::Packed { with } => {
-                let remedy = |es, file| format!("{es}: {with} {file} > tabla.csv");
-                [remedy("descomprímelo antes", "ARCHIVO"), remedy("unpack it first", "FILE")]
+                t!("import-unpack-first", with)
             }
-            Self::Lines(_) => [
-                "corrige esas líneas y repite el comando: nada se envió".to_owned(),
-                "correct these lines and run the command again: nothing was sent".to_owned(),
-            ],
-            _ => [
-                "da la tabla completa, con sus encabezados, como .xlsx sin contraseña o CSV".into(),
-                "give the whole table, with its headings, as .xlsx without a password or as CSV"
-                    .into(),
-            ],
+            Self::Lines(_) => t!("import-correct-lines-run-command").into(),
+            _ => t!("import-give-whole-table-headings").into(),
         }
     }
 }
@@ -178,18 +127,10 @@ impl TableError {
 impl Explain for TableError {
     fn explain(&self) -> Explanation {
         let (reason, what) = match self {
-            Self::Lines(_) => {
-                ("LINE_WRONG", ["hay líneas que no son válidas", "some lines are not valid"])
-            }
-            _ => ("IMPORT", ["el archivo no se puede importar", "the file cannot be imported"]),
+            Self::Lines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
+            _ => ("IMPORT", t!("import-file-cannot-imported")),
         };
-        Explanation::new(
-            Exit::Usage,
-            reason,
-            what,
-            [self.spanish(), self.to_string()],
-            self.remedy(),
-        )
+        Explanation::new(Exit::Usage, reason, what, self.texts(), self.remedy())
     }
 }
 
@@ -228,25 +169,13 @@ impl Broken {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let [es, en] = match self {
-            Self::FieldCount { expected, found } => [
-                format!("tiene {found} campos y el encabezado {expected}"),
-                format!("it has {found} fields and the heading {expected}"),
-            ],
-            Self::OpenQuote { line } => [
-                format!("en la línea {line} se abren unas comillas que no se cierran; quítalas"),
-                format!("on line {line} a quotation mark is opened and not closed; remove it"),
-            ],
-            Self::Damaged { column, text } => [
-                format!("{column} tiene letras dañadas, «{text}»; escríbelo otra vez"),
-                format!("{column} has damaged letters, `{text}`; write it again"),
-            ],
-            Self::Formula { column, text } => [
-                format!("{column} tiene el error de fórmula {text}; corrígela o escribe el valor"),
-                format!("{column} has the formula error {text}; fix the formula or type the value"),
-            ],
+        let texts = match self {
+            Self::FieldCount { expected, found } => t!("import-fields-heading", found, expected),
+            Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
+            Self::Damaged { column, text } => t!("import-damaged-letters", column, text),
+            Self::Formula { column, text } => t!("import-formula-error", column, text),
         };
-        Texts { es, en }
+        texts
     }
 }
 
@@ -282,22 +211,19 @@ impl Faults {
     pub fn texts(&self) -> Texts<String> {
         let mut told: Vec<_> = self.told.iter().collect();
         told.sort_by_key(|(line, _)| *line);
-        let [mut es, mut en] = [String::new(), String::new()];
-        for (line, problem) in told {
-            es += &format!("\n  línea {line}: {}", problem.es);
-            en += &format!("\n  line {line}: {}", problem.en);
-        }
+        let line =
+            |(line, problem): &(u64, Texts<String>)| t!("import-line-problem", line, problem);
+        let mut lines: Vec<_> = told.into_iter().map(line).collect();
         let others = self.count - self.told.len() as u64;
         if others > 0 {
-            es += &format!("\n  y {others} más");
-            en += &format!("\n  and {others} more");
+            lines.push(t!("import-others-more", others));
         }
-        Texts { es, en }
+        Texts::each(|language| lines.iter().flat_map(|line| ["\n  ", line.get(language)]).collect())
     }
 }
 
 /// What is wrong in which column.
 pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
-    let (column, Texts { es, en }) = (column.heading(), problem.texts());
-    Texts { es: format!("{column}: {es}"), en: format!("{column}: {en}") }
+    let (column, texts) = (column.heading(), problem.texts());
+    t!("input-column-detail", column, detail = texts)
 }

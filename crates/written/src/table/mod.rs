@@ -32,6 +32,7 @@ pub use warnings::Warnings;
 
 use crate::table::encoding::text;
 use csv::StringRecord;
+use i18n::t;
 use search::Search;
 use sheet::Workbook;
 use std::ops::ControlFlow;
@@ -111,12 +112,7 @@ fn read_workbook<C: Column>(
     let mut warnings = search.end()?;
     warnings.skipped_sheets(&chosen, &skipped);
     if book.has_hidden_rows() {
-        warnings.add(
-            "el libro tiene filas ocultas o filtradas, que también se leen; borra las que ya no \
-             apliquen",
-            "the workbook has hidden or filtered rows, which are read too; delete those that no \
-             longer apply",
-        );
+        warnings.add(t!("import-workbook-hidden-filtered"));
     }
     Ok(warnings)
 }

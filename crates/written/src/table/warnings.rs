@@ -1,6 +1,7 @@
 //! What a reader skipped or assumed in a file that it accepts.
 
 use super::cell::excerpt;
+use i18n::t;
 use terminal::language::Texts;
 
 /// Warnings that are shown for one file; the others are counted.
@@ -19,8 +20,8 @@ pub struct Warnings {
 
 impl Warnings {
     /// Adds a warning, unless it is already there.
-    pub fn add(&mut self, es: impl Into<String>, en: impl Into<String>) {
-        let warning = Texts { es: es.into(), en: en.into() };
+    pub fn add(&mut self, warning: impl Into<Texts<String>>) {
+        let warning = warning.into();
         if self.shown.contains(&warning) {
             return;
         }
@@ -31,8 +32,8 @@ impl Warnings {
     }
 
     /// Adds a warning about one line.
-    pub fn add_at(&mut self, line: u64, Texts { es, en }: Texts<String>) {
-        self.add(format!("línea {line}: {es}"), format!("line {line}: {en}"));
+    pub fn add_at(&mut self, line: u64, texts: Texts<String>) {
+        self.add(t!("import-line-detail", line, detail = texts));
     }
 
     /// Puts the warnings about a whole table before those about its lines.
@@ -43,24 +44,20 @@ impl Warnings {
 
     /// Warns of the columns that are not read, if there are any.
     pub fn unread_columns(&mut self, headings: &[String]) {
-        if let Some(Texts { es, en }) = listed(headings) {
-            self.add(
-                format!("no se leen las columnas {es}; revisa sus nombres"),
-                format!("the columns {en} are not read; check their names"),
-            );
+        if let Some(texts) = listed(headings) {
+            self.add(t!("import-columns-not-read", columns = texts));
         }
     }
 
     /// Warns of the sheets that have the same columns as the one that was read, if there are any.
     pub(super) fn skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
-        if let Some(Texts { es, en }) = listed(skipped) {
+        if let Some(texts) = listed(skipped) {
             let chosen = excerpt(chosen);
-            self.add(
-                format!("solo se lee la primera hoja visible con la tabla, {chosen:?}; no {es}"),
-                format!(
-                    "only the first visible sheet with the table is read, {chosen:?}; not {en}"
-                ),
-            );
+            self.add(t!(
+                "import-only-first-visible-sheet",
+                chosen = format!("{chosen:?}"),
+                others = texts
+            ));
         }
     }
 
@@ -68,7 +65,7 @@ impl Warnings {
     #[must_use]
     pub fn texts(&self) -> Vec<Texts<String>> {
         let omitted = self.omitted;
-        let more = Texts { es: format!("y {omitted} más"), en: format!("and {omitted} more") };
+        let more = t!("import-omitted-more", omitted);
         self.shown.iter().cloned().chain((omitted > 0).then_some(more)).collect()
     }
 
@@ -85,9 +82,6 @@ fn listed(names: &[String]) -> Option<Texts<String>> {
     match names.len() - shown.len() {
         _ if names.is_empty() => None,
         0 => Some(Texts::each(|_| format!("{shown:?}"))),
-        more => Some(Texts {
-            es: format!("{shown:?} y {more} más"),
-            en: format!("{shown:?} and {more} more"),
-        }),
+        more => Some(t!("import-shown-more", shown = format!("{shown:?}"), more)),
     }
 }

@@ -4,7 +4,7 @@ use super::error::{ValueError, wrong};
 use super::published;
 use crate::plain::plain;
 use client::records::words;
-use std::borrow::Cow;
+use i18n::t;
 use terminal::language::Texts;
 use terminal::output::Cell;
 use wire::v1;
@@ -14,7 +14,7 @@ use wire::v1;
 macro_rules! choices {
     ($(
         $(#[$doc:meta])* $function:ident($list:ty, $prefix:literal $(, $shown:path)?;
-            $es:literal | $en:literal);
+            $wrong:expr);
     )*) => {
         $(
             $(#[$doc])*
@@ -22,7 +22,7 @@ macro_rules! choices {
                 let named = <$list>::from_str_name(&published($prefix, text)).map(i32::from);
                 match named.filter(|number| *number != 0) {
                     Some(number) => Ok(number),
-                    None => shown(text, &[$($shown)?], wrong($es, $en)),
+                    None => shown(text, &[$($shown)?], wrong($wrong)),
                 }
             }
         )*
@@ -67,7 +67,9 @@ pub(crate) fn shown(
     let words = names.iter().flat_map(|name| NUMBERS.map(move |number| (number, name(number))));
     let known: Vec<_> = words
         .filter_map(|(number, cell)| match cell {
-            Cell::Word { code, names } => Some((number, [code, names.es, names.en])),
+            Cell::Word { code, names } => {
+                Some((number, [code, names.texts().es, names.texts().en]))
+            }
             _ => None,
         })
         .collect();
@@ -81,11 +83,13 @@ pub(crate) fn shown(
         [] => Err(wrong),
         [(number, _)] => Ok(*number),
         _ => {
-            let of = |at: usize| found.iter().map(|(_, names)| names[at]).collect::<Vec<_>>();
-            Err(ValueError(Texts {
-                es: Cow::Owned(format!("«{text}» puede ser {}", of(1).join(" o "))),
-                en: Cow::Owned(format!("`{text}` may be {}", of(2).join(" or "))),
-            }))
+            let choices = Texts::each(|language| {
+                let names = found
+                    .iter()
+                    .map(|(_, [_, es, en])| Texts { es: *es, en: *en }.into_language(language));
+                names.collect::<Vec<_>>().join(t!(language, "input-or"))
+            });
+            Err(ValueError::Formatted(t!("input-text-choices", text, choices)))
         }
     }
 }
@@ -100,75 +104,55 @@ choices! {
     /// As what somebody acts for another.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         client::records::representation_kind;
-        "debe ser parent (madre o padre), guardian (tutor) o helper (ayudante)"
-            | "it must be parent, guardian or helper");
+        t!("input-must-parent-guardian"));
     /// What something is done for.
     purpose(v1::Purpose, "PURPOSE", words::purpose;
-        "un fin es availability, booking, teleconsultation, referral-documents o prescription"
-        | "a purpose is availability, booking, teleconsultation, referral-documents or \
-           prescription");
+        t!("input-purpose-availability-booking"));
     /// What is done.
     deed(v1::Deed, "DEED";
-        "un acto es hold, book, receive o disclose" | "a deed is hold, book, receive or disclose");
+        t!("input-deed-hold-book-receive"));
     /// By what right.
     basis(v1::BasisKind, "BASIS_KIND", words::basis_kind;
-        "un fundamento es consent, judicial-order, emergency, consent-request o kept"
-        | "a basis is consent, judicial-order, emergency, consent-request or kept");
+        t!("input-basis-consent-judicial"));
     /// How urgent care is.
     triage(v1::Triage, "TRIAGE", words::triage;
-        "el triage es red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)"
-        | "triage is red, orange, yellow, green or blue");
+        t!("input-triage-red-orange-yellow"));
     /// A level of care.
     level(v1::CareLevel, "CARE_LEVEL", words::level;
-        "un nivel es first, second o third" | "a level is first, second or third");
+        t!("input-level-first-second-third"));
     /// A patient's sex, where a service takes one only.
     sex(v1::Sex, "SEX", words::sex;
-        "el sexo es female (mujer) o male (hombre)" | "a sex is female or male");
+        t!("input-sex-female-male"));
     /// How somebody says what they want.
     channel(v1::Channel, "CHANNEL", words::channel;
-        "un medio es app, counter, kiosk, telephone o paper"
-        | "a channel is app, counter, kiosk, telephone or paper");
+        t!("input-channel-app-counter-kiosk"));
     /// What becomes of a booking.
     disposal(v1::Disposal, "DISPOSAL";
-        "una reserva se conserva (keep) o se libera (release)"
-        | "a booking is kept (keep) or given up (release)");
+        t!("input-booking-kept-keep-given"));
     /// Who somebody is to the system.
     role(v1::Role, "ROLE";
-        "un papel es desk, facility, citizen, operator o auditor"
-        | "a role is desk, facility, citizen, operator or auditor");
+        t!("input-role-desk-facility-citizen"));
     /// Whether an institution answers for somebody.
     coverage(v1::Coverage, "COVERAGE", words::coverage;
-        "una cobertura es active o suspended" | "a coverage is active or suspended");
+        t!("input-coverage-active-suspended"));
     /// Where a referral stands.
     stage(v1::ReferralStage, "REFERRAL_STAGE", words::referral_stage;
-        "una etapa es requested, searching, offered, accepted, transport-arranged, departed, \
-         arrived, admitted, return-owed, returned o closed"
-        | "a stage is requested, searching, offered, accepted, transport-arranged, departed, \
-           arrived, admitted, return-owed, returned or closed");
+        t!("input-stage-requested-searching"));
     /// How far a referral's patient is.
     progress(v1::ReferralStage, "REFERRAL_STAGE";
-        "se avanza a transport-arranged, departed o admitted"
-        | "one advances to transport-arranged, departed or admitted");
+        t!("input-advances-transport-arranged"));
     /// Why a referral is no longer asked for.
     close_reason(v1::CloseReason, "CLOSE_REASON", words::close_reason;
-        "se cierra por withdrawn, died, improved o taken-elsewhere"
-        | "one is closed for withdrawn, died, improved or taken-elsewhere");
+        t!("input-closed-withdrawn-died"));
     /// Why a patient is not returned.
     return_reason(v1::ReturnReason, "RETURN_REASON";
-        "una razón es not-needed, followed-here, declined, origin-unable, died u other"
-        | "a reason is not-needed, followed-here, declined, origin-unable, died or other");
+        t!("input-reason-not-needed-followed"));
     /// Why an offer is refused.
     refusal(v1::OfferRefusal, "OFFER_REFUSAL", words::offer_refusal;
-        "una razón es no-bed, no-staff, no-specialist, no-equipment, isolation, \
-         needs-higher-level, does-not-meet-criteria u other"
-        | "a reason is no-bed, no-staff, no-specialist, no-equipment, isolation, \
-           needs-higher-level, does-not-meet-criteria or other");
+        t!("input-reason-no-bed-staff"));
     /// Why an emergency left no time to ask.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";
-        "una razón es life-in-danger, unable-to-consent, none-nearer, own-institution-full o \
-         declared-in-error"
-        | "a reason is life-in-danger, unable-to-consent, none-nearer, own-institution-full or \
-           declared-in-error");
+        t!("input-reason-life-danger-unable"));
 }
 
 /// An institution's three letters, also in lower case.
@@ -177,7 +161,7 @@ pub fn institution(text: &str) -> Result<String, ValueError> {
     if ledger::model::InstitutionCode::parse(&code).is_some() {
         return Ok(code);
     }
-    Err(wrong("una institución son tres letras, como IMS", "an institution is three letters: IMS"))
+    Err(wrong(t!("input-institution-three-letters")))
 }
 
 #[cfg(test)]

@@ -4,23 +4,16 @@ use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
 use crate::values::weekdays;
 use calendar::LocalDate;
+use i18n::t;
 use ledger::model::Day;
-use std::borrow::Cow;
-use terminal::language::Texts;
 
 /// What is said of a text that is no day.
-pub const NO_DAY: ValueError =
-    wrong("un día del calendario se escribe 2026-11-22", "a calendar day is written 2026-11-22");
+pub const NO_DAY: ValueError = wrong(t!("input-calendar-day-written-2026"));
 
 /// What is said of a text that may be either of two days.
 #[must_use]
 pub fn either([day_first, month_first]: [LocalDate; 2]) -> ValueError {
-    let said =
-        |or: &str, write: &str| Cow::Owned(format!("{day_first} {or} {month_first}: {write}"));
-    ValueError(Texts {
-        es: said("o", "puede ser cualquiera de los dos; escríbelo así"),
-        en: said("or", "it may be either; write it like this"),
-    })
+    ValueError::Formatted(t!("input-either-write-like", day_first, month_first))
 }
 
 /// How a table writes its days: whether some can only be read with the day first, and some only
@@ -86,15 +79,9 @@ pub(crate) const MONTHS: [&[&str]; 12] = [
     &["DICIEMBRE", "DECEMBER"],
 ];
 
-const SERIAL: ValueError = wrong(
-    "parece el número de serie de una fecha; da a la celda formato de fecha, o escribe 2026-11-22",
-    "looks like the serial number of a date; format the cell as a date, or write 2026-11-22",
-);
+const SERIAL: ValueError = wrong(t!("input-looks-like-serial-number"));
 
-const WRONG_WEEKDAY: ValueError = wrong(
-    "esa fecha no cae en ese día de la semana; corrige uno de los dos",
-    "that date does not fall on that weekday; correct one of them",
-);
+const WRONG_WEEKDAY: ValueError = wrong(t!("input-date-not-fall-weekday"));
 
 /// The two readings of a day: with the day first, as Mexico writes it, and with the month first.
 /// Both are the same where the text leaves no doubt: `2027-01-05`, `2027/1/5`, `05-ene-2027`,

@@ -3,6 +3,7 @@
 use crate::values::date::{MONTHS, Order, readings};
 use crate::values::error::{ValueError, wrong};
 use calendar::LocalDate;
+use i18n::t;
 
 /// What separates the two ends of a range.
 const RANGES: [&str; 6] = [" al ", " a ", " hasta ", " to ", " - ", "–"];
@@ -47,10 +48,7 @@ pub(crate) fn ranges(
     order: Order,
     year: Option<&str>,
 ) -> Result<Vec<[LocalDate; 2]>, ValueError> {
-    const REVERSED: ValueError = wrong(
-        "un periodo se escribe «25/03/2027 al 26/03/2027», del primer día al último",
-        "a period is written \"2027-03-25 to 2027-03-26\", from the first day to the last",
-    );
+    const REVERSED: ValueError = wrong(t!("input-period-written-2027-03"));
     let (mut ranges, mut next) = (Vec::new(), None);
     for item in items(text).iter().rev() {
         let mut ends = Vec::new();

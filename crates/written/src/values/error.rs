@@ -1,18 +1,26 @@
 //! The error for a value that cannot be parsed.
 
-use std::borrow::Cow;
+use i18n::Message;
 use std::fmt;
 use terminal::language::{self, Texts};
 
 /// What is wrong with a value, in both languages.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ValueError(pub Texts<Cow<'static, str>>);
+pub enum ValueError {
+    /// A message without variables.
+    Fixed(Message),
+    /// A text that names the value.
+    Formatted(Texts<String>),
+}
 
 impl ValueError {
     /// It in both languages, whichever is spoken.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        Texts { es: self.0.es.to_string(), en: self.0.en.to_string() }
+        match self {
+            Self::Fixed(message) => (*message).into(),
+            Self::Formatted(texts) => texts.clone(),
+        }
     }
 }
 
@@ -25,6 +33,6 @@ impl fmt::Display for ValueError {
 impl std::error::Error for ValueError {}
 
 /// A value that does not do, and what would.
-pub const fn wrong(es: &'static str, en: &'static str) -> ValueError {
-    ValueError(Texts { es: Cow::Borrowed(es), en: Cow::Borrowed(en) })
+pub const fn wrong(message: Message) -> ValueError {
+    ValueError::Fixed(message)
 }

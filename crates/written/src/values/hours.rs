@@ -5,6 +5,7 @@ use crate::values::choices::shown;
 use crate::values::error::{ValueError, wrong};
 use calendar::{DAY_MINUTES, LocalTime};
 use client::records;
+use i18n::t;
 
 /// A part of a day, in minutes since midnight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,19 +17,14 @@ pub struct Part {
 }
 
 /// What is said of a text that is no part of a day.
-const NO_PART: ValueError = wrong(
-    "una parte del día es mañana (hasta las 12:00), tarde (12:00-19:00), noche (desde las 19:00), \
-     u horas como 8:00-12:30",
-    "a part of the day is morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or \
-     hours like 8:00-12:30",
-);
+const NO_PART: ValueError = wrong(t!("input-part-day-morning-until"));
 
 /// A day of the week, in Spanish or English.
 ///
 /// # Errors
 /// When it is none.
 pub fn weekday(text: &str) -> Result<i32, ValueError> {
-    let none = wrong("un día de la semana es lunes, martes, …", "a weekday is monday, tuesday, …");
+    let none = wrong(t!("input-weekday-monday-tuesday"));
     shown(text, &[records::weekday], none)
 }
 

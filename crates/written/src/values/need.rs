@@ -4,7 +4,7 @@ use crate::plain::plain;
 use crate::values;
 use crate::values::choices;
 use crate::values::error::{ValueError, wrong};
-use std::borrow::Cow;
+use i18n::t;
 use terminal::language::Texts;
 use wire::v1::need::Kind;
 use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
@@ -33,7 +33,7 @@ struct Said<'a> {
 /// A word that is not understood, or that contradicts another, is never passed over.
 pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
     if text.chars().count() > CHARACTERS_MAX {
-        return Err(wrong("dilo en 120 letras o menos", "say it in 120 characters or fewer"));
+        return Err(wrong(t!("input-say-120-characters-fewer")));
     }
     let (text, mut said) = (plain(text), Said::default());
     let mut words = text.split_whitespace();
@@ -55,10 +55,7 @@ impl<'a> Said<'a> {
             "CON" | "DE" | "EN" | "PARA" | "Y" | "UN" | "UNA" | "TRIAGE" | "PACIENTE" | "WITH"
             | "FOR" | "AND" | "A" | "AN" | "IN" | "PATIENT" => {}
             "URGENTE" | "URGENT" => {
-                return Err(wrong(
-                    "di qué tan urgente es con su color: rojo, naranja, amarillo, verde o azul",
-                    "say how urgent it is by its colour: red, orange, yellow, green or blue",
-                ));
+                return Err(wrong(t!("input-say-how-urgent-colour")));
             }
             "CAMA" | "BED" => self.is_bed = true,
             "CITA" | "CONSULTA" | "APPOINTMENT" | "VISIT" => self.is_visit = true,
@@ -114,13 +111,10 @@ impl<'a> Said<'a> {
         let aged = values::specialty(&self.aged_name.join(" "));
         let specialty = aged.or_else(|_| values::specialty(&name)).map_err(|error| {
             // A text made for these words names their several readings.
-            if matches!(error.0.es, Cow::Owned(_)) { error } else { unknown(&name) }
+            if matches!(error, ValueError::Formatted(_)) { error } else { unknown(&name) }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
-            return Err(wrong(
-                "rojo y naranja no esperan una cita: pide una cama, como «urgencias rojo»",
-                "red and orange wait for no appointment: ask for a bed, like “emergency red”",
-            ));
+            return Err(wrong(t!("input-red-orange-wait-no")));
         }
         let slot = SlotNeed { specialty, ..SlotNeed::default() };
         Ok(if self.is_remote { Kind::Teleconsultation(slot) } else { Kind::Outpatient(slot) })
@@ -130,22 +124,16 @@ impl<'a> Said<'a> {
 fn once(known: &mut i32, said: i32) -> Result<(), ValueError> {
     match std::mem::replace(known, said) {
         before if before == 0 || before == said => Ok(()),
-        _ => Err(wrong(
-            "di un solo color de triage, una edad y un sexo",
-            "say one triage colour, one age and one sex",
-        )),
+        _ => Err(wrong(t!("input-say-triage-colour-age"))),
     }
 }
 
 fn unknown(words: &str) -> ValueError {
-    let (es, en) = match words.to_lowercase() {
-        words if words.is_empty() => Default::default(),
-        words => (format!("no entiendo «{words}»: "), format!("“{words}” is not understood: ")),
+    let prefix = match words.to_lowercase() {
+        words if words.is_empty() => Texts::default(),
+        words => t!("input-not-understood", words),
     };
-    ValueError(Texts {
-        es: format!("{es}di un tipo de cama (UCI, urgencias) o una especialidad").into(),
-        en: format!("{en}name a kind of bed (ICU, emergency) or a specialty").into(),
-    })
+    ValueError::Formatted(t!("input-name-kind-bed-icu", prefix))
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! is rejected wherever both readings make a plausible shift.
 
 use crate::values::error::{ValueError, wrong};
+use i18n::t;
 
 const NOON: u32 = 12 * 60;
 const DAY: u32 = 2 * NOON;
@@ -14,22 +15,11 @@ const NIGHT: u32 = 18 * 60;
 /// The dates that spreadsheets export with a time that has no date.
 const EPOCHS: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
-const NO_HOUR: ValueError = wrong(
-    "una hora se escribe 9:00, 14:30 o 2:30 p.m.",
-    "an hour is written 9:00, 14:30 or 2:30 pm",
-);
+const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00"));
 
-const NO_RANGE: ValueError = wrong(
-    "un horario se escribe «8:00 a 14:00», uno por fila",
-    "hours are written \"8:00 to 14:00\", one range in each row",
-);
+const NO_RANGE: ValueError = wrong(t!("input-hours-written-8-00"));
 
-const AMBIGUOUS: ValueError = wrong(
-    "puede ser de tarde o de madrugada; escríbela como 14:00 o 02:00 (en un libro, como texto: \
-     '02:00)",
-    "may be in the afternoon or at night; write it like 14:00 or 02:00 (in a workbook, as text: \
-     '02:00)",
-);
+const AMBIGUOUS: ValueError = wrong(t!("input-afternoon-night"));
 
 /// A time of day as it was typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

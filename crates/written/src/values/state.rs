@@ -2,17 +2,12 @@
 
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
+use i18n::t;
 use geography::STATES;
-use std::borrow::Cow;
 use terminal::language::Texts;
 
 /// What is said of a text that names no state.
-const WRONG: ValueError = wrong(
-    "un estado es su nombre, su número del INEGI o las dos letras con que empiezan sus CLUES: \
-     Oaxaca, 20 u OC",
-    "a state is its name, its INEGI number or the two letters that its CLUES begin with: Oaxaca, \
-     20 or OC",
-);
+const WRONG: ValueError = wrong(t!("input-state-name-inegi-number"));
 
 /// Abbreviations and former names, without blanks and points, that do not begin like the name.
 const ALSO: [(&str, &str); 30] = [
@@ -90,10 +85,8 @@ fn which(text: &str, states: &[usize]) -> ValueError {
             letters => format!("{} ({letters})", STATES[*at].name),
         })
         .collect();
-    ValueError(Texts {
-        es: Cow::Owned(format!("«{text}» puede ser {}: escribe sus letras", names.join(" o "))),
-        en: Cow::Owned(format!("`{text}` may be {}: write its letters", names.join(" or "))),
-    })
+    let names = Texts::each(|language| names.join(t!(language, "input-or-2")));
+    ValueError::Formatted(t!("input-write-letters", text, names))
 }
 
 #[cfg(test)]

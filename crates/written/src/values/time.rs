@@ -4,23 +4,16 @@ use crate::location::Near;
 use crate::values::error::{ValueError, wrong};
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use client::records::now;
-use geography::STATES;
+use i18n::t;
 use ledger::limits::COUNTED_SKEW_SECONDS;
 use ledger::model::Moment;
-use std::borrow::Cow;
-use terminal::language::Texts;
+use geography::STATES;
 
 /// What is said of a text that is no time.
-const WRONG: ValueError = wrong(
-    "una hora se escribe 2026-11-22 8:30, o 2026-11-22T08:30:00-06:00 (RFC 3339)",
-    "a time is written 2026-11-22 8:30, or 2026-11-22T08:30:00-06:00 (RFC 3339)",
-);
+const WRONG: ValueError = wrong(t!("input-time-written-2026-11"));
 
 /// What is said of a text that is no hour.
-const NO_HOUR: ValueError = wrong(
-    "una hora se escribe 9:00, 14:30 o 2:30 p.m.",
-    "an hour is written 9:00, 14:30 or 2:30 pm",
-);
+const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00-14"));
 
 /// How far ahead an hour alone is meant at most: one that has just passed is not tomorrow's.
 const NEXT_SECONDS: u64 = 22 * 3_600;
@@ -53,10 +46,7 @@ impl Time {
             (day @ Self::Day(_), None) => day.at(Zone::CAPITAL),
             (shown, None) => {
                 let here = rfc3339::format_local(shown.at(Zone::CAPITAL)?, Zone::CAPITAL);
-                Err(ValueError(Texts {
-                    es: Cow::Owned(format!("¿de qué zona? En la Ciudad de México es {here}")),
-                    en: Cow::Owned(format!("of which zone? In Mexico City it is {here}")),
-                }))
+                Err(ValueError::Formatted(t!("input-zone-mexico-city", here)))
             }
         }
     }
@@ -77,17 +67,15 @@ impl Time {
             }
         };
         let shown = |moment| rfc3339::format_local(moment, zone);
-        let said = |es, en| Err(ValueError(Texts { es: Cow::Owned(es), en: Cow::Owned(en) }));
+        let said = |texts| Err(ValueError::Formatted(texts));
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
-            Err(LocalTimeError::Gap { resumes }) => said(
-                format!("ese día los relojes saltan esa hora: siguen en {}", shown(resumes)),
-                format!("clocks skip that hour on that day: they go on at {}", shown(resumes)),
-            ),
-            Err(LocalTimeError::Fold { earlier, later }) => said(
-                format!("esa hora ocurre dos veces: {} o {}", shown(earlier), shown(later)),
-                format!("that hour is twice: {} or {}", shown(earlier), shown(later)),
-            ),
+            Err(LocalTimeError::Gap { resumes }) => {
+                said(t!("input-clocks-skip-hour-day", time = shown(resumes)))
+            }
+            Err(LocalTimeError::Fold { earlier, later }) => {
+                said(t!("input-hour-twice", earlier = shown(earlier), later = shown(later)))
+            }
             Err(LocalTimeError::OutOfRange) => Err(WRONG),
         }
     }

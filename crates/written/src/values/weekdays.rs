@@ -3,20 +3,15 @@
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
 use client::records;
+use i18n::t;
 use terminal::output::Cell;
 
 /// Days of the week by their numbers, from 1 for Monday.
 pub type Days = Vec<i32>;
 
-const NO_DAYS: ValueError = wrong(
-    "los días se escriben como lun-vie, «lunes a viernes» o «martes, jueves»",
-    "days are written like mon-fri, \"Monday to Friday\" or \"tuesday, thursday\"",
-);
+const NO_DAYS: ValueError = wrong(t!("input-days-written-like-mon"));
 
-const HOLIDAYS: ValueError = wrong(
-    "escribe aquí solo días de la semana; los festivos van en su propia columna u opción",
-    "write only weekdays here; holidays have their own column or option",
-);
+const HOLIDAYS: ValueError = wrong(t!("input-write-only-weekdays"));
 
 /// Phrases that stand for a range.
 const PHRASES: [(&str, &str); 13] = [
@@ -108,7 +103,7 @@ pub(crate) fn day(word: &str) -> Option<i32> {
     let word = word.to_ascii_uppercase();
     let fits = |name| format!("{}S", plain(name)).starts_with(&word);
     let named = |number: &i32| match records::weekday(*number) {
-        Cell::Word { names, .. } => fits(names.es) || fits(names.en),
+        Cell::Word { names, .. } => fits(names.texts().es) || fits(names.texts().en),
         _ => false,
     };
     match (word.as_str(), &(1..=7).filter(named).collect::<Vec<_>>()[..]) {

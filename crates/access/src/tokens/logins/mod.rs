@@ -8,6 +8,8 @@ use crate::tokens::possession::{Binding, Possession, Spent, Target};
 use crate::tokens::remembered::Proof;
 use crate::tokens::{cryptography, issuer_check};
 use crate::{Caller, Certificate, Citizens, http_client};
+use base64::Engine;
+use i18n::Texts;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{Algorithm, Validation, decode, get_current_timestamp};
 use serde::Deserialize;
@@ -119,7 +121,7 @@ impl Logins {
     ///
     /// # Errors
     /// What is wrong with the file, or with a file of keys that it names.
-    pub fn open(file: &Path, cluster: &str) -> Result<Self, String> {
+    pub fn open(file: &Path, cluster: &str) -> Result<Self, Texts<String>> {
         cryptography::install();
         let text = http_client::file(file)?;
         let first = Callers::open(&text, cluster, &Callers::default())?;
@@ -127,7 +129,7 @@ impl Logins {
         let (file, cluster) = (file.to_path_buf(), cluster.to_owned());
         let thread = thread::Builder::new().name("callers".to_owned());
         let kept = thread.spawn(move || keep(&file, &cluster, text, &sender));
-        kept.map_err(|error| error.to_string())?;
+        kept.map_err(|error| i18n::io_error(&error))?;
         Ok(Self { callers, spent: Mutex::default() })
     }
 
@@ -191,7 +193,7 @@ impl Logins {
     ///
     /// # Errors
     /// The first setting with which every token of an issuer would be rejected.
-    pub fn check_issuers(&self) -> Result<(), String> {
+    pub fn check_issuers(&self) -> Result<(), Texts<String>> {
         issuer_check::settings(&self.callers.borrow())
     }
 
@@ -199,7 +201,7 @@ impl Logins {
     ///
     /// # Errors
     /// The first issuer whose keys cannot be fetched or used.
-    pub fn check_remote_keys(&self) -> Result<(), String> {
+    pub fn check_remote_keys(&self) -> Result<(), Texts<String>> {
         let callers = self.callers.borrow().clone();
         issuer_check::remote_keys(&callers)
     }
@@ -293,7 +295,7 @@ fn keep(file: &Path, cluster: &str, text: String, callers: &watch::Sender<Arc<Ca
                 callers.send_replace(Arc::new(new));
             }
             Err(problem) => tracing::warn!(
-                file = %file.display(), problem,
+                file = %file.display(), problem = problem.en,
                 "whose tokens are taken cannot be read; what was said before stays"
             ),
         }

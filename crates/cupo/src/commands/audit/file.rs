@@ -2,10 +2,11 @@
 //! any server.
 
 use crate::commands::{Context, Failure};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use audit::{Finding, Jurisdiction, Report, VerifyError};
 use clap::Args;
 use client::{call, records};
+use i18n::t;
 use std::fs::File;
 use std::io;
 use std::io::{BufReader, BufWriter, Write};
@@ -20,15 +21,15 @@ use written::values;
 /// Part of the journal.
 #[derive(Clone, Debug, Args)]
 pub struct AuditExport {
-    #[arg(value_name = "FILE", help = say(Help::AuditFile))]
+    #[arg(value_name = "FILE", help = say(t!("help-file")))]
     pub file: PathBuf,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = say(Help::AuditFrom))]
+        help = say(t!("help-revision-default")))]
     pub from: u64,
-    #[arg(long, value_name = "N", help = say(["Hasta esta revisión", "Up to this revision"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
-        value_parser = values::jurisdiction, value_name = "MX", help = say(Help::AuditTo))]
+        value_parser = values::jurisdiction, value_name = "MX", help = say(t!("help-country-where-kept")))]
     pub to: Jurisdiction,
 }
 
@@ -121,7 +122,7 @@ fn damage(found: &Finding) -> Texts<String> {
     let what = problem(&format!("export.{kind}"), &[("said", &found.problem.to_string())]);
     let (offset, first) = (found.offset.to_string(), found.first.to_string());
     let place = problem("export.where", &[("offset", &offset), ("first", &first)]);
-    Texts { es: format!("{} ({})", what.es, place.es), en: format!("{} ({})", what.en, place.en) }
+    t!("cli-place", what, place)
 }
 
 fn unusable(file: &Path, error: io::Error) -> ExportError {
@@ -134,22 +135,16 @@ impl Explain for ExportError {
             Self::File { file, error } => Explanation::new(
                 if error.kind() == io::ErrorKind::NotFound { Exit::NotFound } else { Exit::Other },
                 "EXPORT_FILE",
-                [format!("no puedo usar {file}"), format!("cannot use {file}")],
-                [error.to_string(), error.to_string()],
-                [
-                    "revisa la ruta, los permisos y el espacio",
-                    "check the path, its permissions and the space",
-                ],
+                t!("cli-cannot-use", file),
+                i18n::error_chain(error),
+                t!("cli-check-path-permissions"),
             ),
             Self::Damaged { file, damage } => Explanation::new(
                 Exit::Other,
                 "EXPORT_DAMAGED",
-                [format!("{file} no es lo que se firmó"), format!("{file} is not what was signed")],
-                [damage.es.as_str(), damage.en.as_str()],
-                [
-                    "no confíes en lo que nombra; pide otra copia a otro nodo: cupo audit export",
-                    "do not trust what it names; ask another node for a copy: cupo audit export",
-                ],
+                t!("cli-not-signed", file),
+                damage.clone(),
+                t!("cli-not-trust-names"),
             ),
         }
     }

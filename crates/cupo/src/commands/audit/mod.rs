@@ -7,12 +7,13 @@ use super::audit::file::AuditExport;
 use super::audit::tail::AuditTail;
 use super::context::Page;
 use super::{Context, Failure};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use audit::SignedHead;
 use bytes::Bytes;
 use clap::{Args, Subcommand};
 use client::proof::{holds, read};
 use client::{ClientError, call, records};
+use i18n::t;
 use ledger::model::Clues;
 use std::path::PathBuf;
 use terminal::{Exit, say};
@@ -25,80 +26,50 @@ use written::values;
 /// The journal, for those who audit it.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Audit {
-    #[command(about = say([
-        "Muestra hasta dónde llega la bitácora de cada servidor, con su firma",
-        "Show how far each server's journal reaches, signed",
-    ]))]
+    #[command(about = say(t!("help-audit-head")))]
     Head {
-        #[arg(long, value_name = "N", help = say(Help::AuditRevision))]
+        #[arg(long, value_name = "N", help = say(t!("help-revision")))]
         revision: Option<u64>,
     },
-    #[command(about = say([
-        "Muestra lo que pasó desde una revisión",
-        "Show what happened from a revision on",
-    ]))]
+    #[command(about = say(t!("help-audit-tail")))]
     Tail(AuditTail),
-    #[command(about = say([
-        "Busca quién consultó o decidió qué, por establecimiento o personal",
-        "Search who looked at or decided what, by facility or member of staff",
-    ]))]
+    #[command(about = say(t!("help-audit-search")))]
     Search {
         /// Which events.
         #[command(flatten)]
         of: Trail,
-        #[arg(long, value_name = "N", help = say(["Hasta esta revisión", "Up to this revision"]))]
+        #[arg(long, value_name = "N", help = say(t!("help-audit-search-to")))]
         to: Option<u64>,
         /// Which part.
         #[command(flatten)]
         page: Page,
     },
-    #[command(about = say([
-        "Muestra quién consultó o decidió algo de una persona, y con qué fundamento",
-        "Show who looked at or decided about a person, and on what legal basis",
-    ]))]
+    #[command(about = say(t!("help-audit-who-saw")))]
     WhoSaw {
         #[arg(value_parser = values::person, value_name = "UUID",
-            help = say([
-                "La persona",
-                "The person",
-            ]))]
+            help = say(t!("help-audit-who-saw-person")))]
         person: Uuid,
         /// Which part.
         #[command(flatten)]
         page: Page,
     },
-    #[command(about = say([
-        "Demuestra que una revisión está en la bitácora firmada",
-        "Prove that a revision is in the signed journal",
-    ]))]
+    #[command(about = say(t!("help-audit-prove")))]
     Prove {
         #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
-            help = say(Help::AuditRevision))]
+            help = say(t!("help-revision")))]
         revision: u64,
         #[arg(long, value_name = "N",
-            help = say([
-                "Demuestra también que la bitácora continúa la de esta revisión",
-                "Also prove that the journal continues the one of this revision",
-            ]))]
+            help = say(t!("help-audit-prove-since")))]
         since: Option<u64>,
     },
-    #[command(about = say([
-        "Exporta parte de la bitácora a un archivo que se verifica sin servidor",
-        "Export part of the journal to a file that is verified without a server",
-    ]))]
+    #[command(about = say(t!("help-audit-export")))]
     Export(AuditExport),
-    #[command(about = say([
-        "Verifica un archivo exportado, sin servidor",
-        "Verify an exported file, without a server",
-    ]))]
+    #[command(about = say(t!("help-audit-verify")))]
     Verify {
-        #[arg(value_name = "FILE", help = say(Help::AuditFile))]
+        #[arg(value_name = "FILE", help = say(t!("help-file")))]
         file: PathBuf,
         #[arg(long = "key", value_parser = values::public_key, value_name = "HEX",
-            help = say([
-                "Acepta solo esta llave pública; se puede repetir",
-                "Accept only this public key; may be repeated",
-            ]))]
+            help = say(t!("help-audit-verify-keys")))]
         keys: Vec<[u8; 32]>,
     },
 }
@@ -107,12 +78,12 @@ pub enum Audit {
 #[derive(Clone, Debug, Args)]
 #[group(required = true, multiple = false)]
 pub struct Trail {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
-        help = say(["De este personal, como desk:17", "Of this member of staff, like desk:17"]))]
+        help = say(t!("help-audit-trail-by")))]
     by: Option<v1::Author>,
-    #[arg(long, help = say(["Permisos retirados", "Permissions that were withdrawn"]))]
+    #[arg(long, help = say(t!("help-audit-trail-withdrawals")))]
     withdrawals: bool,
 }
 

@@ -2,10 +2,10 @@
 //! on after what was shown.
 
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use bytes::Bytes;
 use clap::Args;
 use client::{call, limits, records};
+use i18n::t;
 use ledger::model::Clues;
 use terminal::{Exit, say};
 use tonic::Streaming;
@@ -18,26 +18,17 @@ use written::values;
 #[derive(Clone, Debug, Args)]
 pub struct AuditTail {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = say(Help::AuditFrom))]
+        help = say(t!("help-revision-default")))]
     pub from: u64,
-    #[arg(short, long, help = say([
-        "Continúa con lo que vaya pasando",
-        "Continue with what happens next",
-    ]))]
+    #[arg(short, long, help = say(t!("help-audit-tail-follow")))]
     pub follow: bool,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say([
-            "Solo lo que nombra a esta persona",
-            "Only what names this person",
-        ]))]
+        help = say(t!("help-audit-tail-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
-        help = say([
-            "Solo lo que pidió este autor, como desk:17",
-            "Only what this author asked for, like desk:17",
-        ]))]
+        help = say(t!("help-audit-tail-by")))]
     pub by: Option<Author>,
 }
 

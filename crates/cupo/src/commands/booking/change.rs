@@ -7,6 +7,7 @@ use crate::commands::place::take::Fenced;
 use crate::commands::{Context, Failure};
 use clap::{Subcommand, ValueEnum};
 use client::records;
+use i18n::t;
 use terminal::{Exit, say};
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
@@ -19,70 +20,52 @@ use written::values;
 /// What becomes of a booking; none of it has more to say than that it was done.
 #[derive(Clone, Debug, Subcommand)]
 pub enum BookingChange {
-    #[command(about = say(["Convierte un apartado en reserva", "Turn a hold into a booking"]))]
+    #[command(about = say(t!("help-booking-change-confirm")))]
     Confirm(Fenced),
-    #[command(about = say(["Cancela una reserva", "Cancel a booking"]))]
+    #[command(about = say(t!("help-booking-change-cancel")))]
     Cancel {
         /// Which.
         #[command(flatten)]
         booking: Booked,
-        #[arg(long, help = say([
-            "También las citas siguientes de su serie",
-            "Also the following visits of its series",
-        ]))]
+        #[arg(long, help = say(t!("help-booking-cancel-following")))]
         following: bool,
     },
-    #[command(about = say([
-        "Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno",
-        "Let two patients exchange beds or appointments, even where all is full",
-    ]))]
+    #[command(about = say(t!("help-booking-change-exchange")))]
     Exchange {
         /// The one.
         #[command(flatten)]
         booking: Booked,
         #[arg(value_parser = values::commitment, value_name = "OTHER",
-            help = say(["Número de la reserva del otro", "The number of the other's booking"]))]
+            help = say(t!("help-booking-exchange-with")))]
         with: u64,
     },
-    #[command(about = say(["Registra el ingreso del paciente", "Record the patient's arrival"]))]
+    #[command(about = say(t!("help-booking-change-arrive")))]
     Arrive(Booked),
-    #[command(about = say(["Registra el egreso del paciente", "Record the patient's discharge"]))]
+    #[command(about = say(t!("help-booking-change-discharge")))]
     Discharge(Booked),
-    #[command(about = say([
-        "Registra que la consulta se dio",
-        "Record that the appointment took place",
-    ]))]
+    #[command(about = say(t!("help-booking-change-fulfil")))]
     Fulfil(Booked),
-    #[command(about = say([
-        "Registra que el paciente no se presentó",
-        "Record that the patient did not come",
-    ]))]
+    #[command(about = say(t!("help-booking-change-no-show")))]
     NoShow(Booked),
-    #[command(about = say([
-        "Corrige lo que se registró por error: la reserva vuelve a quedar como estaba",
-        "Correct what was recorded by mistake: the booking stands again as it did",
-    ]))]
+    #[command(about = say(t!("help-booking-change-correct")))]
     Correct {
         /// Which.
         #[command(flatten)]
         booking: Booked,
         #[arg(value_enum, value_name = "arrival|discharge|fulfilment|no-show|cancellation",
             hide_possible_values = true,
-            help = say(["Lo que se registró por error", "What was recorded by mistake"]))]
+            help = say(t!("help-booking-correct-recorded")))]
         recorded: Recorded,
         #[arg(long, value_name = "TEXT",
-            help = say(["Por qué, sin nombres", "Why, without names"]))]
+            help = say(t!("help-booking-correct-reason")))]
         reason: String,
     },
-    #[command(about = say([
-        "Impugna una reserva, con la razón",
-        "Dispute a booking, with a reason",
-    ]))]
+    #[command(about = say(t!("help-booking-change-dispute")))]
     Dispute {
         /// Which.
         #[command(flatten)]
         booking: Booked,
-        #[arg(long, value_name = "TEXT", help = say(["Por qué", "Why"]))]
+        #[arg(long, value_name = "TEXT", help = say(t!("help-booking-dispute-reason")))]
         reason: String,
     },
 }
@@ -142,18 +125,10 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
             if let Some(old) = found.as_ref().ok().map(|it| &it.transferred_from)
                 && !old.is_empty()
             {
-                context.tell([
-                    format!("sustituye a {old}, que ya quedó libre"),
-                    format!("it replaces {old}, which is free now"),
-                ]);
+                context.tell(t!("cli-replaces-free-now", old));
             }
             if let Some(id) = found.ok().filter(|it| it.stranded).map(|it| it.id) {
-                context.tell([
-                    format!(
-                        "su horario está cerrado; hay que cambiarla: cupo booking transfer {id}"
-                    ),
-                    format!("its hour is closed; it has to be moved: cupo booking transfer {id}"),
-                ]);
+                context.tell(t!("cli-hour-closed", id));
             }
             Ok(Exit::Done)
         }
@@ -206,10 +181,7 @@ async fn correct(
     let answer = asked!(context, ask, BookingServiceClient::correct_booking, request)?;
     if !answer.still_cancelled.is_empty() {
         let names = answer.still_cancelled.join(", ");
-        context.tell([
-            format!("aviso: estas citas de la serie siguen canceladas: {names}"),
-            format!("warning: these visits of the series remain cancelled: {names}"),
-        ]);
+        context.tell(t!("cli-warning-visits-series", names));
     }
     context.changed(&request.name, answer.revision)
 }

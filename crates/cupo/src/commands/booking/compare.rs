@@ -7,6 +7,7 @@ use crate::files;
 use crate::messages::Notice;
 use client::ClientError;
 use client::records;
+use i18n::t;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -24,13 +25,13 @@ sheet! {
     /// A booking that is missing, or stands otherwise than in the list.
     DIFFERENCE difference(listed: &Listed, finding: Cell, status: Cell, place: Cell) {
         let name = listed.number.map(|number| format!("bookings/{number}"));
-        "name" "registro" | "name" => Cell::text(name.unwrap_or_default());
-        "request_id" "solicitud" | "request" => Cell::text(&listed.request);
-        "finding" "resultado" | "finding" => finding;
-        "listed_status" "estatus en la lista" | "status in the list" => Cell::text(&listed.status);
-        "status" "estatus" | "status" => status;
-        "listed_place" "lugar en la lista" | "place in the list" => Cell::text(&listed.place);
-        "place" "lugar" | "place" => place;
+        "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
+        "request_id" t!("column-difference-request-id") => Cell::text(&listed.request);
+        "finding" t!("column-difference-finding") => finding;
+        "listed_status" t!("column-difference-listed-status") => Cell::text(&listed.status);
+        "status" t!("column-difference-status") => status;
+        "listed_place" t!("column-difference-listed-place") => Cell::text(&listed.place);
+        "place" t!("column-difference-place") => place;
     }
 }
 
@@ -121,13 +122,12 @@ fn differing(listed: &Listed, known: &Known) -> Option<Row<DIFFERENCE>> {
     Some(difference(listed, finding, status, place))
 }
 
-const MISSING: Cell = Cell::Word { code: "missing", names: Texts { es: "falta", en: "missing" } };
-const ENDED: Cell = Cell::Word { code: "ended", names: Texts { es: "terminó", en: "ended" } };
-const OTHERWISE: Cell =
-    Cell::Word { code: "otherwise", names: Texts { es: "está distinta", en: "stands otherwise" } };
+const MISSING: Cell = Cell::Word { code: "missing", names: t!("cli-missing") };
+const ENDED: Cell = Cell::Word { code: "ended", names: t!("cli-ended") };
+const OTHERWISE: Cell = Cell::Word { code: "otherwise", names: t!("cli-stands-otherwise") };
 
 /// The bookings of a list in JSON, a record a line, or a table with a line of keys.
-fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, [String; 2]> {
+fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
     if !written::table::encoding::is_json(bytes) {
         return rows(bytes, warnings);
     }
@@ -141,9 +141,7 @@ fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, [String; 2
         let field = |key: &str| {
             record.iter().find(|(known, _)| known == key).map_or("", |(_, value)| value.trim())
         };
-        Listed::of(field).map_err(|Texts { es, en }| {
-            [format!("registro {at}: {es}"), format!("record {at}: {en}")]
-        })
+        Listed::of(field).map_err(|texts| t!("cli-record-detail", at, detail = texts))
     });
     read.collect()
 }
@@ -152,17 +150,13 @@ impl Listed {
     fn of<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
-            records::code(name).parse().map_err(|_| Texts {
-                es: format!("{name:?} no es una reserva: bookings/N o N"),
-                en: format!("{name:?} is no booking: bookings/N or N"),
-            })
+            records::code(name)
+                .parse()
+                .map_err(|_| t!("cli-no-booking", name = format!("{name:?}")))
         });
         let [request, place] = ["request_id", "place"].map(|key| field(key).to_owned());
         if number.is_none() && request.is_empty() {
-            return Err(Texts {
-                es: "no tiene name, id ni request_id".to_owned(),
-                en: "it has none of the fields name, id and request_id".to_owned(),
-            });
+            return Err(t!("cli-none-fields-name-id").into());
         }
         Ok(Self { number: number.transpose()?, request, status: status(field("status")), place })
     }
@@ -180,12 +174,9 @@ fn status(text: &str) -> String {
 /// Keys with their values.
 type Record = Vec<(String, String)>;
 
-fn json(text: &str) -> Result<Vec<Record>, [String; 2]> {
+fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
     let broken = |error: serde_json::Error| {
-        [
-            format!("el JSON está mal en la línea {}, columna {}", error.line(), error.column()),
-            error.to_string(),
-        ]
+        t!("cli-json-invalid", line = error.line(), column = error.column(), error)
     };
     let mut records = Vec::new();
     for value in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
@@ -207,7 +198,7 @@ fn json(text: &str) -> Result<Vec<Record>, [String; 2]> {
                 (key, text)
             })
             .collect()),
-        other => Err([format!("{other} no es un registro"), format!("{other} is no record")]),
+        other => Err(t!("cli-no-record", other)),
     });
     fields.collect()
 }
@@ -231,7 +222,7 @@ impl table::Column for Key {
     }
 }
 
-fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, [String; 2]> {
+fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
     let (mut records, mut faults) = (Vec::new(), Faults::default());
     let read = table::read::<Key>(bytes, |line, row| {
         let row = row.map_err(|broken| broken.texts());
@@ -243,15 +234,12 @@ fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, [String; 2
     match read.map(|skipped| warnings.prepend(skipped)).and_then(|()| faults.unless(records)) {
         // Whoever booked nothing has an empty list.
         Err(TableError::Empty) => {
-            warnings.add(
-                "el archivo está vacío, así que no se compara nada",
-                "the file is empty, so nothing is compared",
-            );
+            warnings.add(t!("cli-file-empty-nothing"));
             Ok(Vec::new())
         }
         read => read.map_err(|error| {
-            let Texts { es, en } = error.explain().why;
-            [es, en]
+            let texts = error.explain().why;
+            texts
         }),
     }
 }
@@ -260,7 +248,7 @@ fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, [String; 2
 mod tests {
     use super::*;
 
-    fn read(bytes: &[u8]) -> Result<Vec<Listed>, [String; 2]> {
+    fn read(bytes: &[u8]) -> Result<Vec<Listed>, Texts<String>> {
         super::read(bytes, &mut Warnings::default())
     }
 

@@ -3,11 +3,12 @@
 use crate::commands::referral::sheet;
 use crate::commands::{Context, Failure, PeopleError};
 use crate::files;
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use crate::paper::slip;
 use clap::Args;
 use client::records::schedules::{first_number, patients_side, visit_start};
 use client::{ClientError, records};
+use i18n::t;
 use ledger::model::Clues;
 use std::path::Path;
 use terminal::{Exit, say};
@@ -19,7 +20,7 @@ use written::values;
 /// One booking.
 #[derive(Clone, Debug, Args)]
 pub struct Booked {
-    #[arg(value_parser = values::commitment, value_name = "BOOKING", help = say(Help::BookingId))]
+    #[arg(value_parser = values::commitment, value_name = "BOOKING", help = say(t!("help-booking-number")))]
     pub booking: u64,
 }
 
@@ -45,13 +46,7 @@ pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit,
     let mut booking = found.commitment.unwrap_or_default();
     if booking.status() != CommitmentStatus::Booked || booking.stranded {
         let id = booking.id;
-        return Err(PeopleError::impossible([
-            format!("la reserva no está en pie, o su horario se cerró: cupo booking history {id}"),
-            format!(
-                "the booking does not stand, or its hour was closed: cupo booking history {id}"
-            ),
-        ])
-        .into());
+        return Err(PeopleError::impossible(t!("cli-booking-not-stand-hour", id)).into());
     }
     let remote = found.teleconsultation.unwrap_or_default();
     booking.id = first_number(&remote).unwrap_or(booking.id);

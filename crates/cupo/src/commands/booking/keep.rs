@@ -4,11 +4,11 @@
 use super::get::Booked;
 use crate::commands::schedule::hours::date;
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand, ValueEnum};
 use client::records::schedules;
+use i18n::t;
 use terminal::{Exit, say, tell};
 use uuid::Uuid;
 use wire::v1;
@@ -18,70 +18,43 @@ use written::{shifts, values};
 /// What people do about their appointments.
 #[derive(Debug, Subcommand)]
 pub enum Keeping {
-    #[command(about = say([
-        "Confirma que el paciente asistirá a su cita",
-        "Confirm that the patient will come to their appointment",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-attend")))]
     Attend {
         /// Which.
         #[command(flatten)]
         of: Booked,
         #[arg(long,
-            help = say([
-                "No asistirá: cancela la cita y libera el lugar",
-                "They will not: cancel it and free the place",
-            ]))]
+            help = say(t!("help-booking-attend-no")))]
         no: bool,
     },
-    #[command(about = say([
-        "Anota a alguien en la lista de espera de un servicio",
-        "Enter somebody in the waiting list of a service",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-wait")))]
     Wait {
         /// Who, and where.
         #[command(flatten)]
         on: List,
         #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-            help = say([
-                "Primer día que le sirve [si falta: hoy]",
-                "The first day that suits [default: today]",
-            ]))]
+            help = say(t!("help-booking-wait-first-date")))]
         first_date: Option<LocalDate>,
         #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-            help = say([
-                "Último día que le sirve [si falta: en un año]",
-                "The last day that suits [default: in a year]",
-            ]))]
+            help = say(t!("help-booking-wait-last-date")))]
         last_date: Option<LocalDate>,
         #[arg(long, conflicts_with_all = ["first_date", "last_date"],
-            help = say(["Sale de la lista", "Leave the list"]))]
+            help = say(t!("help-booking-wait-leave")))]
         leave: bool,
     },
-    #[command(about = say([
-        "Muestra quién espera y qué lugar se le ofrece",
-        "Show who waits, and which place is offered to them",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-waiting")))]
     Waiting(List),
-    #[command(about = say([
-        "Reserva una serie de citas a la misma hora",
-        "Book a series of visits at the same hour",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-series")))]
     Series(Series),
-    #[command(about = say([
-        "Muestra la hora de cada lado de una teleconsulta y, a su hora, el enlace",
-        "Show the hour of each side of a teleconsultation and, at its time, the link",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-connect")))]
     Connect(Booked),
-    #[command(about = say([
-        "Pasa una teleconsulta a teléfono, presencial o video; conserva su lugar",
-        "Hold a teleconsultation by telephone, in person or by video; it keeps its place",
-    ]))]
+    #[command(about = say(t!("help-booking-keeping-modality")))]
     Modality {
         /// Which.
         #[command(flatten)]
         of: Booked,
         #[arg(value_enum, value_name = "video|telephone|in-person", hide_possible_values = true,
-            help = say(["Cómo será", "How it is held"]))]
+            help = say(t!("help-booking-modality-modality")))]
         modality: Modality,
     },
 }
@@ -103,12 +76,9 @@ pub enum Modality {
 #[derive(Debug, Args)]
 pub struct List {
     #[arg(value_name = "SERVICE",
-        help = say([
-            "El servicio: facilities/CLUES/services/CLAVE",
-            "The service: facilities/CLUES/services/CODE",
-        ]))]
+        help = say(t!("help-booking-list-service")))]
     service: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
@@ -116,27 +86,21 @@ pub struct List {
 #[derive(Debug, Args)]
 pub struct Series {
     #[arg(value_name = "PLACE",
-        help = say(["El lugar de la primera cita", "The place of the first visit"]))]
+        help = say(t!("help-booking-series-place")))]
     place: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
-        help = say(["Cuántas citas, de 1 a 64", "How many visits, 1 to 64"]))]
+        help = say(t!("help-booking-series-count")))]
     count: u32,
     #[arg(long, value_parser = shifts::days, value_name = "DAYS",
-        help = say([
-            "Los días: lun,mie,vie [si falta: el de la primera]",
-            "The days: mon,wed,fri [default: that of the first]",
-        ]))]
+        help = say(t!("help-booking-series-days")))]
     days: Option<shifts::Days>,
     #[arg(long, value_name = "N",
-        help = say(["Una de cada N semanas [si falta: 1]", "One week in N [default: 1]"]))]
+        help = say(t!("help-booking-series-every-weeks")))]
     every_weeks: Option<u32>,
     #[arg(long,
-        help = say([
-            "Omite las que no tengan lugar [si falta: todas o ninguna]",
-            "Leave out those without room [default: all or none]",
-        ]))]
+        help = say(t!("help-booking-series-best-effort")))]
     best_effort: bool,
 }
 

@@ -3,10 +3,10 @@
 use super::history;
 use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use calendar::LocalDate;
 use clap::Args;
 use client::records;
+use i18n::t;
 use ledger::model::Clues;
 use terminal::{Exit, say};
 use uuid::Uuid;
@@ -18,23 +18,17 @@ use written::{shifts, values};
 #[derive(Clone, Debug, Args)]
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
 pub struct BookingList {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility),
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::OfPerson))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say([
-            "De este día (AAAA-MM-DD), en la hora local del establecimiento",
-            "Of this day (YYYY-MM-DD), in the facility's local time",
-        ]), requires = "facility")]
+        help = say(t!("help-booking-list-day")), requires = "facility")]
     pub day: Option<LocalDate>,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N", requires = "facility",
         conflicts_with = "person",
-        help = say([
-            "Las citas de un día de esta matrícula, en todos los servicios [sin --day: hoy]",
-            "One day's appointments of this staff number, in all services [without --day: today]",
-        ]))]
+        help = say(t!("help-booking-list-practitioner")))]
     pub practitioner: Option<u32>,
     /// Which page.
     #[command(flatten)]
@@ -74,10 +68,7 @@ async fn practitioner_day(
     context.ends(rows.len(), String::new());
     if found.slots == 0 {
         let date = found.date;
-        context.tell([
-            format!("la matrícula {practitioner} no tiene turno el {date}: cupo schedule show"),
-            format!("practitioner {practitioner} has no shift on {date}: cupo schedule show"),
-        ]);
+        context.tell(t!("cli-practitioner-no-shift", practitioner, date));
     }
     Ok(Exit::Done)
 }

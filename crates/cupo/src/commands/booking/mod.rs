@@ -15,8 +15,8 @@ use super::booking::list::BookingList;
 use super::place::take;
 use super::place::take::{BookingPlaces, Taking};
 use super::{Context, Failure};
-use crate::messages::Help;
 use clap::Subcommand;
+use i18n::t;
 use ledger::model::Clues;
 use std::path::PathBuf;
 use terminal::{Exit, say};
@@ -25,61 +25,35 @@ use written::values;
 /// Bookings.
 #[derive(Debug, Subcommand)]
 pub enum Booking {
-    #[command(about = say([
-        "Reserva el primer lugar que tenga cupo, sin apartarlo antes",
-        "Book the first place that has room, without holding it first",
-    ]))]
+    #[command(about = say(t!("help-booking-create")))]
     Create(Taking),
-    #[command(about = say(["Muestra una reserva", "Show a booking"]))]
+    #[command(about = say(t!("help-booking-get")))]
     Get(Booked),
-    #[command(about = say([
-        "Escribe el comprobante para el paciente: folio, hora, domicilio, qué llevar",
-        "Write the patient's slip: number, hour, address, what to bring",
-    ]))]
+    #[command(about = say(t!("help-booking-slip")))]
     Slip {
         #[command(flatten)]
         booked: Booked,
-        #[arg(long, value_name = "FILE", help = say(["El PDF que se escribe", "The PDF to write"]))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-booking-slip-to")))]
         to: PathBuf,
     },
-    #[command(about = say(["Lista reservas", "List bookings"]))]
+    #[command(about = say(t!("help-booking-list")))]
     List(BookingList),
-    #[command(about = say([
-        "Lista las reservas cuyo horario se cerró, con el siguiente lugar para cada una",
-        "List the bookings whose slots were closed, with the next place for each",
-    ]))]
+    #[command(about = say(t!("help-booking-stranded")))]
     Stranded {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
-        #[arg(long = "move", help = say([
-            "Pasa cada una a su siguiente lugar en este establecimiento",
-            "Move each of them to its next place at this facility",
-        ]))]
+        #[arg(long = "move", help = say(t!("help-booking-stranded-moves")))]
         moves: bool,
     },
-    #[command(about = say([
-        "Muestra lo que pasó con una reserva",
-        "Show what happened to a booking",
-    ]))]
+    #[command(about = say(t!("help-booking-history")))]
     History(Booked),
-    #[command(about = say([
-        "Busca en el clúster las reservas de tu propia lista, y muestra las que faltan",
-        "Look up the bookings of your own list, and show those that are missing",
-    ]))]
+    #[command(about = say(t!("help-booking-compare")))]
     Compare {
         #[arg(value_name = "FILE",
-            help = say([
-                "La lista, como la da booking list -o csv|json|ndjson; - es stdin. Basta una \
-                 columna name, id o request_id",
-                "The list, as booking list -o csv|json|ndjson prints it; - is stdin. One column \
-                 name, id or request_id will do",
-            ]))]
+            help = say(t!("help-booking-compare-file")))]
         file: PathBuf,
     },
-    #[command(about = say([
-        "Cambia una reserva a otro lugar, en un solo paso",
-        "Move a booking to another place, in one step",
-    ]))]
+    #[command(about = say(t!("help-booking-transfer")))]
     Transfer(BookingPlaces),
     /// Change one.
     #[command(flatten)]

@@ -4,6 +4,7 @@ use crate::commands::place::take;
 use crate::commands::{Context, Failure};
 use client::records::schedules::{EXCHANGED, exchanged};
 use client::{ClientError, records};
+use i18n::t;
 use ledger::model::Clues;
 use terminal::output::Row;
 use terminal::{Exit, Explain};
@@ -42,10 +43,7 @@ pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> 
     let total = total?;
     left(context, total);
     if total > 0 {
-        context.tell([
-            "son apartados, o aquí no hay lugar: pregunta a cada persona, y usa booking transfer",
-            "they are holds, or have no place here: ask each patient, and use booking transfer",
-        ].map(String::from));
+        context.tell(t!("cli-holds-no-place").into());
     }
     Ok(if total == 0 { Exit::Done } else { Exit::NoCapacity })
 }
@@ -93,10 +91,7 @@ async fn move_each(
 }
 
 fn left(context: &Context, total: u32) {
-    context.tell([
-        format!("citas que siguen sin lugar: {total}"),
-        format!("appointments that are still stranded: {total}"),
-    ]);
+    context.tell(t!("cli-appointments-still", total));
 }
 
 /// The next best places for an appointment, best first.

@@ -7,6 +7,7 @@ use crate::commands::{Context, Failure, PeopleError, policy};
 use crate::messages::Notice;
 use client::{Asked, ClientError, Purpose, call, records};
 use configuration::check_addresses;
+use i18n::{Texts, t};
 use terminal::{Exit, Explain, Explanation};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
@@ -52,19 +53,13 @@ pub async fn run(context: &Context, named: Vec<MemberValue>) -> Result<Exit, Fai
 /// an older program causes a warning, as during any upgrade; every other cause fails the command.
 fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, Failure> {
     let Explanation { what, why, .. } = error.explain();
-    context.tell([
-        "aviso: el clúster se fundó, pero sigue en un nivel anterior, sin las funciones ni las \
-         protecciones más recientes; cuando respondan todos los nodos: cupo cluster upgrade"
-            .to_owned(),
-        "warning: the cluster is founded but still at an earlier feature level, without the newer \
-         features and protections; once every node responds, run: cupo cluster upgrade"
-            .to_owned(),
-    ]);
+    context.tell(t!("cli-warning-cluster-founded").into());
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
         return Err(error.into());
     }
-    let cause = |what: String, why: String| format!("{what} {why}").trim_end().to_owned();
-    context.tell([cause(what.es, why.es), cause(what.en, why.en)]);
+    context.tell(Texts::each(|language| {
+        format!("{} {}", what.get(language), why.get(language)).trim_end().to_owned()
+    }));
     Ok(Exit::Done)
 }
 

@@ -1,10 +1,10 @@
 //! `cupo cluster join`, `replace` and `remove`; `init` is on its own.
 
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use clap::{Args, Subcommand};
 use client::{Asked, Purpose, records};
 use configuration::{ConfigurationError, check_addresses};
+use i18n::t;
 use std::net::SocketAddr;
 use terminal::{Exit, say};
 use tonic::{Response, Status};
@@ -14,19 +14,13 @@ use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRe
 /// A change of who belongs to the cluster.
 #[derive(Clone, Debug, Subcommand)]
 pub enum ClusterChange {
-    #[command(about = say([
-        "Agrega un nodo, o anota la dirección nueva de uno que conserva sus datos",
-        "Add a node, or note the new address of one that has its data still",
-    ]))]
+    #[command(about = say(t!("help-cluster-change-join")))]
     Join(NewNode),
-    #[command(about = say([
-        "Pone un nodo nuevo en lugar de uno perdido",
-        "Replace a lost node by a new one",
-    ]))]
+    #[command(about = say(t!("help-cluster-change-replace")))]
     Replace(Replacement),
-    #[command(about = say(["Quita un nodo", "Remove a node"]))]
+    #[command(about = say(t!("help-cluster-change-remove")))]
     Remove {
-        #[arg(long, value_name = "N", help = say(Help::NodeNumber),
+        #[arg(long, value_name = "N", help = say(t!("help-number-node")),
             value_parser = clap::value_parser!(u64).range(1..))]
         node: u64,
     },
@@ -35,14 +29,11 @@ pub enum ClusterChange {
 /// A node that is to belong to the cluster.
 #[derive(Clone, Debug, Args)]
 pub struct NewNode {
-    #[arg(long, value_name = "N", help = say(Help::NodeNumber),
+    #[arg(long, value_name = "N", help = say(t!("help-number-node")),
         value_parser = clap::value_parser!(u64).range(1..))]
     pub node: u64,
     #[arg(long, value_name = "HOST:PORT",
-        help = say([
-            "Dirección del nodo",
-            "Address of the node",
-        ]))]
+        help = say(t!("help-cluster-new-node-address")))]
     pub address: SocketAddr,
 }
 
@@ -50,10 +41,7 @@ pub struct NewNode {
 #[derive(Clone, Debug, Args)]
 pub struct Replacement {
     #[arg(long, value_name = "N",
-        help = say([
-            "Número del nodo perdido",
-            "Number of the lost node",
-        ]), value_parser = clap::value_parser!(u64).range(1..))]
+        help = say(t!("help-cluster-replacement-dead")), value_parser = clap::value_parser!(u64).range(1..))]
     pub dead: u64,
     /// The new one.
     #[command(flatten)]

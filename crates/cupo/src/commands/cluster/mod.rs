@@ -8,6 +8,7 @@ pub(crate) mod upgrade;
 use super::cluster::members::ClusterChange;
 use super::{Context, Failure};
 use clap::Subcommand;
+use i18n::t;
 use terminal::{Exit, say};
 use written::values;
 use written::values::MemberValue;
@@ -15,33 +16,17 @@ use written::values::MemberValue;
 /// The members of the cluster.
 #[derive(Debug, Subcommand)]
 pub enum Cluster {
-    #[command(about = say([
-        "Muestra los servidores y cuál es el líder",
-        "Show the servers and which one leads",
-    ]))]
+    #[command(about = say(t!("help-cluster-status")))]
     Status,
-    #[command(about = say([
-        "Forma el clúster con los servidores en marcha y la política incluida",
-        "Form the cluster from the running servers, with the included policy",
-    ]))]
+    #[command(about = say(t!("help-cluster-init")))]
     Init {
         #[arg(long = "member", value_parser = values::member, value_name = "N=HOST:PORT",
-            help = say([
-                "Un miembro, como 1=127.0.0.1:7401; si falta, lo dice cada servidor",
-                "A member, like 1=127.0.0.1:7401; by default each server says it",
-            ]))]
+            help = say(t!("help-cluster-init-members")))]
         members: Vec<MemberValue>,
     },
-    #[command(about = say([
-        "Termina una actualización: activa lo que solo hace la versión nueva, cuando todos los \
-         nodos la tienen",
-        "Finish an upgrade: enable what only the new release can do, once every node has it",
-    ]))]
+    #[command(about = say(t!("help-cluster-upgrade")))]
     Upgrade {
-        #[arg(long, help = say([
-            "Solo muestra qué nodos están listos",
-            "Only show which nodes are ready",
-        ]))]
+        #[arg(long, help = say(t!("help-cluster-upgrade-dry-run")))]
         dry_run: bool,
     },
     /// Change who belongs to it.

@@ -6,9 +6,10 @@ use super::consent::review::Review;
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
 use crate::files;
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use clap::{Args, Subcommand};
 use client::records;
+use i18n::t;
 use identity::limits::CREDENTIAL_TEXT_CHARACTERS_MAX;
 use ledger::model::Moment;
 use std::path::PathBuf;
@@ -26,10 +27,7 @@ use written::values::{self, choices, time};
 /// What people permit.
 #[derive(Debug, Subcommand)]
 pub enum Consent {
-    #[command(about = say([
-        "Registra el consentimiento de una persona",
-        "Record a person's consent",
-    ]))]
+    #[command(about = say(t!("help-consent-grant")))]
     Grant {
         /// Who.
         #[command(flatten)]
@@ -44,19 +42,13 @@ pub enum Consent {
         #[command(flatten)]
         presented: Presented,
     },
-    #[command(about = say([
-        "Registra que una persona retira su consentimiento, de inmediato",
-        "Record that a person withdraws a consent, effective at once",
-    ]))]
+    #[command(about = say(t!("help-consent-revoke")))]
     Revoke {
         #[arg(value_name = "CONSENT",
-            help = say(["Número del consentimiento", "The consent's number"]))]
+            help = say(t!("help-consent-revoke-id")))]
         id: u64,
         #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say([
-                "Qué pasa con las reservas que dependen de él [si falta: se pregunta]",
-                "What happens to bookings that need it [default: the person is asked]",
-            ]))]
+            help = say(t!("help-consent-revoke-bookings")))]
         bookings: Option<i32>,
         /// How they say so.
         #[command(flatten)]
@@ -65,18 +57,12 @@ pub enum Consent {
         #[command(flatten)]
         presented: Presented,
     },
-    #[command(about = say([
-        "Lista consentimientos, preguntas, reservas por decidir y órdenes judiciales",
-        "List consents, questions, undecided bookings and judicial orders",
-    ]))]
+    #[command(about = say(t!("help-consent-list")))]
     List(Named),
-    #[command(about = say([
-        "Registra la respuesta de una persona a quien se le preguntó",
-        "Record the answer of a person who was asked",
-    ]))]
+    #[command(about = say(t!("help-consent-answer")))]
     Answer {
         #[arg(value_name = "REQUEST",
-            help = say(["Número de la pregunta", "The question's number"]))]
+            help = say(t!("help-consent-answer-id")))]
         id: u64,
         /// Yes or no.
         #[command(flatten)]
@@ -88,16 +74,13 @@ pub enum Consent {
         #[command(flatten)]
         presented: Presented,
     },
-    #[command(about = say([
-        "Registra qué decide la persona sobre una reserva sin fundamento",
-        "Record what the person decides about a booking without a legal basis",
-    ]))]
+    #[command(about = say(t!("help-consent-decide")))]
     Decide {
         #[arg(value_parser = values::commitment, value_name = "BOOKING",
-            help = say(Help::BookingId))]
+            help = say(t!("help-booking-number")))]
         booking: u64,
         #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say(["Qué pasa con ella", "What happens to it"]))]
+            help = say(t!("help-consent-decide-disposal")))]
         disposal: i32,
         /// How they say so.
         #[command(flatten)]
@@ -113,12 +96,9 @@ pub enum Consent {
 #[group(id = "yes_or_no", required = true, multiple = false)]
 pub struct Answer {
     #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
-        help = say([
-            "Sí, hasta este día u hora (de la Ciudad de México, o RFC 3339)",
-            "Yes, until this day or time (of Mexico City, or RFC 3339)",
-        ]))]
+        help = say(t!("help-consent-answer-yes-until")))]
     pub yes_until: Option<Moment>,
-    #[arg(long, help = say(["No; el lugar se libera", "No; the place is released"]))]
+    #[arg(long, help = say(t!("help-consent-answer-no")))]
     pub no: bool,
 }
 
@@ -127,31 +107,17 @@ pub struct Answer {
 pub struct Scope {
     #[arg(long = "purpose", value_parser = choices::purpose, required = true,
         value_delimiter = ',', value_name = "PURPOSE",
-        help = say([
-            "Para qué, separados por comas: availability, booking, teleconsultation, \
-             referral-documents, prescription",
-            "What for, separated by commas: availability, booking, teleconsultation, \
-             referral-documents, prescription",
-        ]))]
+        help = say(t!("help-consent-scope-purposes")))]
     pub purposes: Vec<i32>,
     #[arg(long = "institution", value_parser = choices::institution, value_delimiter = ',',
         value_name = "IMS",
-        help = say([
-            "En qué instituciones, separadas por comas [si falta: en todas]",
-            "At which institutions, separated by commas [default: all]",
-        ]))]
+        help = say(t!("help-consent-scope-institutions")))]
     pub institutions: Vec<String>,
     #[arg(long, value_parser = time::from_anywhere, value_name = "TIME",
-        help = say([
-            "Desde este día u hora [si falta: ahora]",
-            "From this day or time [default: now]",
-        ]))]
+        help = say(t!("help-consent-scope-from")))]
     pub from: Option<Moment>,
     #[arg(long, value_parser = time::until_anywhere, value_name = "TIME",
-        help = say([
-            "Hasta este día u hora (de la Ciudad de México, o RFC 3339)",
-            "Until this day or time (of Mexico City, or RFC 3339)",
-        ]))]
+        help = say(t!("help-consent-scope-until")))]
     pub until: Moment,
 }
 
@@ -172,16 +138,10 @@ impl Scope {
 #[derive(Clone, Debug, Args)]
 pub struct Given {
     #[arg(long, value_parser = choices::channel, value_name = "CHANNEL",
-        help = say([
-            "Medio: app, counter, kiosk, telephone o paper",
-            "How it was given: app, counter, kiosk, telephone or paper",
-        ]))]
+        help = say(t!("help-consent-given-channel")))]
     pub channel: i32,
     #[arg(long, value_name = "N",
-        help = say([
-            "Número del testigo; necesario si la persona no usa su credencial",
-            "The witness's number; required unless the person uses their credential",
-        ]))]
+        help = say(t!("help-consent-given-witness")))]
     pub witness: Option<u64>,
 }
 
@@ -197,12 +157,7 @@ impl Given {
 #[derive(Clone, Debug, Args)]
 pub struct Presented {
     #[arg(long, value_name = "FILE|-",
-        help = say([
-            "Archivo con el código escaneado de la credencial; - para stdin. Sin él, el \
-             consentimiento es una declaración del personal",
-            "File with the scanned code of the credential; - for stdin. Without it, the consent \
-             is a staff statement",
-        ]))]
+        help = say(t!("help-consent-presented-credential")))]
     pub credential: Option<PathBuf>,
 }
 
@@ -216,10 +171,10 @@ impl Presented {
 sheet! {
     /// What became of the bookings that a permission held up.
     WITHDRAWN withdrawal(done: &WithdrawalResponse) {
-        "kept" "se conservan" | "kept" => Cell::Whole(done.kept.into());
-        "released" "se devuelven" | "given up" => Cell::Whole(done.released.into());
-        "undecided" "por decidir" | "undecided" => Cell::Whole(done.undecided.into());
-        "revision" "revisión" | "revision" => Cell::Number(done.revision);
+        "kept" t!("column-withdrawn-kept") => Cell::Whole(done.kept.into());
+        "released" t!("column-withdrawn-released") => Cell::Whole(done.released.into());
+        "undecided" t!("column-withdrawn-undecided") => Cell::Whole(done.undecided.into());
+        "revision" t!("column-withdrawn-revision") => Cell::Number(done.revision);
     }
 }
 
@@ -227,28 +182,28 @@ sheet! {
     /// What came of an answer.
     ANSWERED answered(answer: &AnswerConsentRequestResponse) {
         let holds = answer.holds.iter().cloned().map(Cell::Text).collect();
-        "consent_id" "permiso" | "permission" =>
+        "consent_id" t!("column-answered-consent-id") =>
             answer.consent_id.map_or(Cell::Nothing, Cell::Number);
-        "holds" "apartados" | "kept" => Cell::List(holds);
-        "released" "se devuelven" | "given up" => Cell::Whole(answer.released.into());
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
+        "holds" t!("column-answered-holds") => Cell::List(holds);
+        "released" t!("column-answered-released") => Cell::Whole(answer.released.into());
+        "revision" t!("column-answered-revision") => Cell::Number(answer.revision);
     }
 }
 
 sheet! {
     /// All that a person permits and is asked.
     LISTED listed(answer: &GetPermissionsResponse) {
-        "consents" "permisos" | "permissions" =>
+        "consents" t!("column-listed-consents") =>
             Cell::Records(records::CONSENT.with(answer.consents.iter().map(records::consent)));
-        "requests" "preguntas" | "requests" => {
+        "requests" t!("column-listed-requests") => {
             let requests = answer.requests.iter().map(records::consent_request);
             Cell::Records(records::CONSENT_REQUEST.with(requests))
         };
-        "undecided" "por decidir" | "undecided" => {
+        "undecided" t!("column-listed-undecided") => {
             let undecided = answer.undecided.iter().map(records::commitment);
             Cell::Records(records::COMMITMENT.with(undecided))
         };
-        "orders" "órdenes judiciales" | "judicial orders" =>
+        "orders" t!("column-listed-orders") =>
             Cell::Records(records::ORDER.with(answer.orders.iter().map(records::order)));
     }
 }

@@ -5,6 +5,7 @@ use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
 use clap::{Args, Subcommand};
 use client::records;
+use i18n::t;
 use terminal::{Exit, say};
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::{
@@ -16,40 +17,22 @@ use written::values::choices;
 /// Commands that review a consent.
 #[derive(Debug, Subcommand)]
 pub enum Review {
-    #[command(about = say([
-        "Muestra un consentimiento y su evidencia",
-        "Show a consent and its evidence",
-    ]))]
+    #[command(about = say(t!("help-consent-review-show")))]
     Show(Numbered),
-    #[command(about = say([
-        "Refrenda un consentimiento que registró un colega",
-        "Countersign a consent that a colleague recorded",
-    ]))]
+    #[command(about = say(t!("help-consent-review-countersign")))]
     Countersign(Numbered),
-    #[command(about = say([
-        "Reporta que la persona no dio un consentimiento: lo retira y avisa a auditoría",
-        "Report that the person did not give a consent: withdraws it and alerts the auditors",
-    ]))]
+    #[command(about = say(t!("help-consent-review-dispute")))]
     Dispute {
         /// The consent.
         #[command(flatten)]
         consent: Numbered,
         #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
-            help = say([
-                "Qué pasa con las reservas que dependen de él [si falta: se pregunta]",
-                "What happens to bookings that need it [default: the person is asked]",
-            ]))]
+            help = say(t!("help-consent-dispute-bookings")))]
         bookings: Option<i32>,
     },
-    #[command(about = say([
-        "Lista los consentimientos no reconocidos que esperan a auditoría",
-        "List the disputed consents that wait for an auditor",
-    ]))]
+    #[command(about = say(t!("help-consent-review-disputes")))]
     Disputes(Page),
-    #[command(about = say([
-        "Cierra el reporte de un consentimiento no reconocido",
-        "Close the dispute of a consent",
-    ]))]
+    #[command(about = say(t!("help-consent-review-close-dispute")))]
     CloseDispute(Numbered),
 }
 
@@ -57,7 +40,7 @@ pub enum Review {
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Numbered {
     #[arg(value_name = "CONSENT",
-        help = say(["Número del consentimiento", "The consent's number"]))]
+        help = say(t!("help-consent-numbered-id")))]
     id: u64,
 }
 

@@ -3,10 +3,11 @@
 use crate::commands::options::named::{Named, reference};
 use crate::commands::{Context, Failure, PeopleError};
 use crate::files;
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
+use i18n::t;
 use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
@@ -30,59 +31,41 @@ use written::values;
 /// A credential to verify.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialVerify {
-    #[arg(value_name = "FILE|-", help = say(Help::CredentialText))]
+    #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say([
-            "Archivo de las llaves públicas",
-            "The file of the public keys",
-        ]))]
+        help = say(t!("help-credential-verify-keys")))]
     pub keys: PathBuf,
     #[arg(long, value_name = "FILE",
-        help = say([
-            "Lista firmada de credenciales anuladas",
-            "The signed list of revoked credentials",
-        ]))]
+        help = say(t!("help-credential-verify-list")))]
     pub list: Option<PathBuf>,
     #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-        help = say([
-            "Día en que se muestra [si falta: hoy]",
-            "The day it is shown [default: today]",
-        ]))]
+        help = say(t!("help-credential-verify-on")))]
     pub on: Option<LocalDate>,
 }
 
 /// A credential to sign.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialSign {
-    #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
     pub key: PathBuf,
     #[arg(value_name = "JSON",
-        help = say([
-            "Salida de `credential issue -o json`; - para stdin",
-            "The output of `credential issue -o json`; - for stdin",
-        ]), group = "named")]
+        help = say(t!("help-credential-sign-issued")), group = "named")]
     pub issued: Option<PathBuf>,
     /// Whose, to be asked of the cluster.
     #[command(flatten)]
     pub named: Named,
     #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-        help = say([
-            "Primer día de validez [si falta: hoy]",
-            "The first day it is valid [default: today]",
-        ]))]
+        help = say(t!("help-credential-sign-from")))]
     pub from: Option<LocalDate>,
-    #[arg(long, help = say([
-        "Para verificadores ajenos a cupo: vence cuando su último día termina en todo México",
-        "For verifiers other than cupo: it expires when its last day is over in all of Mexico",
-    ]))]
+    #[arg(long, help = say(t!("help-credential-sign-for-others")))]
     pub for_others: bool,
 }
 
 /// A credential to draw.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialPicture {
-    #[arg(value_name = "FILE|-", help = say(Help::CredentialText))]
+    #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
     /// Where the pictures go.
     #[command(flatten)]
@@ -92,38 +75,26 @@ pub struct CredentialPicture {
 /// Signing keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialKey {
-    #[command(about = say(["Crea una llave secreta", "Make a secret key"]))]
+    #[command(about = say(t!("help-credential-key-new")))]
     New {
-        #[arg(long, value_name = "FILE", help = say(Help::ToSecretFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
         to: PathBuf,
     },
-    #[command(about = say([
-        "Agrega esta llave a la lista de llaves públicas",
-        "Add this key to the list of public keys",
-    ]))]
+    #[command(about = say(t!("help-credential-key-publish")))]
     Publish {
-        #[arg(value_name = "FILE", help = say(Help::SigningKey))]
+        #[arg(value_name = "FILE", help = say(t!("help-secret-key-file")))]
         key: PathBuf,
         #[arg(long, value_name = "FILE",
-            help = say([
-                "Lista anterior de llaves públicas, que se conservan",
-                "The previous list of public keys, which are kept",
-            ]))]
+            help = say(t!("help-credential-publish-with")))]
         with: Option<PathBuf>,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say([
-                "Primer día en que firma [si falta: hoy]",
-                "The first day it signs [default: today]",
-            ]))]
+            help = say(t!("help-credential-publish-from")))]
         from: Option<LocalDate>,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say(["Último día en que firma", "The last day it signs"]))]
+            help = say(t!("help-credential-publish-until")))]
         until: LocalDate,
         #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
-            help = say([
-                "Hasta qué día es válido lo que firmó",
-                "Until which day its signatures are valid",
-            ]))]
+            help = say(t!("help-credential-publish-honoured-until")))]
         honoured_until: LocalDate,
     },
 }
@@ -132,15 +103,12 @@ pub enum CredentialKey {
 #[derive(Clone, Debug, Args)]
 #[group(id = "pictures", required = true, multiple = true)]
 pub struct CredentialPictures {
-    #[arg(long, value_name = "FILE", help = say(["La tarjeta, en SVG", "The card, as SVG"]))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-credential-pictures-svg")))]
     pub svg: Option<PathBuf>,
-    #[arg(long, value_name = "FILE", help = say(["El código QR, en PNG", "The QR code, as PNG"]))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-credential-pictures-png")))]
     pub png: Option<PathBuf>,
     #[arg(long, value_name = "FILE",
-        help = say([
-            "La tarjeta en una hoja, en PDF",
-            "The card on a sheet, as PDF",
-        ]))]
+        help = say(t!("help-credential-pictures-pdf")))]
     pub pdf: Option<PathBuf>,
 }
 
@@ -153,8 +121,8 @@ const MODULE_PIXELS: u32 = 8;
 sheet! {
     /// A list of void credentials that was signed.
     SIGNED_LIST signed_list(credentials: usize, bytes: usize) {
-        "credentials" "credenciales" | "credentials" => Cell::Whole(credentials as u64);
-        "bytes" "bytes" | "bytes" => Cell::Whole(bytes as u64);
+        "credentials" t!("column-signed-list-credentials") => Cell::Whole(credentials as u64);
+        "bytes" t!("column-signed-list-bytes") => Cell::Whole(bytes as u64);
     }
 }
 
@@ -162,12 +130,12 @@ sheet! {
     /// A credential that is good.
     HOLDS holds(held: &Verified) {
         let Credential { person, generation, issued, expires } = held.credential;
-        "number" "persona" | "person" => Cell::Text(Uuid::from_u128(person.0.get()).to_string());
-        "generation" "credencial" | "credential" => Cell::Number(generation.into());
-        "issued_date" "desde" | "from" => Cell::Text(issued.to_string());
-        "expires_date" "último día" | "last day" => Cell::Text(expires.to_string());
-        "key" "llave" | "key" => Cell::Text(held.key.to_string());
-        "list_age_seconds" "edad de la lista" | "age of the list" => match held.revocations {
+        "number" t!("column-holds-number") => Cell::Text(Uuid::from_u128(person.0.get()).to_string());
+        "generation" t!("column-holds-generation") => Cell::Number(generation.into());
+        "issued_date" t!("column-holds-issued-date") => Cell::Text(issued.to_string());
+        "expires_date" t!("column-holds-expires-date") => Cell::Text(expires.to_string());
+        "key" t!("column-holds-key") => Cell::Text(held.key.to_string());
+        "list_age_seconds" t!("column-holds-list-age-seconds") => match held.revocations {
             RevocationsKnown::Nothing => Cell::Nothing,
             RevocationsKnown::List { age_seconds, .. } => Cell::Age { seconds: age_seconds },
         };
@@ -239,11 +207,8 @@ fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
         let number = Bytes::copy_from_slice(number.as_bytes());
         Some((number, generation, said["until_date"].as_str()?.to_owned()))
     };
-    let problem = [
-        "da la salida de `cupo credential issue -o json`",
-        "give what `cupo credential issue -o json` said",
-    ];
-    parsed().ok_or_else(|| files::wrong(file, problem.map(String::from)))
+    let problem = t!("cli-give-cupo-credential-issue");
+    parsed().ok_or_else(|| files::wrong(file, problem.into()))
 }
 
 /// Verifies a credential with files alone.
@@ -346,12 +311,7 @@ fn today() -> Day {
 }
 
 fn day(date: LocalDate) -> Result<Day, PeopleError> {
-    let beyond = || {
-        PeopleError::impossible([
-            format!("{date} está fuera de los años 0-9999"),
-            format!("{date} is beyond the years 0-9999"),
-        ])
-    };
+    let beyond = || PeopleError::impossible(t!("cli-beyond-years-0-9999", date));
     Day::parse(&date.to_string()).ok_or_else(beyond)
 }
 

@@ -7,9 +7,9 @@ use super::credential::files::{
 };
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
-use crate::messages::Help;
 use clap::Subcommand;
 use client::records;
+use i18n::t;
 use std::path::PathBuf;
 use std::time::Duration;
 use terminal::{Exit, say};
@@ -25,34 +25,22 @@ pub enum Credential {
     #[command(flatten)]
     Change(CredentialChange),
     #[command(subcommand,
-        about = say([
-            "Las llaves con que se firman",
-            "The keys they are signed with",
-        ]))]
+        about = say(t!("help-credential-key")))]
     Key(CredentialKey),
-    #[command(about = say([
-        "Firma una credencial y escribe su texto (CUPO1)",
-        "Sign a credential and write its text (CUPO1)",
-    ]))]
+    #[command(about = say(t!("help-credential-sign")))]
     Sign(CredentialSign),
-    #[command(about = say([
-        "Verifica una credencial, sin servidor",
-        "Verify a credential, without a server",
-    ]))]
+    #[command(about = say(t!("help-credential-verify")))]
     Verify(CredentialVerify),
-    #[command(about = say(["Dibuja una credencial", "Draw a credential"]))]
+    #[command(about = say(t!("help-credential-picture")))]
     Picture(CredentialPicture),
-    #[command(about = say([
-        "Firma la lista de credenciales anuladas",
-        "Sign the list of revoked credentials",
-    ]))]
+    #[command(about = say(t!("help-credential-list")))]
     List {
-        #[arg(long, value_name = "FILE", help = say(Help::SigningKey))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
         key: PathBuf,
-        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
         to: PathBuf,
         #[arg(long, value_parser = values::duration, default_value = "24h", value_name = "24h",
-            help = say(["Cuándo saldrá la siguiente lista", "When the next list is due"]))]
+            help = say(t!("help-credential-list-next")))]
         next: Duration,
     },
 }
@@ -60,40 +48,25 @@ pub enum Credential {
 /// What becomes of somebody's credential.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialChange {
-    #[command(about = say([
-        "Expide la primera credencial, según el calendario",
-        "Issue the first credential, according to the calendar",
-    ]))]
+    #[command(about = say(t!("help-credential-change-issue")))]
     Issue {
         /// Whose.
         #[command(flatten)]
         named: Named,
         #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "YYYY",
             value_parser = clap::value_parser!(u32).range(0..=9_999),
-            help = say([
-                "Año de nacimiento, si se identifica por número; no se guarda",
-                "Year of birth, if the person is given by number; it is not stored",
-            ]))]
+            help = say(t!("help-credential-issue-birth-year")))]
         birth_year: u32,
     },
-    #[command(about = say([
-        "Expide una nueva porque la última vence",
-        "Issue a new one because the last one expires",
-    ]))]
+    #[command(about = say(t!("help-credential-change-renew")))]
     Renew(Named),
-    #[command(about = say([
-        "Expide una nueva porque la última se perdió",
-        "Issue a new one because the last one was lost",
-    ]))]
+    #[command(about = say(t!("help-credential-change-replace")))]
     Replace(Named),
-    #[command(about = say(["Suspende una credencial", "Suspend a credential"]))]
+    #[command(about = say(t!("help-credential-change-suspend")))]
     Suspend(Named),
-    #[command(about = say([
-        "Reactiva una credencial suspendida",
-        "Reactivate a suspended credential",
-    ]))]
+    #[command(about = say(t!("help-credential-change-reinstate")))]
     Reinstate(Named),
-    #[command(about = say(["Anula una credencial", "Revoke a credential"]))]
+    #[command(about = say(t!("help-credential-change-revoke")))]
     Revoke(Named),
 }
 

@@ -1,9 +1,9 @@
 //! The commands that change one facility, or one of its services.
 
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use clap::{ArgGroup, Args};
 use client::{ClientError, catalogue, records};
+use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use terminal::{Exit, say};
@@ -20,13 +20,10 @@ use written::values;
 /// A facility, or one service of it.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityPart {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
-        help = say([
-            "Solo este servicio, por su código",
-            "Only this service, by its code",
-        ]))]
+        help = say(t!("help-facility-part-service")))]
     pub service: Option<String>,
 }
 
@@ -34,43 +31,34 @@ pub struct FacilityPart {
 #[derive(Clone, Debug, Args)]
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
     clues: Clues,
     #[arg(value_name = "CODE",
-        help = say([
-            "Su clave: minúsculas, dígitos y guiones",
-            "Its code: lower-case letters, digits and hyphens",
-        ]))]
+        help = say(t!("help-facility-new-service-service")))]
     service: String,
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
-        help = say(["Especialidad, por nombre o número", "Specialty, by name or number"]))]
+        help = say(t!("help-facility-new-service-specialty")))]
     specialty: Option<i32>,
     #[arg(long, conflicts_with = "beds",
-        help = say([
-            "Es a distancia: la agenda de un especialista, o una estación",
-            "It is remote: a specialist's hours, or a station",
-        ]))]
+        help = say(t!("help-facility-new-service-teleconsultation")))]
     teleconsultation: bool,
     #[arg(long, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(BEDS_PER_SERVICE_MAX)),
-        help = say(["Es una sala con este número de camas", "It is a ward with this many beds"]))]
+        help = say(t!("help-facility-new-service-beds")))]
     beds: Option<u32>,
     #[arg(long, conflicts_with = "specialty", value_parser = values::area,
         value_name = "general|intensive|emergency|…",
-        help = say(["Área de la sala [si falta: general]", "The ward's area [default: general]"]))]
+        help = say(t!("help-facility-new-service-area")))]
     area: Option<i32>,
     #[arg(long, conflicts_with = "specialty", value_parser = values::age_group,
         value_name = "adult|paediatric",
-        help = say([
-            "Grupo de edad de la sala [si falta: todos]",
-            "The ward's age group [default: all]",
-        ]))]
+        help = say(t!("help-facility-new-service-age")))]
     age: Option<i32>,
     #[arg(long, conflicts_with = "specialty",
-        help = say(["Sus camas tienen aislamiento", "Its beds are isolated"]))]
+        help = say(t!("help-facility-new-service-isolation")))]
     isolation: bool,
     #[arg(long, conflicts_with = "specialty",
-        help = say(["Sus camas tienen ventilador", "Its beds have ventilators"]))]
+        help = say(t!("help-facility-new-service-ventilator")))]
     ventilator: bool,
 }
 
@@ -101,7 +89,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
     let known = asked!(context, read, CatalogueServiceClient::get_facility, request)?;
     let known = known.facility.unwrap_or_default();
     if let Some(conflict) = catalogue::conflict(&known, &new.service, new.beds.is_some()) {
-        context.tell([conflict.es, conflict.en]);
+        context.tell(conflict);
         return Ok(Exit::Conflict);
     }
     let record = catalogue::with_service(&known, new.record());
@@ -110,7 +98,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
     let answer = asked!(context, ask, CatalogueServiceClient::import_facilities, request)?;
     let outcome = answer.outcomes.first().ok_or(ClientError::Incomplete { what: "outcomes" })?;
     if let Some(why) = records::refusal(outcome) {
-        context.tell([why.es, why.en]);
+        context.tell(why);
         return Ok(wire::reason::row(outcome.reason()).exit);
     }
     context.changed(&format!("{}/services/{}", known.name, new.service), answer.revision)

@@ -3,6 +3,7 @@
 use crate::commands::{Context, Failure};
 use crate::files;
 use clap::Args;
+use i18n::t;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -19,12 +20,9 @@ use written::import::{
 #[derive(Clone, Debug, Args)]
 pub struct Import {
     #[arg(value_name = "CSV",
-        help = say([
-            "El catálogo, .xlsx o CSV; - para stdin",
-            "The catalogue, .xlsx or CSV; - for stdin",
-        ]))]
+        help = say(t!("help-facility-import-file")))]
     pub file: PathBuf,
-    #[arg(long, help = say(["Revisa sin cambiar nada", "Check without changing anything"]))]
+    #[arg(long, help = say(t!("help-facility-import-dry-run")))]
     pub dry_run: bool,
 }
 
@@ -37,30 +35,30 @@ sheet! {
             Finding::Refused(refusal) => (refusal.code(), refusal.heading(), refusal.texts()),
         };
         let (finding, names) = match &remark.finding {
-            Finding::Warned(_) => ("warned", Texts { es: "advertida", en: "warned" }),
-            Finding::Skipped(_) => ("skipped", Texts { es: "omitida", en: "skipped" }),
-            Finding::Refused(_) => ("refused", Texts { es: "rechazada", en: "refused" }),
+            Finding::Warned(_) => ("warned", t!("cli-warned")),
+            Finding::Skipped(_) => ("skipped", t!("cli-skipped")),
+            Finding::Refused(_) => ("refused", t!("cli-refused")),
         };
-        "line" "línea" | "line" => Cell::Number(remark.line);
-        "clues" "CLUES" | "CLUES" => Cell::text(remark.clues.clone());
-        "finding" "resultado" | "finding" => Cell::Word { code: finding, names };
-        "code" "código" | "code" => Cell::text(code);
-        "column" "columna" | "column" => column.map_or(Cell::Nothing, Cell::text);
-        "explanation" "explicación" | "explanation" => Cell::text(texts.into_language(language));
+        "line" t!("column-remark-line") => Cell::Number(remark.line);
+        "clues" t!("column-remark-clues") => Cell::text(remark.clues.clone());
+        "finding" t!("column-remark-finding") => Cell::Word { code: finding, names };
+        "code" t!("column-remark-code") => Cell::text(code);
+        "column" t!("column-remark-column") => column.map_or(Cell::Nothing, Cell::text);
+        "explanation" t!("column-remark-explanation") => Cell::text(texts.into_language(language));
     }
 }
 
 sheet! {
     /// What JSON is given: the counts, and the report within them.
     SUMMARY summary(counts: Counts, dry_run: bool, report: Vec<Row<REMARK>>) {
-        "dry_run" "sin cambiar nada" | "dry run" => Cell::Flag(dry_run);
-        "rows" "renglones" | "rows" => Cell::Whole(counts.rows);
-        "imported" "importados" | "imported" => Cell::Whole(counts.imported);
-        "unchanged" "ya estaban" | "already there" => Cell::Whole(counts.unchanged);
-        "warned" "con advertencias" | "with warnings" => Cell::Whole(counts.warned);
-        "skipped" "omitidos" | "skipped" => Cell::Whole(counts.skipped);
-        "refused" "rechazados" | "refused" => Cell::Whole(counts.refused);
-        "report" "informe" | "report" => Cell::Records(REMARK.with(report));
+        "dry_run" t!("column-summary-dry-run") => Cell::Flag(dry_run);
+        "rows" t!("column-summary-rows") => Cell::Whole(counts.rows);
+        "imported" t!("column-summary-imported") => Cell::Whole(counts.imported);
+        "unchanged" t!("column-summary-unchanged") => Cell::Whole(counts.unchanged);
+        "warned" t!("column-summary-warned") => Cell::Whole(counts.warned);
+        "skipped" t!("column-summary-skipped") => Cell::Whole(counts.skipped);
+        "refused" t!("column-summary-refused") => Cell::Whole(counts.refused);
+        "report" t!("column-summary-report") => Cell::Records(REMARK.with(report));
     }
 }
 
@@ -182,31 +180,28 @@ impl Counts {
     /// As people are told them, and how many lines of the report were left out.
     fn lines(self, dry_run: bool, left: usize) -> Vec<Texts<String>> {
         let Self { rows, imported, unchanged, warned, skipped, refused } = self;
-        let [es, en] = match dry_run {
-            true => ["se importarían", "would be imported"],
-            false => ["se importaron", "were imported"],
+        let texts = match dry_run {
+            true => t!("cli-imported"),
+            false => t!("cli-imported-2"),
         };
-        let [old_es, old_en] = match unchanged {
-            0 => [String::new(), String::new()],
+        let old = match unchanged {
+            0 => Texts::default(),
             _ => {
-                [format!("{unchanged} ya estaban igual, "), format!("{unchanged} already there, ")]
+                t!("cli-unchanged-already", unchanged)
             }
         };
-        let mut lines = vec![Texts {
-            es: format!(
-                "{rows} renglones: {es} {imported}, {old_es}{skipped} omitidos, {refused} \
-                 rechazados; {warned} con advertencias"
-            ),
-            en: format!(
-                "{rows} rows: {imported} {en}, {old_en}{skipped} skipped, {refused} refused; \
-                 {warned} with warnings"
-            ),
-        }];
+        let mut lines = vec![t!(
+            "cli-rows-skipped-refused",
+            rows,
+            verb = texts,
+            imported,
+            unchanged = old,
+            skipped,
+            refused,
+            warned
+        )];
         if left > 0 {
-            lines.push(Texts {
-                es: format!("{left} líneas más del informe: pídelas con -o csv"),
-                en: format!("{left} more lines of the report: ask for them with -o csv"),
-            });
+            lines.push(t!("cli-more-lines-report", left));
         }
         lines
     }

@@ -3,9 +3,9 @@
 use crate::commands::context::Page;
 use crate::commands::options::need::Kind;
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use clap::Args;
 use client::records;
+use i18n::t;
 use terminal::{Exit, say};
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ListFacilitiesRequest, ServiceFilter};
@@ -15,16 +15,16 @@ use written::values::ValueError;
 /// Which facilities to list.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityList {
-    #[arg(long, value_name = "OC", value_parser = any_or_one, help = say(Help::StateFilter))]
+    #[arg(long, value_name = "OC", value_parser = any_or_one, help = say(t!("help-only-state-two-letters")))]
     pub state: Option<String>,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "IMB",
-        help = say(Help::InstitutionFilter))]
+        help = say(t!("help-only-institution-imb")))]
     pub institution: String,
-    #[arg(long, value_enum, help = say(Help::Kind), hide_possible_values = true,
+    #[arg(long, value_enum, help = say(t!("help-needed")), hide_possible_values = true,
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Option<Kind>,
     #[arg(long,
-        help = say(["Incluye los cerrados y los unidos a otro", "Include closed and merged ones"]))]
+        help = say(t!("help-facility-list-closed")))]
     pub closed: bool,
     /// Which page.
     #[command(flatten)]

@@ -9,9 +9,9 @@ use super::facility::change::{FacilityPart, NewService};
 use super::facility::import::Import;
 use super::facility::list::FacilityList;
 use super::{Context, Failure, watch};
-use crate::messages::Help;
 use clap::Subcommand;
 use client::records::now;
+use i18n::t;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
 use terminal::{Exit, say};
@@ -21,91 +21,61 @@ use written::values::{self, choices};
 /// The facilities.
 #[derive(Debug, Subcommand)]
 pub enum Facility {
-    #[command(about = say([
-        "Importa el catálogo CLUES como se publica (xlsx o CSV)",
-        "Import the CLUES catalogue as published (xlsx or CSV)",
-    ]))]
+    #[command(about = say(t!("help-facility-import")))]
     Import(Import),
-    #[command(about = say(["Lista los establecimientos", "List the facilities"]))]
+    #[command(about = say(t!("help-facility-list")))]
     List(FacilityList),
-    #[command(about = say([
-        "Muestra un establecimiento y sus servicios",
-        "Show a facility and its services",
-    ]))]
+    #[command(about = say(t!("help-facility-get")))]
     Get {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
     },
-    #[command(about = say([
-        "Muestra los cambios de su disponibilidad",
-        "Show changes of its free places",
-    ]))]
+    #[command(about = say(t!("help-facility-watch")))]
     Watch {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
-        #[arg(long, value_name = "N", help = say(Help::AfterRevision))]
+        #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
         after_revision: Option<u64>,
     },
-    #[command(about = say([
-        "Agrega una sala con camas, o un servicio de consulta o de teleconsulta",
-        "Add a ward, or a service for visits or teleconsultations",
-    ]))]
+    #[command(about = say(t!("help-facility-add")))]
     Add(NewService),
-    #[command(about = say([
-        "Confirma cuántas camas tiene un servicio",
-        "Confirm how many beds a service has",
-    ]))]
+    #[command(about = say(t!("help-facility-confirm")))]
     Confirm {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
-        #[arg(value_name = "CODE", help = say(Help::ServiceCode))]
+        #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
         service: String,
-        #[arg(long, value_name = "N", help = say(["Cuántas camas", "How many beds"]),
+        #[arg(long, value_name = "N", help = say(t!("help-facility-confirm-beds")),
             value_parser = clap::value_parser!(u32).range(1..=i64::from(BEDS_PER_SERVICE_MAX)))]
         beds: u32,
     },
-    #[command(about = say([
-        "Une un registro duplicado con el que se conserva, que recibe sus claves",
-        "Merge a duplicate into the record that stays, which takes over its codes",
-    ]))]
+    #[command(about = say(t!("help-facility-merge")))]
     Merge {
         #[arg(value_parser = values::clues, value_name = "CLUES",
-            help = say(["CLUES del registro duplicado", "CLUES of the duplicate"]))]
+            help = say(t!("help-facility-merge-duplicate")))]
         duplicate: Clues,
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = say(["CLUES del registro que se conserva", "CLUES of the record that stays"]))]
+            help = say(t!("help-facility-merge-into")))]
         into: Clues,
     },
-    #[command(about = say([
-        "Cierra un establecimiento o un servicio, si no tiene reservas",
-        "Close a facility or a service, if it has no bookings",
-    ]))]
+    #[command(about = say(t!("help-facility-close")))]
     Close(FacilityPart),
-    #[command(about = say([
-        "Reabre un establecimiento o un servicio",
-        "Reopen a facility or a service",
-    ]))]
+    #[command(about = say(t!("help-facility-reopen")))]
     Reopen(FacilityPart),
-    #[command(about = say(["Define a quién admite un servicio", "Set whom a service admits"]))]
+    #[command(about = say(t!("help-facility-intake")))]
     Intake {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
-        #[arg(value_name = "CODE", help = say(Help::ServiceCode))]
+        #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
         service: String,
         #[arg(long, value_parser = choices::sex, value_name = "female|male",
-            help = say(["Solo personas de este sexo", "Only people of this sex"]))]
+            help = say(t!("help-facility-intake-sex")))]
         sex: Option<i32>,
         #[arg(long, default_value_t = 0, value_name = "N",
-            help = say([
-                "Camas reservadas para derechohabientes de su institución",
-                "Beds reserved for its own institution's patients",
-            ]), value_parser = clap::value_parser!(u32).range(0..=i64::from(BEDS_PER_SERVICE_MAX)))]
+            help = say(t!("help-facility-intake-reserved")), value_parser = clap::value_parser!(u32).range(0..=i64::from(BEDS_PER_SERVICE_MAX)))]
         reserved: u32,
         #[arg(long,
-            help = say([
-                "Acepta sin preguntar a quien cumple los criterios",
-                "Accept suitable patients without asking",
-            ]))]
+            help = say(t!("help-facility-intake-automatic")))]
         automatic: bool,
     },
 }

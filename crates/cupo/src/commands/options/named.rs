@@ -4,6 +4,7 @@ use crate::commands::PeopleError;
 use crate::files;
 use bytes::Bytes;
 use clap::Args;
+use i18n::t;
 use std::path::{Path, PathBuf};
 use terminal::say;
 use uuid::Uuid;
@@ -18,19 +19,13 @@ use written::values::{ValueError, wrong};
 #[group(id = "named", required = true, multiple = false)]
 pub struct Named {
     #[arg(long, value_parser = values::person, value_name = "UUID",
-        help = say(["Por su número (UUID)", "By their number (UUID)"]))]
+        help = say(t!("help-named-number")))]
     pub number: Option<Uuid>,
     #[arg(long, value_name = "FILE|-",
-        help = say([
-            "Por la CURP de este archivo; - para stdin. En el comando quedaría en el historial",
-            "By the CURP in this file; - for stdin. In the command it would stay in the history",
-        ]))]
+        help = say(t!("help-named-curp")))]
     pub curp: Option<PathBuf>,
     #[arg(long, value_parser = temporary, value_name = "KIND:CLUES:LABEL",
-        help = say([
-            "Por tipo (newborn, foreigner o unidentified), CLUES y pulsera",
-            "By kind (newborn, foreigner or unidentified), CLUES and wristband",
-        ]))]
+        help = say(t!("help-named-temporary")))]
     pub temporary: Option<TemporaryIdentifier>,
 }
 
@@ -49,14 +44,7 @@ fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
         let fits = (1..=identity::limits::TEMPORARY_CHARACTERS_MAX).contains(&label.len());
         fits.then(|| TemporaryIdentifier { kind: kind.into(), clues, label: label.to_owned() })
     };
-    parsed().ok_or_else(|| {
-        wrong(
-            "se escribe newborn:OCIMB000123:PULSERA (o foreigner, unidentified), hasta 32 letras \
-             y sin nombre",
-            "it is written newborn:OCIMB000123:WRISTBAND (or foreigner, unidentified), up to 32 \
-             characters and no name",
-        )
-    })
+    parsed().ok_or_else(|| wrong(t!("cli-written-newborn-ocimb000123")))
 }
 
 /// Bytes of a file with a CURP: one line, with room for blanks.

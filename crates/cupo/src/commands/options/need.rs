@@ -1,7 +1,7 @@
 //! What is needed, as `place find` and `referral request` take it.
 
-use crate::messages::Help;
 use clap::{Args, ValueEnum};
+use i18n::t;
 use ledger::model::Moment;
 use terminal::say;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
@@ -27,51 +27,36 @@ pub enum Kind {
 /// What is needed, and from where the way is counted.
 #[derive(Clone, Debug, Args)]
 pub struct Needed {
-    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true, help = say(Help::Kind),
+    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true, help = say(t!("help-needed")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
     #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,
-        help = say(["Área de la cama [si falta: general]", "The bed's area [default: general]"]))]
+        help = say(t!("help-need-needed-area")))]
     pub area: Option<i32>,
     #[arg(long, value_name = "adult|paediatric", value_parser = values::age_group,
-        help = say(["Grupo de edad", "Age group"]))]
+        help = say(t!("help-need-needed-age")))]
     pub age: Option<i32>,
-    #[arg(long, help = say(["Con aislamiento", "With isolation"]))]
+    #[arg(long, help = say(t!("help-need-needed-isolation")))]
     pub isolation: bool,
-    #[arg(long, help = say(["Con ventilador", "With a ventilator"]))]
+    #[arg(long, help = say(t!("help-need-needed-ventilator")))]
     pub ventilator: bool,
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
-        help = say([
-            "Especialidad, por nombre o número [si falta: general-practice]",
-            "Specialty, by name or number [default: general-practice]",
-        ]))]
+        help = say(t!("help-need-needed-specialty")))]
     pub specialty: Option<i32>,
     #[arg(long, value_name = "LAT,LON", value_parser = written::location::near,
-        help = say([
-            "Cerca de LAT,LON",
-            "Near LAT,LON",
-        ]), allow_hyphen_values = true)]
+        help = say(t!("help-need-needed-near")), allow_hyphen_values = true)]
     pub near: Option<Near>,
     #[arg(long, value_name = "TIME", value_parser = time::from,
-        help = say([
-            "Desde este día u hora (2027-01-13 9:00, la del paciente) [si falta: ahora]",
-            "From this day or time (2027-01-13 9:00, the patient's) [default: now]",
-        ]))]
+        help = say(t!("help-need-needed-from")))]
     pub from: Option<Time>,
     #[arg(long, value_name = "TIME", value_parser = time::until,
-        help = say([
-            "Hasta este día u hora [si falta: 30 días después de --from]",
-            "Until this day or time [default: 30 days after --from]",
-        ]))]
+        help = say(t!("help-need-needed-until")))]
     pub until: Option<Time>,
     #[arg(long, value_parser = choices::level, value_name = "first|second|third",
-        help = say(["De este nivel de atención o mayor", "Of this level of care or higher"]))]
+        help = say(t!("help-need-needed-level")))]
     pub level: Option<i32>,
     #[arg(long, value_parser = choices::sex, value_name = "female|male",
-        help = say([
-            "Sexo del paciente; si falta, solo servicios que admiten a ambos",
-            "The patient's sex; without it, only services that admit both",
-        ]))]
+        help = say(t!("help-need-needed-sex")))]
     pub sex: Option<i32>,
 }
 

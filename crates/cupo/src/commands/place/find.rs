@@ -4,10 +4,11 @@ use super::slots::Suiting;
 use crate::commands::options::need::Needed;
 use crate::commands::referral::wanting;
 use crate::commands::{Context, Failure, Referral};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
 use client::records;
+use i18n::t;
 use ledger::model::Clues;
 use std::io;
 use terminal::output::{Format, Printer, Row, Sheet};
@@ -32,52 +33,34 @@ pub struct PlaceFind {
     #[command(flatten)]
     pub suiting: Suiting,
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
-        value_parser = clap::value_parser!(u32).range(..=14), help = say([
-            "Los próximos N días con lugares de cada servicio",
-            "The next N days with room of each service",
-        ]))]
+        value_parser = clap::value_parser!(u32).range(..=14), help = say(t!("help-place-find-days")))]
     pub days: u32,
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
-        help = say([
-            "También esta especialidad, el mismo día y en el mismo lugar; hasta tres veces",
-            "This specialty too, on the same day and at the same place; up to three times",
-        ]))]
+        help = say(t!("help-place-find-same-day")))]
     pub same_day: Vec<i32>,
     #[arg(long, value_name = "BOOKING", value_parser = values::commitment, conflicts_with = "until",
         requires = "specialty",
-        help = say(["Solo antes que esta cita", "Only earlier than this appointment"]))]
+        help = say(t!("help-place-find-earlier-than")))]
     pub earlier_than: Option<u64>,
     #[arg(long, value_name = "KM", value_parser = values::kilometres, requires = "near",
-        help = say(["Distancia máxima en kilómetros", "Maximum distance in kilometres"]))]
+        help = say(t!("help-place-find-within")))]
     pub within: Option<u32>,
-    #[arg(long = "institution", value_name = "IMB", help = say(Help::InstitutionFilter))]
+    #[arg(long = "institution", value_name = "IMB", help = say(t!("help-only-institution-imb")))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(Help::Triage))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, requires = "person",
-        help = say([
-            "Incluye lugares que requieren el consentimiento de la persona",
-            "Include places that need the person's consent",
-        ]))]
+        help = say(t!("help-place-find-ask-person")))]
     pub ask_person: bool,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say([
-            "Dónde ya conocen a la persona, por su CLUES",
-            "Where the person is already known, by its CLUES",
-        ]))]
+        help = say(t!("help-place-find-known-at")))]
     pub known_at: Option<Clues>,
-    #[arg(long, help = say([
-        "Muestra cómo se calculó cada costo",
-        "Show how each cost was calculated",
-    ]))]
+    #[arg(long, help = say(t!("help-place-find-explain")))]
     pub explain: bool,
     #[arg(long, default_value_t = 10, value_name = "N",
-        help = say([
-            "Cuántos como máximo",
-            "How many at most",
-        ]), value_parser = clap::value_parser!(i32).range(1..=64))]
+        help = say(t!("help-place-find-limit")), value_parser = clap::value_parser!(i32).range(1..=64))]
     pub limit: i32,
 }
 
@@ -122,10 +105,7 @@ pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure>
     aside(context, &records::REMEDY, &records::remedies(&remedies))?;
     if !remedies.waiting_list.is_empty() {
         let command = format!("cupo booking wait {}", remedies.waiting_list);
-        context.tell([
-            format!("para esperar un lugar en la unidad más cercana: {command}"),
-            format!("to wait for a place at the nearest clinic: {command}"),
-        ]);
+        context.tell(t!("cli-wait-place-nearest-clinic", command));
     }
     Ok(if found.candidates.is_empty() { Exit::NoCapacity } else { Exit::Done })
 }

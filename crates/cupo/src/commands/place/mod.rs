@@ -11,25 +11,17 @@ use super::place::sheet::PlaceSheet;
 use super::place::slots::PlaceSlots;
 use super::{Context, Failure};
 use clap::Subcommand;
+use i18n::t;
 use terminal::{Exit, say};
 
 /// Free places.
 #[derive(Debug, Subcommand)]
 pub enum Place {
-    #[command(about = say([
-        "Busca lugares, ordenados por tiempo de traslado, espera y ocupación",
-        "Find places, ranked by travel time, wait and load",
-    ]))]
+    #[command(about = say(t!("help-place-find")))]
     Find(Box<PlaceFind>),
-    #[command(about = say([
-        "Muestra los próximos días con lugares de un servicio, o las horas de un día",
-        "Show the next days with room of a service, or the hours of one day",
-    ]))]
+    #[command(about = say(t!("help-place-slots")))]
     Slots(PlaceSlots),
-    #[command(about = say([
-        "Escribe una lista para imprimir de camas libres, para trabajar sin red",
-        "Write a printable list of free beds, for work without a network",
-    ]))]
+    #[command(about = say(t!("help-place-sheet")))]
     Sheet(PlaceSheet),
 }
 

@@ -8,6 +8,7 @@ use calendar::Zone;
 use clap::Args;
 use client::limits::PAGE_SIZE_MAX;
 use client::records;
+use i18n::{Texts, t};
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -25,19 +26,16 @@ use written::values;
 pub struct PlaceSheet {
     #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
         value_parser = values::state,
-        help = say(["Entidades, por sus dos letras", "States, by their two letters"]))]
+        help = say(t!("help-place-sheet-states")))]
     pub states: Vec<String>,
     #[arg(long, value_name = "LAT,LON", value_parser = written::location::near, allow_hyphen_values = true,
-        help = say(["Primero lo más cercano a este punto", "The nearest to this point first"]))]
+        help = say(t!("help-place-sheet-near")))]
     pub near: Option<Near>,
     #[arg(long, value_name = "FILE.html",
-        help = say([
-            "Archivo HTML; se reemplaza completo",
-            "HTML file; it is replaced as a whole",
-        ]))]
+        help = say(t!("help-place-sheet-to")))]
     pub to: PathBuf,
     #[arg(long, value_name = "60s", value_parser = values::duration,
-        help = say(["Cada cuánto se actualiza", "How often it is updated"]))]
+        help = say(t!("help-place-sheet-every")))]
     pub every: Option<Duration>,
 }
 
@@ -248,25 +246,16 @@ impl Explain for SheetError {
             Self::File { file, error } => Explanation::new(
                 Exit::Other,
                 "SHEET_FILE",
-                [format!("no puedo escribir {file}"), format!("cannot write {file}")],
-                [error.to_string(), error.to_string()],
-                [
-                    "revisa la ruta, los permisos y el espacio",
-                    "check the path, its permissions and the space",
-                ],
+                t!("cli-cannot-write", file),
+                i18n::error_chain(error),
+                t!("cli-check-path-permissions-space"),
             ),
             Self::State { state } => Explanation::new(
                 Exit::NotFound,
                 "SHEET_STATE",
-                [
-                    format!("ningún establecimiento de {state} tiene camas"),
-                    format!("no facility of {state} has beds"),
-                ],
-                ["", ""],
-                [
-                    "revisa las dos letras con que empiezan sus CLUES",
-                    "check the two letters that its CLUES begin with",
-                ],
+                t!("cli-no-facility-beds", state),
+                Texts::default(),
+                t!("cli-check-two-letters-clues"),
             ),
         }
     }

@@ -6,6 +6,7 @@ use crate::commands::{Context, Failure, PeopleError};
 use calendar::{LocalDate, Zone};
 use clap::Args;
 use client::records;
+use i18n::t;
 use ledger::model::Clues;
 use terminal::{Exit, say};
 use wire::v1::capacity_service_client::CapacityServiceClient;
@@ -18,16 +19,10 @@ use written::values::time::Time;
 #[derive(Clone, Debug, Default, Args)]
 pub struct Suiting {
     #[arg(long, value_parser = hours::weekday, value_delimiter = ',', value_name = "thursday,…",
-        help = say([
-            "Solo estos días de la semana: jueves, o lunes,martes",
-            "Only these days of the week: thursday, or monday,tuesday",
-        ]))]
+        help = say(t!("help-place-suiting-weekday")))]
     pub weekday: Vec<i32>,
     #[arg(long, value_parser = hours::part, value_name = "8:00-12:00|morning|…",
-        help = say([
-            "Solo a estas horas del establecimiento: 8:00-12:00, mañana, tarde o noche",
-            "Only at these hours there: 8:00-12:00, morning, afternoon or evening",
-        ]))]
+        help = say(t!("help-place-suiting-hours")))]
     pub hours: Option<Part>,
 }
 
@@ -44,15 +39,9 @@ impl Suiting {
 /// Whose slots.
 #[derive(Clone, Debug, Args)]
 pub struct PlaceSlots {
-    #[arg(value_name = "PLACE", value_parser = facility, help = say([
-        "Un lugar que mostró place find, o facilities/CLUES/services/CÓDIGO",
-        "A place that place find showed, or facilities/CLUES/services/CODE",
-    ]))]
+    #[arg(value_name = "PLACE", value_parser = facility, help = say(t!("help-place-slots-place")))]
     pub place: (Clues, String),
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD", help = say([
-        "Las horas de este día [si falta: los próximos días con lugares]",
-        "The hours of this day [default: the next days with room]",
-    ]))]
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD", help = say(t!("help-place-slots-day")))]
     pub day: Option<LocalDate>,
     /// Which days and hours suit.
     #[command(flatten)]
@@ -121,17 +110,11 @@ async fn tell_next_day(context: &Context, request: &ListSlotsRequest) -> Result<
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > records::now()).and_then(stamp);
     let texts = if let Some(date) = first_free_date(context, request, from).await? {
-        [
-            format!("la siguiente fecha con lugar es el {date}: --day {date}"),
-            format!("the next date with a free slot is {date}: --day {date}"),
-        ]
+        t!("cli-next-date-free-slot", date)
     } else if let Some(date) = first_free_date(context, request, None).await? {
-        [
-            format!("después no hay lugar; antes sí, desde el {date}: --day {date}"),
-            format!("no later date has a free slot; the first one is on {date}: --day {date}"),
-        ]
+        t!("cli-no-later-date-free", date)
     } else {
-        ["ninguna fecha tiene lugar".to_owned(), "no date has a free slot".to_owned()]
+        t!("cli-no-date-free-slot").into()
     };
     context.tell(texts);
     Ok(())

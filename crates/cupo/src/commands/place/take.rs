@@ -5,11 +5,12 @@ use super::instead;
 use crate::commands::booking::get::Booked;
 use crate::commands::booking::stranded;
 use crate::commands::{Context, Failure};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
 use clap::builder::RangedI64ValueParser;
 use client::{ClientError, records};
+use i18n::t;
 use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
 use terminal::output::Cell;
 use terminal::{Exit, say};
@@ -24,30 +25,22 @@ use written::values::{self, choices};
 /// Where a place is to be taken, and for whom.
 #[derive(Clone, Debug, Args)]
 pub struct Taking {
-    #[arg(required = true, value_name = "PLACE", help = say(Help::Places))]
+    #[arg(required = true, value_name = "PLACE", help = say(t!("help-places-order-preference")))]
     pub places: Vec<String>,
     #[arg(long, value_name = "PLACE,…",
-        help = say([
-            "Otro lugar que se toma junto, todos o ninguno: opciones en orden de preferencia, \
-             separadas por comas; se puede repetir, hasta 8 lugares",
-            "Another place taken together, all or none: options in order of preference, \
-             separated by commas; may be repeated, up to 8 places",
-        ]))]
+        help = say(t!("help-place-taking-also")))]
     pub also: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(Help::Triage))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = say(Help::Arrival))]
+        value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
     pub arrival_seconds: u32,
-    #[arg(long, value_name = "REASON", help = say(Help::Overcapacity))]
+    #[arg(long, value_name = "REASON", help = say(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
     #[arg(long, requires = "person",
-        help = say([
-            "Además de la cama o la cita que la persona ya tiene: se quieren las dos",
-            "Beside the bed or visit that the person has already: both are wanted",
-        ]))]
+        help = say(t!("help-place-taking-another")))]
     pub another: bool,
 }
 
@@ -58,16 +51,10 @@ pub struct HoldCreate {
     #[command(flatten)]
     pub taking: Taking,
     #[arg(long, value_name = "N",
-        help = say([
-            "Segundos, de 5 a 7200 [si falta: 300, o hasta la respuesta de la persona]",
-            "Seconds, 5 to 7200 [default: 300, or until the person's answer is due]",
-        ]), value_parser = hold_seconds())]
+        help = say(t!("help-place-hold-create-seconds")), value_parser = hold_seconds())]
     pub seconds: Option<u32>,
     #[arg(long, requires = "person",
-        help = say([
-            "Aparta el lugar mientras se pide el consentimiento, si hace falta",
-            "Hold the place while the person is asked for consent, if it is needed",
-        ]))]
+        help = say(t!("help-place-hold-create-ask-person")))]
     pub ask_person: bool,
 }
 
@@ -75,16 +62,10 @@ pub struct HoldCreate {
 #[derive(Clone, Debug, Args)]
 pub struct Fenced {
     #[arg(value_parser = values::commitment, value_name = "HOLD",
-        help = say([
-            "Número del apartado",
-            "The hold's number",
-        ]))]
+        help = say(t!("help-place-fenced-hold")))]
     pub hold: u64,
     #[arg(long, value_name = "N",
-        help = say([
-            "Número de resguardo que se dio con el apartado",
-            "The fencing number that came with the hold",
-        ]))]
+        help = say(t!("help-place-fenced-fencing")))]
     pub fencing: u64,
 }
 
@@ -105,18 +86,12 @@ pub struct BookingPlaces {
     #[command(flatten)]
     pub booking: Booked,
     #[arg(value_name = "PLACE",
-        help = say([
-            "Lugares en orden de preferencia [si falta: el siguiente, como en `booking stranded`]",
-            "Places in order of preference [default: the next, as in `booking stranded`]",
-        ]))]
+        help = say(t!("help-place-booking-places-places")))]
     pub places: Vec<String>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds(), help = say(Help::Arrival))]
+        value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
     pub arrival_seconds: u32,
-    #[arg(long, conflicts_with = "arrival_seconds", help = say([
-        "Recorre igual las citas siguientes de su serie; usa el primer lugar",
-        "Shift the following visits of its series alike; uses the first place",
-    ]))]
+    #[arg(long, conflicts_with = "arrival_seconds", help = say(t!("help-place-booking-places-following")))]
     pub following: bool,
 }
 
@@ -257,10 +232,7 @@ async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, F
     tell_in_the_way(context, &answer.in_the_way).await;
     if taken.iter().any(|one| one.modality != 0) {
         for Commitment { name, .. } in taken.iter().filter(|one| one.modality == 0) {
-            context.tell([
-                format!("aviso: {name} no es a la hora de la teleconsulta; revisa la zona horaria"),
-                format!("warning: {name} is not at the teleconsultation's time; check the zones"),
-            ]);
+            context.tell(t!("cli-warning-not", name));
         }
     }
     Ok(Exit::Done)

@@ -8,11 +8,12 @@ use super::options::need::Needed;
 use super::place::find;
 use super::{Context, Failure, PeopleError};
 use crate::files;
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::Zone;
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
+use i18n::t;
 use ledger::model::{Clues, Moment};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -28,136 +29,96 @@ use written::values::{self, choices, time};
 /// Referrals.
 #[derive(Debug, Subcommand)]
 pub enum Referral {
-    #[command(about = say(["Solicita un lugar para un paciente", "Request a place for a patient"]))]
+    #[command(about = say(t!("help-referral-request")))]
     Request(Box<ReferralRequest>),
-    #[command(about = say(["Asigna el nivel de triage", "Set the triage level"]))]
+    #[command(about = say(t!("help-referral-triage")))]
     Triage {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
         #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
-            required_unless_present = "findings", help = say(Help::Triage))]
+            required_unless_present = "findings", help = say(t!("help-triage-level")))]
         triage: Option<i32>,
-        #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+        #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
         findings: Option<PathBuf>,
     },
-    #[command(about = say([
-        "Muestra el nivel que sugieren las reglas de triage",
-        "Show the level that the triage rules suggest",
-    ]))]
+    #[command(about = say(t!("help-referral-suggest")))]
     Suggest {
-        #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+        #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
         findings: PathBuf,
     },
-    #[command(about = say(["Escribe un ejemplo de hallazgos", "Print sample findings"]))]
+    #[command(about = say(t!("help-referral-findings-sample")))]
     FindingsSample,
-    #[command(about = say([
-        "Muestra una referencia y sus ofertas",
-        "Show a referral and its offers",
-    ]))]
+    #[command(about = say(t!("help-referral-show")))]
     Show {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
     },
-    #[command(about = say([
-        "Escribe la hoja de traslado para imprimir (PDF)",
-        "Write the transfer sheet to print (PDF)",
-    ]))]
+    #[command(about = say(t!("help-referral-sheet")))]
     Sheet {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
         #[arg(long, value_name = "FILE|-",
-            help = say([
-                "Nota de traslado, en TOML; - para stdin. Sin ella, la parte clínica queda en \
-                 blanco",
-                "Transfer note, in TOML; - for stdin. Without it the clinical part is left blank",
-            ]))]
+            help = say(t!("help-referral-sheet-note")))]
         note: Option<PathBuf>,
-        #[arg(long, value_name = "FILE", help = say(Help::ToFile))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-output-file")))]
         to: PathBuf,
     },
-    #[command(about = say(["Lista las referencias abiertas", "List open referrals"]))]
+    #[command(about = say(t!("help-referral-list")))]
     List(ReferralList),
-    #[command(about = say(["Responde una oferta", "Answer an offer"]))]
+    #[command(about = say(t!("help-referral-answer")))]
     Answer(OfferReply),
-    #[command(about = say([
-        "Registra el avance del traslado",
-        "Record how far the transfer has come",
-    ]))]
+    #[command(about = say(t!("help-referral-advance")))]
     Advance {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
-        #[arg(long, value_parser = choices::progress, help = say([
-            "La etapa que alcanzó",
-            "The stage reached",
-        ]),
+        #[arg(long, value_parser = choices::progress, help = say(t!("help-referral-advance-to")),
             value_name = "transport-arranged|departed|admitted")]
         to: i32,
         #[arg(long, value_name = "TIME", value_parser = time::expected,
-            help = say([
-                "Hora prevista de llegada, en la hora de allá: 14:30, o 2027-01-13 9:00",
-                "Expected time of arrival, by the clocks there: 14:30, or 2027-01-13 9:00",
-            ]))]
+            help = say(t!("help-referral-advance-expected")))]
         expected: Option<Time>,
     },
-    #[command(about = say([
-        "Cierra una referencia que ya no se necesita",
-        "Close a referral that is no longer needed",
-    ]))]
+    #[command(about = say(t!("help-referral-close")))]
     Close {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
-        #[arg(long, value_parser = choices::close_reason, help = say(["Por qué", "Why"]),
+        #[arg(long, value_parser = choices::close_reason, help = say(t!("help-referral-close-reason")),
             value_name = "withdrawn|died|improved|taken-elsewhere")]
         reason: i32,
     },
-    #[command(about = say([
-        "Agenda la contrarreferencia, o registra por qué no la hay",
-        "Book the return appointment, or record why there is none",
-    ]))]
+    #[command(about = say(t!("help-referral-return")))]
     Return {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
-            help = say(Help::ReferralId))]
+            help = say(t!("help-referral-number")))]
         id: u64,
         #[arg(value_name = "PLACE", required_unless_present = "reason",
             conflicts_with = "reason",
-            help = say([
-                "Lugares en la unidad de origen, en orden de preferencia",
-                "Places at the referring facility, in order of preference",
-            ]))]
+            help = say(t!("help-referral-return-places")))]
         places: Vec<String>,
         #[arg(long, value_parser = choices::return_reason, value_name = "REASON",
-            help = say(["Por qué no hay cita", "Why there is no appointment"]))]
+            help = say(t!("help-referral-return-reason")))]
         reason: Option<i32>,
     },
-    #[command(about = say([
-        "Lista las ofertas que un establecimiento debe responder",
-        "List the offers that a facility has to answer",
-    ]))]
+    #[command(about = say(t!("help-referral-offers")))]
     Offers {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         /// Which page.
         #[command(flatten)]
         page: Page,
     },
-    #[command(about = say([
-        "Lista las contrarreferencias pendientes",
-        "List patients who are due to return",
-    ]))]
+    #[command(about = say(t!("help-referral-returns")))]
     Returns {
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = say([
-                "CLUES de la unidad que debe contrarreferir",
-                "CLUES of the facility that has to return the patient",
-            ]))]
+            help = say(t!("help-referral-returns-by")))]
         by: Option<Clues>,
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
-            help = say(Help::ReferralOrigin))]
+            help = say(t!("help-clues-facility-refers")))]
         origin: Option<Clues>,
         /// Which page.
         #[command(flatten)]
@@ -172,19 +133,16 @@ pub struct ReferralRequest {
     #[command(flatten)]
     pub need: Needed,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(Help::ReferralOrigin))]
+        help = say(t!("help-clues-facility-refers")))]
     pub origin: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say([
-            "CLUES de la unidad que ya atiende a la persona [si falta: la de origen]",
-            "CLUES of the facility where the person is already known [default: the referring one]",
-        ]))]
+        help = say(t!("help-referral-request-known-at")))]
     pub known_at: Option<Clues>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(Help::Triage))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
-    #[arg(long, value_name = "FILE|-", help = say(Help::Findings))]
+    #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
     pub findings: Option<PathBuf>,
 }
 
@@ -192,23 +150,20 @@ pub struct ReferralRequest {
 #[derive(Clone, Debug, Args)]
 pub struct ReferralList {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say(Help::ReferralOrigin))]
+        help = say(t!("help-clues-facility-refers")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
-        help = say([
-            "CLUES de la unidad que recibió la oferta o al paciente",
-            "CLUES of the facility that got the offer or the patient",
-        ]))]
+        help = say(t!("help-referral-list-asked")))]
     pub asked: Option<Clues>,
     #[arg(long, value_parser = choices::stage, value_name = "requested|searching|offered|…",
-        help = say(["Solo en esta etapa", "Only at this stage"]))]
+        help = say(t!("help-referral-list-stage")))]
     pub stage: Option<i32>,
-    #[arg(long, help = say(["Solo las que agotaron su tiempo", "Only those whose time ran out"]))]
+    #[arg(long, help = say(t!("help-referral-list-escalated")))]
     pub escalated: bool,
-    #[arg(long, help = say(["Sin decir de quién son", "Without saying whose they are"]))]
+    #[arg(long, help = say(t!("help-referral-list-without-people")))]
     pub without_people: bool,
     #[arg(long, value_name = "OC", value_parser = values::state,
-        help = say(Help::StateFilter))]
+        help = say(t!("help-only-state-two-letters")))]
     pub state: Option<String>,
     /// Which page.
     #[command(flatten)]
@@ -218,21 +173,18 @@ pub struct ReferralList {
 /// What a facility says to an offer.
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
-    #[arg(value_parser = values::referral, value_name = "REFERRAL", help = say(Help::ReferralId))]
+    #[arg(value_parser = values::referral, value_name = "REFERRAL", help = say(t!("help-referral-number")))]
     pub id: u64,
-    #[arg(long, value_name = "N", help = say(["Número de la oferta", "The offer's number"]))]
+    #[arg(long, value_name = "N", help = say(t!("help-referral-offer-reply-offer")))]
     pub offer: u32,
     #[arg(long, required_unless_present = "refuse", conflicts_with = "refuse",
-        help = say(["Acepta", "Accept"]))]
+        help = say(t!("help-referral-offer-reply-accept")))]
     pub accept: bool,
     #[arg(long, value_parser = choices::refusal, value_name = "REASON",
-        help = say([
-            "Rechaza, con la razón: no-bed, no-staff…",
-            "Refuse, with the reason: no-bed, no-staff…",
-        ]))]
+        help = say(t!("help-referral-offer-reply-refuse")))]
     pub refuse: Option<i32>,
     #[arg(long, value_name = "REASON", conflicts_with = "refuse",
-        help = say(Help::Overcapacity))]
+        help = say(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
 }
 

@@ -6,11 +6,11 @@ use crate::commands::{Failure, PeopleError};
 use access::{Mail, Undelivered, Webhook, secret_text};
 use clap::Args;
 use client::ClientError;
+use i18n::{Message, Texts, t};
 use std::fs::OpenOptions;
 use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf, absolute};
-use terminal::language::Texts;
 use terminal::{language, say};
 
 /// What stands for a person's number in the address of a recipient.
@@ -19,34 +19,19 @@ const PERSON: &str = "{person}";
 /// A channel as the command line names it.
 #[derive(Clone, Debug, Args)]
 pub struct Destination {
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"], help = say([
-        "Agrega cada recordatorio a este archivo, como una línea de JSON",
-        "Add each reminder to this file, as a line of JSON",
-    ]))]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"], help = say(t!("help-remind-destination-to")))]
     to: Option<PathBuf>,
-    #[arg(long, value_name = "URL", help = say([
-        "Envía cada recordatorio a esta dirección, firmado",
-        "Send each reminder to this address, signed",
-    ]))]
+    #[arg(long, value_name = "URL", help = say(t!("help-remind-destination-webhook")))]
     webhook: Option<String>,
-    #[arg(long, value_name = "FILE", help = say([
-        "El secreto compartido con el webhook, en base64; para el correo, USUARIO:CONTRASEÑA",
-        "The secret that is shared with the webhook, in base64; for mail, USER:PASSWORD",
-    ]))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-remind-destination-secret")))]
     secret: Option<PathBuf>,
     #[arg(long, value_name = "URL", conflicts_with_all = ["to", "webhook"],
-        requires_all = ["mail_from", "mail_to"], help = say([
-            "Envía cada recordatorio por este servidor de correo: smtp://HOST:PUERTO o smtps://…",
-            "Send each reminder through this mail server: smtp://HOST:PORT or smtps://…",
-        ]))]
+        requires_all = ["mail_from", "mail_to"], help = say(t!("help-remind-destination-smtp")))]
     smtp: Option<String>,
     #[arg(long, value_name = "ADDRESS", requires = "smtp",
-        help = say(["El remitente del correo", "The sender of mail"]))]
+        help = say(t!("help-remind-destination-mail-from")))]
     mail_from: Option<String>,
-    #[arg(long, value_name = "ADDRESS", requires = "smtp", help = say([
-        "El destinatario; {person} es el número de la persona: {person}@pacientes.example.mx",
-        "The recipient; {person} is the person's number: {person}@pacientes.example.mx",
-    ]))]
+    #[arg(long, value_name = "ADDRESS", requires = "smtp", help = say(t!("help-remind-destination-mail-to")))]
     mail_to: Option<String>,
 }
 
@@ -71,11 +56,8 @@ impl Destination {
     pub fn channel(&self, outbox: &Path) -> Result<Channel, Failure> {
         match self {
             Self { to: Some(file), .. } if absolute(file).ok() == absolute(outbox).ok() => {
-                let same = [
-                    "--to y --outbox son el mismo archivo; da dos distintos",
-                    "--to and --outbox are the same file; give two different ones",
-                ];
-                Err(PeopleError::impossible(same.map(String::from)).into())
+                let same = t!("cli-outbox-same-file");
+                Err(PeopleError::impossible(same).into())
             }
             Self { to: Some(file), .. } => Ok(Channel::File(file.clone())),
             Self { webhook: Some(address), secret: Some(file), .. } => {
@@ -87,36 +69,22 @@ impl Destination {
                 let login = self.secret.as_deref().map(secret_text).transpose();
                 let login = login.map_err(ClientError::from)?;
                 let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
-                Ok(mail.map_err(|why| PeopleError::impossible(why.map(String::from)))?)
+                Ok(mail.map_err(|why| PeopleError::impossible(why))?)
             }
             _ => {
-                let ways = [
-                    "di a dónde van: --to ARCHIVO, --smtp URL, o --webhook URL con --secret",
-                    "say where they go: --to FILE, --smtp URL, or --webhook URL with --secret",
-                ];
-                Err(PeopleError::impossible(ways.map(String::from)).into())
+                let ways = t!("cli-say-where-go");
+                Err(PeopleError::impossible(ways).into())
             }
         }
     }
 }
 
-fn mail(
-    server: &str,
-    login: Option<&str>,
-    from: &str,
-    to: &str,
-) -> Result<Channel, [&'static str; 2]> {
+fn mail(server: &str, login: Option<&str>, from: &str, to: &str) -> Result<Channel, Message> {
     if !Mail::is_mailbox(from) {
-        return Err([
-            "--mail-from es solo una dirección, como citas@hospital.example.mx",
-            "--mail-from is an address alone, like citas@hospital.example.mx",
-        ]);
+        return Err(t!("cli-mail-address-alone-like"));
     }
     if !to.contains(PERSON) || !Mail::is_mailbox(&to.replace(PERSON, "0")) {
-        return Err([
-            "--mail-to es una dirección con {person}, como {person}@pacientes.example.mx",
-            "--mail-to is an address with {person} in it, like {person}@pacientes.example.mx",
-        ]);
+        return Err(t!("cli-mail-address-person-like"));
     }
     Ok(Channel::Mail(Mail::new(server, login, from)?, to.to_owned()))
 }
@@ -128,9 +96,9 @@ impl Channel {
         match self {
             Self::Webhook(webhook) => Ok(webhook.send(&reminder.id, &body)),
             Self::Mail(mail, to) => {
-                let Reminder { id, person, text_es: es, text_en: en, .. } = reminder;
-                let text = Texts { es, en }.into_language(language::spoken());
-                let subject = say(["Tu cita", "Your appointment"]);
+                let Reminder { id, person, text_es, text_en, .. } = reminder;
+                let text = Texts { es: text_es, en: text_en }.into_language(language::spoken());
+                let subject = say(t!("cli-appointment"));
                 Ok(mail.send(id, &to.replace(PERSON, person), subject, text))
             }
             Self::File(file) => append(file, &body).map(Ok).map_err(|error| {

@@ -6,6 +6,7 @@ use super::outbox::{Outbox, hash};
 use crate::commands::PeopleError;
 use crate::limits::{NEWS_SECONDS, OUTBOX_APPOINTMENTS_MAX};
 use client::records::code;
+use i18n::t;
 use ledger::limits::LEGS_MAX;
 use ledger::model::Moment;
 use std::cmp::Reverse;
@@ -31,10 +32,7 @@ impl Outbox {
     pub fn apply(&mut self, part: &TailEventsResponse, now: Moment) -> Result<(), PeopleError> {
         if self.stored.appointments.len() + part.events.len() > OUTBOX_APPOINTMENTS_MAX {
             let max = OUTBOX_APPOINTMENTS_MAX;
-            return Err(PeopleError::impossible([
-                format!("en --outbox caben {max} citas; usa uno por cada --facility"),
-                format!("--outbox takes {max} appointments; use one for each --facility"),
-            ]));
+            return Err(PeopleError::impossible(t!("cli-outbox-takes-appointments", max)));
         }
         let ended = changes(part).filter(|(of, _)| of.status() == Status::Transferred);
         let origins: BTreeMap<_, _> = ended.map(|(of, event)| (of.id, &*event.facility)).collect();

@@ -22,11 +22,11 @@ mod visit;
 use super::booking::history;
 use super::{Common, Context, Failure, PeopleError};
 use crate::limits::REMINDER_HOURS_MAX;
-use crate::messages::Help;
 use access::Undelivered;
 use channel::{Channel, Destination};
 use clap::Args;
 use client::{ClientError, call, records};
+use i18n::t;
 use ledger::model::{Clues, Moment};
 use outbox::Outbox;
 use plan::Options;
@@ -50,47 +50,32 @@ use written::values;
 /// Whom to remind, when, and by which way.
 #[derive(Clone, Debug, Args)]
 pub struct Remind {
-    #[arg(long, value_name = "FILE", help = say([
-        "Dónde se anota qué falta y qué se envió; se crea si no existe",
-        "Where it is kept what is to come and what was sent; made if it is missing",
-    ]))]
+    #[arg(long, value_name = "FILE", help = say(t!("help-remind-outbox")))]
     outbox: PathBuf,
     #[command(flatten)]
     destination: Destination,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(Help::OfFacility))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
         hide_default_value = true,
-        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX), help = say([
-            "Cuántas horas antes de la cita [si falta: 48,3]",
-            "How many hours before the appointment [default: 48,3]",
-        ]))]
+        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX), help = say(t!("help-remind-before")))]
     before: Vec<u16>,
     #[arg(long, value_name = "21:00-8:00|none", default_value = "21:00-8:00",
-        hide_default_value = true, value_parser = Quiet::parse, help = say([
-            "Horas del establecimiento en que no se envía nada [si falta: 21:00-8:00]",
-            "Hours at the facility in which nothing is sent [default: 21:00-8:00]",
-        ]))]
+        hide_default_value = true, value_parser = Quiet::parse, help = say(t!("help-remind-quiet")))]
     quiet: Quiet,
     #[arg(long, value_name = "PESOS", value_parser = clap::value_parser!(u32).range(1..=99_999),
-        help = say([
-            "Lo que una cita perdida le cuesta a la institución; el texto lo dice",
-            "What a missed appointment costs the institution; the text says it",
-        ]))]
+        help = say(t!("help-remind-cost")))]
     cost: Option<u32>,
-    #[arg(long, value_parser = values::duration, value_name = "60s", help = say([
-        "Repite con esta pausa [si falta: una sola vez]",
-        "Repeat with this pause [default: once]",
-    ]))]
+    #[arg(long, value_parser = values::duration, value_name = "60s", help = say(t!("help-remind-every")))]
     every: Option<Duration>,
 }
 
 sheet! {
     /// What a round did.
     ROUND round_of(sent: usize, unsent: usize, outbox: &Outbox) {
-        "sent" "enviados" | "sent" => Cell::Whole(sent as u64);
-        "unsent" "sin entregar" | "not delivered" => Cell::Whole(unsent as u64);
-        "appointments" "citas por venir" | "appointments to come" =>
+        "sent" t!("column-round-sent") => Cell::Whole(sent as u64);
+        "unsent" t!("column-round-unsent") => Cell::Whole(unsent as u64);
+        "appointments" t!("column-round-appointments") =>
             Cell::Whole(outbox.appointments() as u64);
     }
 }

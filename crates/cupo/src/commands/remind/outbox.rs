@@ -8,6 +8,7 @@ use super::timing::{Quiet, zone};
 use crate::commands::PeopleError;
 use crate::files;
 use crate::limits::{OUTBOX_BYTES_MAX, RELATED_BOOKINGS_SECONDS};
+use i18n::t;
 use ledger::model::{Clues, Moment};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -75,12 +76,9 @@ impl Outbox {
         } else {
             Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
         };
-        let other = [
-            "no lo escribió cupo remind con el mismo --facility; da otro archivo en --outbox",
-            "cupo remind did not write it with the same --facility; give another file as --outbox",
-        ];
+        let other = t!("cli-cupo-remind-not-write");
         let stored = stored.filter(|stored: &Stored| stored.facility == facility);
-        let stored = stored.ok_or_else(|| files::wrong(file, other.map(String::from)))?;
+        let stored = stored.ok_or_else(|| files::wrong(file, other.into()))?;
         let by_patient = stored.appointments.iter().map(|(id, one)| (one.patient, *id)).collect();
         Ok(Self { file: file.to_owned(), stored, by_patient, lock })
     }
@@ -194,10 +192,9 @@ fn lock(file: &Path) -> Result<File, PeopleError> {
     match lock.try_lock() {
         Ok(()) => Ok(lock),
         Err(TryLockError::Error(error)) => Err(unwritable(file, error)),
-        Err(TryLockError::WouldBlock) => Err(PeopleError::impossible([
-            format!("otro cupo remind usa {}; espera a que termine", file.display()),
-            format!("another cupo remind uses {}; wait until it ends", file.display()),
-        ])),
+        Err(TryLockError::WouldBlock) => {
+            Err(PeopleError::impossible(t!("cli-another-cupo-remind-uses", file = file.display())))
+        }
     }
 }
 

@@ -12,9 +12,10 @@ use crate::commands::{Failure, PeopleError};
 use crate::limits::{DEFERRALS_IN_A_ROW_MAX, REMINDERS_UNSAVED_MAX};
 use access::Undelivered;
 use client::records::code;
+use i18n::t;
 use ledger::model::{Clues, Moment};
 use terminal::language::Texts;
-use terminal::spanish;
+
 use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 
 /// The clock, the cluster and the channel.
@@ -76,10 +77,7 @@ pub async fn run(
     let paused = outbox.stored.backoff.until(now);
     if let Some(until) = paused.filter(|_| !due.is_empty()) {
         let until = calendar::rfc3339::format(until);
-        environment.warn(Texts {
-            es: format!("los envíos están en pausa hasta {until} porque el receptor falló"),
-            en: format!("delivery is paused until {until} because the receiver failed"),
-        });
+        environment.warn(t!("cli-delivery-paused-until", until));
     }
     let (counts, stopped) = (Counts::default(), paused.is_some());
     let mut round = Round { environment, options, outbox, counts, deferrals: 0, stopped };
@@ -227,14 +225,11 @@ impl<E: Environment> Round<'_, E> {
         let Reminder { id, person, .. } = &message.reminder;
         // A mail server's reply often repeats the recipient.
         let detail = detail.replace(person, "{person}");
-        let [es, en] = match is_retried {
-            true => ["queda pendiente", "it stays in the outbox"],
-            false => ["no se reintentará", "it will not be retried"],
+        let texts = match is_retried {
+            true => t!("cli-stays-outbox"),
+            false => t!("cli-not-retried"),
         };
-        self.environment.warn(Texts {
-            es: format!("no se entregó el recordatorio {id} ({}); {es}", spanish(&detail)),
-            en: format!("reminder {id} was not delivered ({detail}); {en}"),
-        });
+        self.environment.warn(t!("cli-reminder-not-delivered", id, detail, outcome = texts));
         self.counts.unsent += 1;
     }
 }

@@ -6,77 +6,51 @@ use super::timing::zone;
 use super::visit::Visit;
 use calendar::rfc3339;
 use client::records;
+use i18n::{Arguments, Localize, Message, t};
 use serde::Serialize;
-use terminal::catalogue;
 use terminal::language::Language;
 use uuid::Uuid;
 
-catalogue! {
-    /// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
-    /// patient knew, and `{how}` a sentence about the modality.
-    Text {
-        Reminder: "Tienes cita el {when}.{how} Faltar {cost}. Si no puedes {go}, {call}."
-            | "Your appointment is on {when}.{how} Missing it {cost}. If you cannot {go}, {call}.";
-        Confirm: "Tienes cita el {when}.{how} Faltar {cost}. Para confirmar o cancelar, {call}."
-            | "Your appointment is on {when}.{how} Missing it {cost}. To confirm or cancel, \
-               {call}.";
-        Offer: "Hay lugar el {when}.{how} Confírmalo antes de las {until}, o {call}."
-            | "There is a place on {when}.{how} Confirm it before {until}, or {call}.";
-        Booked: "Tienes una cita nueva el {when}.{how} Si no puedes {go}, {call}."
-            | "You have a new appointment on {when}.{how} If you cannot {go}, {call}.";
-        Closed: "Tu cita del {when} debe cambiarse. {first}, {call}."
-            | "Your appointment on {when} has to be moved. {first}, {call}.";
-        MovedAndClosed: "Tu cita del {was} pasó al {when}, pero debe cambiarse. {first}, {call}."
-            | "Your appointment on {was} was moved to {when}, but has to be moved again. {first}, \
-               {call}.";
-        Stands: "Tu cita del {when} sí se mantiene.{how} Si no puedes {go}, {call}."
-            | "Your appointment on {when} stands after all.{how} If you cannot {go}, {call}.";
-        Moved: "Tu cita cambió: ahora es el {when}.{how} Si no puedes {go}, {call}."
-            | "Your appointment has changed: it is now on {when}.{how} If you cannot {go}, {call}.";
-        OtherMode: "Tu cita del {when} cambió de modalidad.{how} Si no puedes {go}, {call}."
-            | "Your appointment on {when} will be held in another way.{how} If you cannot {go}, \
-               {call}.";
-        Elsewhere: "Tu cita pasó a otra unidad: ahora es el {when}.{how} {first}, {call}."
-            | "Your appointment is now at another facility, on {when}.{how} {first}, {call}.";
-        Lapsed: "El lugar que te apartamos para el {when} se cerró. Para pedir otro, {call}."
-            | "The place that was kept for you on {when} is closed. To get another, {call}.";
-        OfferWithdrawn: "El lugar que te apartamos para el {when} ya no está disponible. Si tienes \
-                         dudas, {call}."
-            | "The place that was kept for you on {when} is no longer available. If in doubt, \
-               {call}.";
-        Gone: "Tu cita del {was} se cambió. {first}, {call}."
-            | "Your appointment on {was} was moved. {first}, {call}.";
-        Cancelled: "Tu cita del {when} se canceló. Para pedir otra, {call}."
-            | "Your appointment on {when} was cancelled. To get another, {call}.";
-        MovedAndCancelled: "Tu cita del {was}, que había pasado al {when}, se canceló. Para pedir \
-                            otra, {call}."
-            | "Your appointment on {was}, which had been moved to {when}, was cancelled. To get \
-               another, {call}.";
-    }
+/// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
+/// patient knew, and `{how}` a sentence about the modality.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Text {
+    Reminder,
+    Confirm,
+    Offer,
+    Booked,
+    Closed,
+    MovedAndClosed,
+    Stands,
+    Moved,
+    OtherMode,
+    Elsewhere,
+    Lapsed,
+    OfferWithdrawn,
+    Gone,
+    Cancelled,
+    MovedAndCancelled,
 }
 
-catalogue! {
-    /// Parts of messages.
-    Part {
-        Clinic: " Es presencial." | " It is in person.";
-        Video: " Es por videollamada: no vayas a la unidad."
-            | " It is a video call: do not go to the clinic.";
-        VideoAtUnit: " Es por videollamada desde tu unidad: acude a ella."
-            | " It is a video call from your own clinic: go there.";
-        Telephone: " Es por teléfono: no vayas a la unidad."
-            | " It is a telephone call: do not go to the clinic.";
-        AtSpecialist: " Es presencial, en la unidad del especialista."
-            | " It is in person, at the specialist's facility.";
-        Go: "ir" | "go";
-        Attend: "atenderla" | "attend";
-        BeforeGoing: "Antes de ir" | "Before you go";
-        BeforeThen: "Antes de esa hora" | "Before then";
-        When: "{day} a las {time}{clocks} (folio {number})"
-            | "{day} at {time}{clocks} (number {number})";
-        Call: "llama al {}" | "call {}";
-        CallClinic: "llama a tu unidad" | "call your clinic";
-        Cost: "le cuesta {} pesos al sistema de salud" | "costs the health service {} pesos";
-        CostOther: "deja a otra persona sin cita" | "leaves somebody else without one";
+impl From<Text> for Message {
+    fn from(value: Text) -> Self {
+        match value {
+            Text::Reminder => t!("reminder-text-reminder"),
+            Text::Confirm => t!("reminder-text-confirm"),
+            Text::Offer => t!("reminder-text-offer"),
+            Text::Booked => t!("reminder-text-booked"),
+            Text::Closed => t!("reminder-text-closed"),
+            Text::MovedAndClosed => t!("reminder-text-moved-and-closed"),
+            Text::Stands => t!("reminder-text-stands"),
+            Text::Moved => t!("reminder-text-moved"),
+            Text::OtherMode => t!("reminder-text-other-mode"),
+            Text::Elsewhere => t!("reminder-text-elsewhere"),
+            Text::Lapsed => t!("reminder-text-lapsed"),
+            Text::OfferWithdrawn => t!("reminder-text-offer-withdrawn"),
+            Text::Gone => t!("reminder-text-gone"),
+            Text::Cancelled => t!("reminder-text-cancelled"),
+            Text::MovedAndCancelled => t!("reminder-text-moved-and-cancelled"),
+        }
     }
 }
 
@@ -184,40 +158,43 @@ impl Wording<'_> {
 
     fn text(&self, text: Text, language: Language) -> Option<String> {
         let (facts, first) = (&self.visit.facts, self.visit.first());
-        let part = |part: Part| part.texts().into_language(language);
+        let part = |part: Message| part.into_language(language);
         let how = match facts.mode {
-            Mode::Video => part(Part::Video),
-            Mode::VideoAtUnit => part(Part::VideoAtUnit),
-            Mode::Telephone => part(Part::Telephone),
-            Mode::AtSpecialist => part(Part::AtSpecialist),
+            Mode::Video => t!(language, "reminder-video-call"),
+            Mode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
+            Mode::Telephone => t!(language, "reminder-telephone-call"),
+            Mode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
             // The visit that the news replaces may have been remote.
-            _ if matches!(text.kind(), "moved" | "booked" | "stands") => part(Part::Clinic),
+            _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
+                t!(language, "reminder-person")
+            }
             _ => "",
         };
         let (go, before) = match facts.mode.is_from_home() {
-            true => (Part::Attend, Part::BeforeThen),
-            false => (Part::Go, Part::BeforeGoing),
+            true => (t!("reminder-attend"), t!("reminder-before")),
+            false => (t!("reminder-go"), t!("reminder-before-go")),
         };
         let call = match first.at.telephone.as_str() {
-            "" => part(Part::CallClinic).to_owned(),
-            number => part(Part::Call).replace("{}", number),
+            "" => t!(language, "reminder-call-clinic").to_owned(),
+            number => t!(language, "reminder-call-telephone", telephone = number),
         };
-        let cost = self.cost.map(|pesos| part(Part::Cost).replace("{}", &pesos.to_string()));
+        let cost =
+            self.cost.map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
         let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
         let until = until.map(|until| rfc3339::format_local(until, zone(&first.at.time_zone)));
         let when = self.when(facts, language)?;
         let was = self.when(self.known, language);
-        let parts = [
-            ("{when}", when.as_str()),
-            ("{was}", was.as_deref().unwrap_or(&when)),
-            ("{how}", how),
-            ("{go}", part(go)),
-            ("{first}", part(before)),
-            ("{until}", until.as_deref().and_then(|until| until.get(11..16)).unwrap_or_default()),
-            ("{cost}", cost.as_deref().unwrap_or(part(Part::CostOther))),
-            ("{call}", &call),
+        let arguments: &Arguments<'_> = &[
+            ("when", &when.as_str()),
+            ("was", &was.as_deref().unwrap_or(&when)),
+            ("how", &how),
+            ("go", &part(go)),
+            ("first", &part(before)),
+            ("until", &until.as_deref().and_then(|until| until.get(11..16)).unwrap_or_default()),
+            ("cost", &cost.as_deref().unwrap_or(t!(language, "reminder-leaves-somebody-else"))),
+            ("call", &call),
         ];
-        Some(fill(text.texts().into_language(language), &parts))
+        Some(language.localize_with(text.into(), arguments))
     }
 
     /// The day, time and number in these facts.
@@ -236,13 +213,6 @@ impl Wording<'_> {
             _ => String::new(),
         };
         let number = if facts.number == 0 { self.visit.facts.number } else { facts.number };
-        let number = number.to_string();
-        let parts =
-            [("{day}", &*day), ("{time}", time), ("{clocks}", &clocks), ("{number}", &number)];
-        Some(fill(Part::When.texts().into_language(language), &parts))
+        Some(t!(language, "reminder-day-time-clocks", day, time, clocks, number))
     }
-}
-
-fn fill(template: &str, parts: &[(&str, &str)]) -> String {
-    parts.iter().fold(template.to_owned(), |text, (name, part)| text.replace(name, part))
 }

@@ -1,6 +1,7 @@
 //! When a reminder is due, by the clocks of its facility.
 
 use calendar::Zone;
+use i18n::t;
 use ledger::model::Moment;
 use written::values::time;
 use written::values::{ValueError, wrong};
@@ -18,10 +19,7 @@ pub struct Quiet {
 impl Quiet {
     /// `21:00-8:00`, or `none`.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
-        const WRONG: ValueError = wrong(
-            "se escribe 21:00-8:00, de un minuto a 23 horas; o none para enviar a toda hora",
-            "it is written 21:00-8:00, a minute to 23 hours long; or none to send at any hour",
-        );
+        const WRONG: ValueError = wrong(t!("cli-written-21-00-8"));
         if text == "none" {
             return Ok(Self::default());
         }

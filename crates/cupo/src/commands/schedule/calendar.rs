@@ -3,11 +3,11 @@
 use super::hours::{self, Care, Services};
 use crate::commands::{Context, Failure};
 use crate::files;
-use crate::messages::Help;
 use calendar::LocalDate;
 use clap::Subcommand;
 use client::limits::PAGE_SIZE_MAX;
 use client::records::schedules;
+use i18n::{Texts, t};
 use ledger::model::Clues;
 use std::path::{Path, PathBuf};
 use terminal::{Exit, say};
@@ -19,43 +19,28 @@ use written::values::{self, choices};
 /// The clocks and holidays by which hours become slots.
 #[derive(Debug, Subcommand)]
 pub enum Calendar {
-    #[command(about = say([
-        "Muestra los días de descanso propios de una institución, o los sustituye",
-        "Show an institution's own days of rest, or replace them",
-    ]))]
+    #[command(about = say(t!("help-schedule-calendar-holidays")))]
     Holidays {
         #[arg(value_parser = choices::institution, value_name = "IMS",
-            help = say(["La institución", "The institution"]))]
+            help = say(t!("help-schedule-holidays-institution")))]
         institution: String,
-        #[arg(long, value_name = "FILE", help = say([
-            "Tabla con un día por fila: fecha, nombre, fuente; - es stdin",
-            "A table with one day a row: date, name, source; - is stdin",
-        ]))]
+        #[arg(long, value_name = "FILE", help = say(t!("help-schedule-holidays-file")))]
         file: Option<PathBuf>,
-        #[arg(long, conflicts_with = "file", help = say([
-            "Borra todos los días de descanso propios de la institución",
-            "Erase all of the institution's own holidays",
-        ]))]
+        #[arg(long, conflicts_with = "file", help = say(t!("help-schedule-holidays-clear")))]
         clear: bool,
     },
-    #[command(about = say([
-        "Recalcula las citas tras un cambio de zona o de festivos, y muestra a quién avisar",
-        "Compute slots again after a change of zone or holidays, and show who must be told",
-    ]))]
+    #[command(about = say(t!("help-schedule-calendar-recompute")))]
     Recompute {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues),
+        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,
-        #[arg(value_name = "CODE", help = say([
-            "Clave del servicio [si falta: todos los que tienen horario]",
-            "The service's code [default: all that have hours]",
-        ]))]
+        #[arg(value_name = "CODE", help = say(t!("help-schedule-recompute-service")))]
         service: Option<String>,
         #[arg(long, conflicts_with = "clues",
-            help = say(["En todos los establecimientos", "At all facilities"]))]
+            help = say(t!("help-schedule-recompute-all")))]
         all: bool,
         #[arg(long, value_parser = choices::institution, value_name = "IMS",
-            conflicts_with = "clues", help = say(Help::InstitutionFilter))]
+            conflicts_with = "clues", help = say(t!("help-only-institution-imb")))]
         institution: Option<String>,
         /// How.
         #[command(flatten)]
@@ -105,10 +90,11 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
                 }
             }
             context.records(&schedules::AFFECTED, &rows)?;
-            context.tell([
-                format!("Servicios: {}. Citas por avisar: {count}.", answers.len()),
-                format!("Services: {}. Appointments to be told: {count}.", answers.len()),
-            ]);
+            context.tell(t!(
+                "cli-services-appointments-told",
+                answers_count = answers.len(),
+                appointments = count
+            ));
             Ok(Exit::Done)
         }
     }
@@ -132,7 +118,7 @@ pub(crate) async fn tell_of_day(context: &Context, clues: Clues, service: &str, 
     }
 }
 
-fn against(hours: &v1::Schedule, day: &str) -> Option<[String; 2]> {
+fn against(hours: &v1::Schedule, day: &str) -> Option<Texts<String>> {
     let closes = |one: &v1::ScheduleException| {
         one.slot_minutes == 0
             && *one.first_date <= *day
@@ -140,21 +126,12 @@ fn against(hours: &v1::Schedule, day: &str) -> Option<[String; 2]> {
     };
     let (except, last) = ("cupo schedule except", &hours.open_date);
     if hours.exceptions.iter().any(closes) {
-        Some([
-            format!("el {day} tiene un cierre o una ausencia; se quita con {except} --remove"),
-            format!("{day} has a closure or an absence; {except} --remove ends it"),
-        ])
+        Some(t!("cli-closure-absence", day, except))
     } else if *day > **last {
-        Some([
-            format!("hay citas abiertas hasta el {last}; un día posterior se cierra con {except}"),
-            format!("slots are open until {last}; {except} closes a later day"),
-        ])
+        Some(t!("cli-slots-open-until", last, except))
     } else {
         let name = &hours.holidays.iter().find(|one| one.date == day)?.display_name;
-        Some([
-            format!("el {day} es de descanso: {name}"),
-            format!("{day} is a day of rest: {name}"),
-        ])
+        Some(t!("cli-day-rest", day, name))
     }
 }
 
@@ -169,10 +146,7 @@ async fn known(context: &Context, code: &str) -> Result<Option<v1::Institution>,
     let found = codes.iter().position(|one| *one == code);
     if found.is_none() {
         let codes = codes.join(", ");
-        context.tell([
-            format!("no hay una institución {code}; las que hay: {codes}"),
-            format!("there is no institution {code}; there are: {codes}"),
-        ]);
+        context.tell(t!("cli-no-institution", code, codes));
     }
     Ok(found.map(|at| all[at].clone()))
 }
@@ -197,10 +171,7 @@ async fn rest_days(
     let request = v1::PutInstitutionRequest { institution, policy_version, author, request_id };
     let answer = asked!(context, ask, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --preview");
-    context.tell([
-        format!("días de descanso: {count}. Los días ya abiertos cambian al recalcular: {command}"),
-        format!("days of rest: {count}. Days that are open change when computed again: {command}"),
-    ]);
+    context.tell(t!("cli-days-rest", count, command));
     context.changed(&name, answer.revision)
 }
 
@@ -242,7 +213,7 @@ mod tests {
         };
         let rows = [(2, "closure"), (5, "closure"), (15, "day of rest"), (21, "open until")];
         for (number, expected) in rows {
-            let [_, told] = against(&hours, &day(number)).expect("something is against it");
+            let told = against(&hours, &day(number)).expect("something is against it").en;
             assert!(told.contains(expected), "{number}: {told}");
         }
         assert_eq!([1, 3, 6, 7, 20].map(|one| against(&hours, &day(one))), [const { None }; 5]);

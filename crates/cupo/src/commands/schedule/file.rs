@@ -3,6 +3,7 @@
 use crate::commands::{Context, Failure};
 use crate::files;
 use client::records;
+use i18n::t;
 use ledger::model::Clues;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -22,10 +23,7 @@ pub(crate) async fn read(
         context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
     let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
     if let Some(other) = table.keys().find(is_other) {
-        context.tell([
-            format!("aviso: vale la columna clues, que nombra otra unidad: {other}"),
-            format!("warning: the column clues counts, and names another one: {other}"),
-        ]);
+        context.tell(t!("cli-warning-column-clues", other));
     }
     let facilities = table.keys().filter_map(|name| Clues::parse(name.split('/').nth(1)?).ok());
     let existing = services(context, facilities.collect()).await?;

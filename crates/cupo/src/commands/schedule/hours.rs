@@ -3,15 +3,15 @@
 use super::file;
 use super::quotas::Quotas;
 use crate::commands::{Context, Failure, PeopleError};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, Subcommand};
 use client::records::{self, schedules};
+use i18n::{Texts, t};
 use ledger::model::Clues;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use terminal::language::Texts;
 use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
@@ -21,49 +21,31 @@ use written::{shifts, values};
 /// The hours from which slots are made.
 #[derive(Debug, Subcommand)]
 pub enum Standing {
-    #[command(about = say([
-        "Publica el horario de un servicio, o los de una tabla; sustituye al anterior",
-        "Publish the hours of a service, or those of a table; replaces the former ones",
-    ]))]
+    #[command(about = say(t!("help-schedule-standing-publish")))]
     Publish(Box<Publish>),
-    #[command(about = say([
-        "Muestra los horarios de un establecimiento",
-        "Show the hours of a facility",
-    ]))]
+    #[command(about = say(t!("help-schedule-standing-show")))]
     Show {
         /// Whose.
         #[command(flatten)]
         of: Services,
         #[arg(long,
-            help = say([
-                "Muestra cierres, jornadas extra y días festivos",
-                "Show closures, extra sessions and holidays",
-            ]))]
+            help = say(t!("help-schedule-show-exceptions")))]
         exceptions: bool,
         #[arg(long, conflicts_with = "exceptions",
-            help = say([
-                "Muestra las inasistencias y el sobrecupo que permiten",
-                "Show no-shows, and the overbooking that they allow",
-            ]))]
+            help = say(t!("help-schedule-show-no-shows")))]
         no_shows: bool,
     },
-    #[command(about = say([
-        "Anota un cierre o una jornada extra, aun con meses de anticipación",
-        "Enter a closure or an extra session, even months ahead",
-    ]))]
+    #[command(about = say(t!("help-schedule-standing-except")))]
     Except(Except),
 }
 
 /// One service of a facility, or all that have hours.
 #[derive(Debug, Args)]
 pub struct Services {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
-        help = say([
-            "Clave del servicio [si falta: todos los que tienen horario]",
-            "The service's code [default: all that have hours]",
-        ]))]
+        help = say(t!("help-schedule-services-service")))]
     pub(crate) service: Option<String>,
 }
 
@@ -71,16 +53,10 @@ pub struct Services {
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Care {
     #[arg(long,
-        help = say([
-            "No cambia nada: solo muestra qué pasaría",
-            "Change nothing: only show what would happen",
-        ]))]
+        help = say(t!("help-schedule-care-preview")))]
     pub(crate) preview: bool,
     #[arg(long,
-        help = say([
-            "Acepta que haya citas que pierdan su hora; quedan por mover",
-            "Agree that appointments lose their hour; they remain to be moved",
-        ]))]
+        help = say(t!("help-schedule-care-strand")))]
     pub(crate) strand: bool,
 }
 
@@ -88,100 +64,73 @@ pub struct Care {
 #[derive(Debug, Args)]
 pub struct Publish {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
-        help = say(Help::Clues))]
+        help = say(t!("help-facility-clues-present")))]
     clues: Option<Clues>,
-    #[arg(value_name = "CODE", required_unless_present = "file", help = say(Help::ServiceCode))]
+    #[arg(value_name = "CODE", required_unless_present = "file", help = say(t!("help-service-code")))]
     service: Option<String>,
     #[arg(long, value_name = "FILE",
         conflicts_with_all = [
             "service", "days", "from", "to", "minutes", "buffer", "capacity", "every_weeks",
             "month_weeks", "first_date", "last_date", "on_holidays", "practitioner",
         ],
-        help = say([
-            "Tabla con un turno por fila: servicio, días, desde, hasta, minutos; - es stdin",
-            "A table with one shift a row: service, days, from, to, minutes; - is stdin",
-        ]))]
+        help = say(t!("help-schedule-publish-file")))]
     file: Option<PathBuf>,
     #[arg(long, value_parser = shifts::days, value_name = "DAYS",
         required_unless_present = "file",
-        help = say(["Los días: lun-vie, o mar,jue", "The days: mon-fri, or tue,thu"]))]
+        help = say(t!("help-schedule-publish-days")))]
     days: Option<shifts::Days>,
     #[arg(long, value_parser = shifts::hour, value_name = "8:00",
         required_unless_present = "file",
-        help = say(["Hora de la primera cita", "When the first slot begins"]))]
+        help = say(t!("help-schedule-publish-from")))]
     from: Option<shifts::Hour>,
     #[arg(long, value_parser = shifts::hour, value_name = "14:00",
         required_unless_present = "file",
-        help = say([
-            "Fin del turno; puede ser del día siguiente",
-            "When the shift ends; may be on the next day",
-        ]))]
+        help = say(t!("help-schedule-publish-to")))]
     to: Option<shifts::Hour>,
     #[arg(long, value_parser = positive(), value_name = "N",
         required_unless_present = "file",
-        help = say(["Minutos por cita", "Minutes of a slot"]))]
+        help = say(t!("help-schedule-publish-minutes")))]
     minutes: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say(["Minutos entre dos citas", "Minutes between two slots"]))]
+        help = say(t!("help-schedule-publish-buffer")))]
     buffer: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N",
-        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+        help = say(t!("help-schedule-publish-capacity")))]
     capacity: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N", requires = "first_date",
-        help = say([
-            "Una de cada N semanas, desde --first-date",
-            "One week in N, from --first-date",
-        ]))]
+        help = say(t!("help-schedule-publish-every-weeks")))]
     every_weeks: Option<u32>,
     #[arg(long, value_parser = shifts::weeks, value_name = "1,3,last",
-        help = say([
-            "Solo el primero, tercero, último… de esos días en el mes",
-            "Only the first, third, last… of those days in a month",
-        ]))]
+        help = say(t!("help-schedule-publish-month-weeks")))]
     month_weeks: Option<shifts::Weeks>,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(["Primer día [si falta: hoy]", "The first day [default: today]"]))]
+        help = say(t!("help-schedule-publish-first-date")))]
     first_date: Option<LocalDate>,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(["Último día [si falta: sin fin]", "The last day [default: no end]"]))]
+        help = say(t!("help-schedule-publish-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long,
-        help = say(["También en días festivos oficiales", "On official holidays too"]))]
+        help = say(t!("help-schedule-publish-on-holidays")))]
     on_holidays: bool,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
-        help = say(["Matrícula de quien atiende el turno", "The staff number of who holds it"]))]
+        help = say(t!("help-schedule-publish-practitioner")))]
     practitioner: Option<u32>,
     #[command(flatten)]
     quotas: Quotas,
     #[arg(long, value_name = "N",
-        help = say([
-            "Días de anticipación para reservar [si falta: igual que antes, o 90]",
-            "Days ahead that can be booked [default: as before, or 90]",
-        ]))]
+        help = say(t!("help-schedule-publish-horizon-days")))]
     horizon_days: Option<u32>,
     #[arg(long, value_parser = shifts::minute, value_name = "7:00",
-        help = say([
-            "Hora a la que se abre un día más [si falta: igual que antes, o 7:00]",
-            "When one more day opens [default: as before, or 7:00]",
-        ]))]
+        help = say(t!("help-schedule-publish-release")))]
     release: Option<u32>,
     #[arg(long, value_name = "PERCENT",
-        help = say([
-            "Sobrecupo máximo por inasistencias, de 0 a 20 [si falta: igual que antes, o 0]",
-            "The most overbooking for no-shows, 0 to 20 [default: as before, or 0]",
-        ]))]
+        help = say(t!("help-schedule-publish-overbooking")))]
     overbooking: Option<u32>,
     #[arg(long, value_name = "URL",
-        help = say([
-            "Enlace de las teleconsultas, con {room} por la sala; vacío lo quita",
-            "The link of teleconsultations, with {room} for the room; empty removes it",
-        ]))]
+        help = say(t!("help-schedule-publish-video-link")))]
     video_link: Option<String>,
     #[arg(long, value_name = "NUMBER",
-        help = say([
-            "Teléfono de las teleconsultas; vacío lo quita",
-            "The number of teleconsultations; empty removes it",
-        ]))]
+        help = say(t!("help-schedule-publish-telephone")))]
     telephone: Option<String>,
     #[command(flatten)]
     care: Care,
@@ -193,38 +142,29 @@ pub struct Except {
     #[command(flatten)]
     of: Services,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(["El día, o el primero", "The day, or the first one"]))]
+        help = say(t!("help-schedule-except-day")))]
     day: LocalDate,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(["El último día, si son varios", "The last day, where there are several"]))]
+        help = say(t!("help-schedule-except-last-date")))]
     last_date: Option<LocalDate>,
     #[arg(long, value_parser = shifts::minute, value_name = "9:00",
-        help = say(["Desde esta hora [si falta: 0:00]", "From this hour on [default: 0:00]"]))]
+        help = say(t!("help-schedule-except-from")))]
     from: Option<u32>,
     #[arg(long, value_parser = shifts::minute, value_name = "12:00",
-        help = say(["Hasta esta hora [si falta: 24:00]", "Until this hour [default: 24:00]"]))]
+        help = say(t!("help-schedule-except-to")))]
     to: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N",
         requires_all = ["service", "from", "to"],
-        help = say([
-            "Jornada extra con citas de N minutos [si falta: es un cierre]",
-            "An extra session with slots of N minutes [default: a closure]",
-        ]))]
+        help = say(t!("help-schedule-except-minutes")))]
     minutes: Option<u32>,
     #[arg(long, value_parser = positive(), value_name = "N", requires = "minutes",
-        help = say(["Personas por cita [si falta: 1]", "People in a slot [default: 1]"]))]
+        help = say(t!("help-schedule-except-capacity")))]
     capacity: Option<u32>,
     #[arg(long, value_parser = shifts::number::<1>, value_name = "N",
-        help = say([
-            "Matrícula de quien falta, o de quien da la jornada extra",
-            "The staff number of who is absent, or holds the extra session",
-        ]))]
+        help = say(t!("help-schedule-except-practitioner")))]
     practitioner: Option<u32>,
     #[arg(long, conflicts_with = "minutes",
-        help = say([
-            "Quita la excepción de esos días y horas",
-            "Remove the exception of these days and hours",
-        ]))]
+        help = say(t!("help-schedule-except-remove")))]
     remove: bool,
     #[command(flatten)]
     care: Care,
@@ -314,10 +254,7 @@ pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
             changed(context, &answers, said.care.preview)?;
             if answers.is_empty() {
                 match said.practitioner {
-                    Some(number) => context.tell([
-                        format!("la matrícula {number} no tiene turnos aquí; revísala"),
-                        format!("practitioner {number} has no shift here; check the number"),
-                    ]),
+                    Some(number) => context.tell(t!("cli-practitioner-no-shift-check", number)),
                     None => Notice::NothingFound.tell(context.language),
                 }
                 return Ok(Exit::NotFound);
@@ -370,10 +307,7 @@ fn stopped(
     done: &[v1::ScheduleResponse],
 ) -> Result<(), Failure> {
     if all > 1 {
-        context.tell([
-            format!("Se detuvo en {service}. Servicios cambiados: {} de {all}.", done.len()),
-            format!("Stopped at {service}. Services changed: {} of {all}.", done.len()),
-        ]);
+        context.tell(t!("cli-stopped-services-changed", service, done_count = done.len(), all));
     }
     if done.is_empty() { Ok(()) } else { changed(context, done, false) }
 }
@@ -461,7 +395,7 @@ pub(crate) fn date(day: Option<LocalDate>) -> String {
 fn minutes(from: Option<shifts::Hour>, to: Option<shifts::Hour>) -> Result<[u32; 2], PeopleError> {
     let Some((from, to)) = from.zip(to) else { return Ok([0; 2]) };
     shifts::span([from, to]).map_err(|(end, error)| {
-        let (flag, Texts { es, en }) = (["--from", "--to"][end], error.texts());
-        PeopleError::impossible([format!("{flag}: {es}"), format!("{flag}: {en}")])
+        let (flag, texts) = (["--from", "--to"][end], error.texts());
+        PeopleError::impossible(Texts::each(|language| format!("{flag}: {}", texts.get(language))))
     })
 }

@@ -9,10 +9,11 @@ pub(crate) mod subscription;
 use super::schedule::calendar::Calendar;
 use super::schedule::hours::Standing;
 use super::{Context, Failure};
-use crate::commands::schedule::calendar::{LocalDate, LocalTime, Zone};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
+use ::calendar::{LocalDate, LocalTime, Zone};
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
+use i18n::t;
 use ledger::model::{Clues, Moment};
 use terminal::{Exit, say};
 use wire::time::timestamp;
@@ -29,48 +30,33 @@ pub enum Schedule {
     /// The clocks and holidays by which they are.
     #[command(flatten)]
     Calendar(Calendar),
-    #[command(about = say([
-        "Cierra las citas que hoy tiene un día; except anota un cierre en el horario",
-        "Close the slots that a day has now; except enters a closure in the hours",
-    ]))]
+    #[command(about = say(t!("help-schedule-close")))]
     Close {
         /// When.
         #[command(flatten)]
         hours: Hours,
-        #[arg(long, help = say([
-            "No cambia nada: solo muestra quién tiene cita ahí",
-            "Change nothing: only show who is booked there",
-        ]))]
+        #[arg(long, help = say(t!("help-schedule-close-preview")))]
         preview: bool,
     },
-    #[command(about = say([
-        "Abre de nuevo un día o unas horas que se cerraron",
-        "Open a day or some hours again that were closed",
-    ]))]
+    #[command(about = say(t!("help-schedule-open")))]
     Open(Hours),
 }
 
 /// Some hours of a service, as the clocks of its facility show them.
 #[derive(Clone, Debug, Args)]
 pub struct Hours {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(Help::Clues))]
+    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
     pub clues: Clues,
-    #[arg(value_name = "CODE", help = say(Help::ServiceCode))]
+    #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
     pub service: String,
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
-        help = say(["El día (AAAA-MM-DD)", "The day (YYYY-MM-DD)"]))]
+        help = say(t!("help-schedule-hours-day")))]
     pub day: LocalDate,
     #[arg(long, value_parser = time::clock, value_name = "9:00",
-        help = say([
-            "Las citas que empiezan desde esta hora [si falta: todo el día]",
-            "Slots that begin from this hour on [default: the whole day]",
-        ]))]
+        help = say(t!("help-schedule-hours-from")))]
     pub from: Option<LocalTime>,
     #[arg(long, value_parser = until, value_name = "12:00",
-        help = say([
-            "Las que empiezan antes de esta hora [si falta: hasta medianoche]",
-            "Slots that begin before this hour [default: until midnight]",
-        ]))]
+        help = say(t!("help-schedule-hours-to")))]
     pub to: Option<Until>,
 }
 

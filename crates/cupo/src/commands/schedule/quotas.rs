@@ -1,6 +1,7 @@
 //! The options of `cupo schedule publish` that say for whom slots are kept.
 
 use clap::Args;
+use i18n::t;
 use terminal::say;
 use wire::v1;
 
@@ -9,34 +10,19 @@ use wire::v1;
 #[group(multiple = true, conflicts_with = "file")]
 pub struct Quotas {
     #[arg(long, value_name = "N",
-        help = say([
-            "Citas del turno para fichas, que da la ventanilla al abrir",
-            "Slots of the shift for walk-in tickets, given out when the counter opens",
-        ]))]
+        help = say(t!("help-schedule-quotas-walk-in")))]
     walk_in: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "Citas del turno para el personal y las referencias",
-            "Slots of the shift for staff and referrals",
-        ]))]
+        help = say(t!("help-schedule-quotas-desk")))]
     desk: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "Citas del turno para quienes reservan por su cuenta",
-            "Slots of the shift for those who book for themselves",
-        ]))]
+        help = say(t!("help-schedule-quotas-app")))]
     app: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "Citas del turno para consultas de primera vez",
-            "Slots of the shift for first visits",
-        ]))]
+        help = say(t!("help-schedule-quotas-first-visit")))]
     first_visit: Option<u32>,
     #[arg(long, value_name = "N",
-        help = say([
-            "Citas del turno para consultas subsecuentes",
-            "Slots of the shift for follow-up visits",
-        ]))]
+        help = say(t!("help-schedule-quotas-follow-up")))]
     follow_up: Option<u32>,
 }
 

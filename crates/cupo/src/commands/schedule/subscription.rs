@@ -2,8 +2,8 @@
 
 use crate::commands::booking::keep::bytes;
 use crate::commands::{Context, Failure};
-use crate::messages::Help;
 use clap::{Args, Subcommand};
+use i18n::t;
 use terminal::output::Cell;
 use terminal::{Exit, say, sheet};
 use uuid::Uuid;
@@ -14,32 +14,26 @@ use written::values;
 /// The address of a calendar.
 #[derive(Debug, Subcommand)]
 pub enum Calendar {
-    #[command(about = say([
-        "Crea la dirección secreta de un calendario; la anterior deja de servir",
-        "Make the secret address of a calendar; the former one stops working",
-    ]))]
+    #[command(about = say(t!("help-subscription-calendar-share")))]
     Share(Owner),
-    #[command(about = say(["Desactiva su dirección", "End its address"]))]
+    #[command(about = say(t!("help-subscription-calendar-end")))]
     End(Owner),
 }
 
 /// Whose calendar.
 #[derive(Debug, Args)]
 pub struct Owner {
-    #[arg(value_name = "SERVICE", conflicts_with = "person", help = say([
-        "El servicio: facilities/CLUES/services/CLAVE [si falta: el calendario de una persona]",
-        "The service: facilities/CLUES/services/CODE [default: a person's calendar]",
-    ]))]
+    #[arg(value_name = "SERVICE", conflicts_with = "person", help = say(t!("help-subscription-owner-service")))]
     service: Option<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(Help::Person))]
+    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
 sheet! {
     /// Where a calendar is.
     SHARED shared(answer: &ShareCalendarResponse) {
-        "path" "ruta en el servidor" | "path on the server" => Cell::text(&answer.path);
-        "revision" "revisión" | "revision" => Cell::Number(answer.revision);
+        "path" t!("column-shared-path") => Cell::text(&answer.path);
+        "revision" t!("column-shared-revision") => Cell::Number(answer.revision);
     }
 }
 

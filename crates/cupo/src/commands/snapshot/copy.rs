@@ -5,6 +5,7 @@ use crate::limits::CHUNK_MESSAGE_BYTES_MAX;
 use crate::messages::Notice;
 use audit::Jurisdiction;
 use client::{Asked, ClientError};
+use i18n::{Texts, t};
 use node::restore::COPY;
 use replica::Soundness;
 use std::path::Path;
@@ -172,38 +173,23 @@ impl Explain for CopyError {
             Self::Directory { directory, reason } => Explanation::new(
                 Exit::Other,
                 "COPY_DIRECTORY",
-                [format!("no puedo usar {directory}"), format!("cannot use {directory}")],
-                [reason.as_str(), reason.as_str()],
-                [
-                    "revisa sus permisos y su espacio, o usa otro directorio",
-                    "check its permissions and its space, or use another directory",
-                ],
+                t!("cli-cannot-use-2", directory),
+                Texts::same(reason),
+                t!("cli-check-permissions-space"),
             ),
             Self::Damaged { directory, damage } => Explanation::new(
                 Exit::Other,
                 "COPY_DAMAGED",
-                [
-                    format!("la copia en {directory} está dañada"),
-                    format!("the copy in {directory} is damaged"),
-                ],
-                [damage.as_str(), damage.as_str()],
-                [
-                    "haz otra en un directorio vacío, y revisa este disco",
-                    "make another one in an empty directory, and check this disk",
-                ],
+                t!("cli-copy-damaged", directory),
+                Texts::same(damage),
+                t!("cli-make-another-empty"),
             ),
             Self::Nothing { directory } => Explanation::new(
                 Exit::NotFound,
                 "NO_COPY",
-                [
-                    format!("no hay ninguna copia en {directory}"),
-                    format!("there is no copy in {directory}"),
-                ],
-                ["", ""],
-                [
-                    format!("haz una: cupo snapshot save --to {directory}"),
-                    format!("make one: cupo snapshot save --to {directory}"),
-                ],
+                t!("cli-no-copy", directory),
+                Texts::default(),
+                t!("cli-make-cupo-snapshot", directory),
             ),
         }
     }

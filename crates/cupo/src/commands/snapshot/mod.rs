@@ -6,10 +6,11 @@ pub(crate) mod restore;
 use super::snapshot::copy::Destination;
 use super::snapshot::restore::SnapshotRestore;
 use super::{Context, Failure};
-use crate::messages::{Help, Notice};
+use crate::messages::Notice;
 use audit::Jurisdiction;
 use clap::Subcommand;
 use client::{ClientError, call, records};
+use i18n::t;
 use std::path::{Path, PathBuf};
 use terminal::{Exit, say};
 use wire::v1::cluster_service_client::ClusterServiceClient;
@@ -19,38 +20,23 @@ use written::values;
 /// Copies of the state, at every server that `--cluster` names.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Snapshot {
-    #[command(about = say([
-        "Guarda un respaldo verificado en cada servidor",
-        "Save a verified backup on every server",
-    ]))]
+    #[command(about = say(t!("help-snapshot-save")))]
     Save {
         #[arg(long, value_name = "DIRECTORY",
-            help = say([
-                "Copia también el más reciente a este directorio",
-                "Also copy the newest one to this directory",
-            ]))]
+            help = say(t!("help-snapshot-save-to")))]
         to: Option<PathBuf>,
         #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
             value_parser = values::jurisdiction, value_name = "MX", requires = "to",
-            help = say(Help::AuditTo))]
+            help = say(t!("help-country-where-kept")))]
         jurisdiction: Jurisdiction,
     },
-    #[command(about = say([
-        "Verifica los datos de los servidores y sus discos",
-        "Verify the servers' data and disks",
-    ]))]
+    #[command(about = say(t!("help-snapshot-verify")))]
     Verify {
         #[arg(long, value_name = "DIRECTORY",
-            help = say([
-                "Verifica el respaldo de este directorio, sin servidor",
-                "Verify the backup in this directory, without a server",
-            ]))]
+            help = say(t!("help-snapshot-verify-of")))]
         of: Option<PathBuf>,
     },
-    #[command(about = say([
-        "Funda de nuevo un clúster perdido, con lo que quedó de él",
-        "Found a lost cluster anew, from what is left of it",
-    ]))]
+    #[command(about = say(t!("help-snapshot-restore")))]
     Restore(SnapshotRestore),
 }
 

@@ -7,6 +7,7 @@ use crate::messages::Notice;
 use clap::Args;
 use client::{Asked, records};
 use configuration::Configuration;
+use i18n::{Texts, t};
 use identity::Curp;
 use node::restore::{self, KeyOptions, Restored};
 use std::path::PathBuf;
@@ -20,28 +21,16 @@ pub struct SnapshotRestore {
     #[command(flatten)]
     pub files: NodeFiles,
     #[arg(long, required = true, value_name = "DIRECTORY",
-        help = say([
-            "Lo que quedó: una copia, los datos de un nodo, o una carpeta con varios; repetible",
-            "What is left: a copy, a node's data, or a folder with several; repeatable",
-        ]))]
+        help = say(t!("help-snapshot-restore-from")))]
     pub from: Vec<PathBuf>,
     #[arg(long,
-        help = say([
-            "Hazlo, aunque falte lo que el comando dice sin esta opción",
-            "Do it, although what the command says without this option is missing",
-        ]))]
+        help = say(t!("help-snapshot-restore-accept-loss")))]
     pub accept_loss: bool,
     #[arg(long, value_name = "FILE|-",
-        help = say([
-            "Comprueba las llaves de identidad con la CURP de una persona registrada; - para stdin",
-            "Check the identity keys with the CURP of a registered person; - for stdin",
-        ]))]
+        help = say(t!("help-snapshot-restore-known-curp")))]
     pub known_curp: Option<PathBuf>,
     #[arg(long, conflicts_with = "known_curp",
-        help = say([
-            "Restaura aunque se hayan perdido las llaves de identidad: las CURP ya no se reconocen",
-            "Restore although the identity keys are lost: known CURPs are no longer recognised",
-        ]))]
+        help = say(t!("help-snapshot-restore-accept-other-keys")))]
     pub accept_other_keys: bool,
 }
 
@@ -50,26 +39,26 @@ sheet! {
     RESTORED outcome(read: &Configuration, restored: &Restored, done: bool) {
         let Restored { found, first_number, .. } = restored;
         let lost = found.lost_commitments.iter().map(|id| Cell::Number(id.0)).collect::<Vec<_>>();
-        "restored" "restaurado" | "restored" => Cell::Flag(done);
-        "incarnation" "encarnación" | "incarnation" => Cell::Number(read.cluster.incarnation);
-        "source" "base" | "begins with" => Cell::text(&found.source);
-        "source_revision" "revisión de la base" | "its revision" =>
+        "restored" t!("column-restored-restored") => Cell::Flag(done);
+        "incarnation" t!("column-restored-incarnation") => Cell::Number(read.cluster.incarnation);
+        "source" t!("column-restored-source") => Cell::text(&found.source);
+        "source_revision" t!("column-restored-source-revision") =>
             Cell::Number(found.source_revision.0);
-        "log_entries" "entradas del registro añadidas" | "log entries added" =>
+        "log_entries" t!("column-restored-log-entries") =>
             Cell::Whole(found.log_entries);
-        "unconfirmed_entries" "de ellas sin confirmar" | "of these unconfirmed" =>
+        "unconfirmed_entries" t!("column-restored-unconfirmed-entries") =>
             Cell::Whole(found.unconfirmed_entries);
-        "journal_revisions" "revisiones de la bitácora" | "revisions from the journal" =>
+        "journal_revisions" t!("column-restored-journal-revisions") =>
             Cell::Whole(found.journal_revisions);
-        "revision" "llega a la revisión" | "up to revision" => Cell::Number(found.revision.0);
-        "last_time" "llega a" | "up to" => moment(restored);
-        "lost_bookings" "reservas conocidas que faltan" | "known bookings missing" =>
+        "revision" t!("column-restored-revision") => Cell::Number(found.revision.0);
+        "last_time" t!("column-restored-last-time") => moment(restored);
+        "lost_bookings" t!("column-restored-lost-bookings") =>
             if lost.is_empty() { Cell::Nothing } else { Cell::List(lost) };
-        "lost_events" "otros cambios que faltan" | "other changes missing" =>
+        "lost_events" t!("column-restored-lost-events") =>
             Cell::Whole(found.lost_events);
-        "has_history" "con la bitácora anterior" | "with the earlier journal" =>
+        "has_history" t!("column-restored-has-history") =>
             Cell::Flag(found.has_history);
-        "first_number" "números nuevos desde" | "new numbers from" => Cell::Number(*first_number);
+        "first_number" t!("column-restored-first-number") => Cell::Number(*first_number);
     }
 }
 
@@ -149,39 +138,16 @@ impl Explain for RestoreRefusal {
             Self::Alive { .. } => Explanation::new(
                 Exit::Conflict,
                 "CLUSTER_ALIVE",
-                [
-                    "el clúster responde: no hay nada que restaurar",
-                    "the cluster answers: there is nothing to restore",
-                ],
-                [why.clone(), why],
-                [
-                    "pon un nodo nuevo en el lugar del perdido (cupo cluster replace)",
-                    "put a new node in the place of the lost one (cupo cluster replace)",
-                ],
+                t!("cli-cluster-answers"),
+                Texts::same(why),
+                t!("cli-put-new-node-place"),
             ),
             Self::LossNotAccepted { until } => Explanation::new(
                 Exit::Usage,
                 "LOSS_NOT_ACCEPTED",
-                [
-                    "no escribí nada: hay que aceptar lo que puede faltar",
-                    "nothing was written: what may be missing has to be accepted",
-                ],
-                [
-                    format!(
-                        "puede faltar lo que el clúster confirmó después de {until}, y lo que \
-                         confirmaron otros nodos sin que llegara a estos discos"
-                    ),
-                    format!(
-                        "what the cluster acknowledged after {until} may be missing, and what \
-                         other nodes acknowledged before it came to these disks"
-                    ),
-                ],
-                [
-                    "si queda otro disco u otra copia más nueva, añádelos con --from; si no, \
-                     repite el comando con --accept-loss",
-                    "if another disk or a newer copy is left, add it with --from; if not, run the \
-                     command again with --accept-loss",
-                ],
+                t!("cli-nothing-written"),
+                t!("cli-cluster-acknowledged-after", until),
+                t!("cli-another-disk-newer-copy"),
             ),
         }
     }

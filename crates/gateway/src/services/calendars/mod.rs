@@ -8,6 +8,7 @@ use crate::errors::Complaint;
 use crate::state::Edge;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use i18n::t;
 use index::Index;
 use ledger::model::{CalendarOwner, Purpose};
 use ledger::operations::PutCalendar;
@@ -60,9 +61,8 @@ fn put(
             CalendarOwner::AtService { service: names::service(view, "service", service)? }
         }
         _ => {
-            let es = "o el campo person debe indicarse; da solo uno de los dos".into();
-            let en = "or the field person is needed; give only one of them".into();
-            return Err(FieldError::new("service", Problem::Unfit { es, en }).into());
+            let texts = t!("api-field-person-needed").into();
+            return Err(FieldError::new("service", Problem::Unfit(texts)).into());
         }
     };
     Ok(Act::PutCalendar(PutCalendar { owner, hash: secret.map(hash) }))

@@ -6,6 +6,7 @@ use crate::errors::Complaint;
 use crate::ownership::relation::{Care, Touched};
 use crate::services::sign_in;
 use crate::state::Edge;
+use i18n::{Message, t};
 use ledger::model::{Added, Channel, ConsentId, Evidence, Feature, PersonId, Purpose, Role};
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Act, Refusal, View};
@@ -25,36 +26,25 @@ pub(crate) async fn with_credential(
         return Ok(*call);
     }
     if call.who.proven().is_some_and(|author| author.role == Role::Citizen) {
-        return Err(
-            unfit("es solo para el personal; omítelo", "is for staff only; leave it out").into()
-        );
+        return Err(unfit(t!("api-staff-only")).into());
     }
     let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
     let holder = sign_in::scanned(edge, &view, code).map_err(|error| match error.reason() {
-        ErrorReason::SignInNotOffered => unfit(
-            "este servidor no puede verificar credenciales; pide la firma de un colega",
-            "this server cannot verify credentials; have a colleague countersign instead",
-        ),
-        _ => unfit(
-            "la credencial no se leyó bien o ya no es válida; escanéala de nuevo u omítela",
-            "the credential was misread or is no longer valid; scan it again or leave it out",
-        ),
+        ErrorReason::SignInNotOffered => unfit(t!("api-server-cannot-verify")),
+        _ => unfit(t!("api-credential-misread-no")),
     })?;
     Ok(call.made_by(Who { person: Some(holder), credential_presented: true, ..call.who }))
 }
 
-fn unfit(es: &str, en: &str) -> FieldError {
-    FieldError::new("credential_code", Problem::Unfit { es: es.into(), en: en.into() })
+fn unfit(texts: Message) -> FieldError {
+    FieldError::new("credential_code", Problem::Unfit(texts.into()))
 }
 
 /// Rejects a credential whose holder is not the person who consents.
 pub(crate) fn check_holder(call: &Call, view: &View, person: PersonId) -> Result<(), FieldError> {
     let person = view.person(person).map_or(person, |(current, _)| current);
     if call.who.credential_presented && call.who.person != Some(person) {
-        return Err(unfit(
-            "la credencial es de otra persona; escanea la de quien da el permiso",
-            "the credential belongs to another person; scan that of the person who consents",
-        ));
+        return Err(unfit(t!("api-credential-belongs-another")));
     }
     Ok(())
 }

@@ -64,8 +64,8 @@ pub fn explained(given: Suggestion) -> v1::Suggestion {
     let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {
         number,
         triage: rule.level as i32,
-        spanish: rule.words.es.into(),
-        english: rule.words.en.into(),
+        spanish: rule.words.texts().es.into(),
+        english: rule.words.texts().en.into(),
         source: rule.source.citation().into(),
         reference: rule.is_reference,
     };

@@ -253,7 +253,7 @@ fn a_wrong_file_is_refused_with_what_is_wrong() {
         ("[[issuer]]\nissuer = 'a'\nkeys = 'b'\nroles = { a = 'king' }", "desk, facility"),
     ] {
         std::fs::write(&file, text).expect("there is room");
-        let refused = Logins::open(&file, "three").expect_err(text);
+        let refused = Logins::open(&file, "three").expect_err(text).en;
         assert!(refused.contains(told), "{text}: {refused}");
     }
 }

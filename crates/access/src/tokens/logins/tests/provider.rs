@@ -182,7 +182,7 @@ async fn remote_key_check_reports_unusable_issuers() {
     };
     let fails = |text, expected: &str| {
         let problem = check(text).expect_err(expected);
-        assert!(problem.contains(expected), "{problem}");
+        assert!(problem.en.contains(expected), "{problem:?}");
     };
     assert_eq!(check(callers(&world.issuer)), Ok(()));
     fails(callers(&format!("{}/", world.issuer)), "calls itself");

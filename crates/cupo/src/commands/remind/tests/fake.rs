@@ -359,9 +359,7 @@ impl Environment for Fake {
         }
         match fault {
             None => Ok(Ok(())),
-            Some(Fault::Crashes) => {
-                Err(PeopleError::impossible(["crash", "crash"].map(String::from)))
-            }
+            Some(Fault::Crashes) => Err(PeopleError::impossible(Texts::same("crash"))),
             Some(_) => Ok(Err(unavailable(false, None))),
         }
     }

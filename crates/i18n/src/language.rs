@@ -12,7 +12,7 @@ pub enum Language {
 
 /// The texts of one message, by language: a language that is added here is missed by the compiler
 /// in every message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Texts<T> {
     /// Spanish.
     pub es: T,
@@ -29,16 +29,30 @@ impl<T> Texts<T> {
         }
     }
 
+    /// Borrows the text in this language.
+    pub const fn get(&self, language: Language) -> &T {
+        match language {
+            Language::Es => &self.es,
+            Language::En => &self.en,
+        }
+    }
+
+    /// Transforms the text of each language in the same way.
+    pub fn map<U>(self, transform: impl Fn(T) -> U) -> Texts<U> {
+        Texts { es: transform(self.es), en: transform(self.en) }
+    }
+
     /// One text for each language.
     pub fn each(make: impl Fn(Language) -> T) -> Self {
         Self { es: make(Language::Es), en: make(Language::En) }
     }
 }
 
-impl<T> From<[T; 2]> for Texts<T> {
-    /// Spanish comes first.
-    fn from([es, en]: [T; 2]) -> Self {
-        Self { es, en }
+impl Texts<String> {
+    /// A text that is not translated, such as a file name or the error of a library.
+    pub fn same(text: impl std::fmt::Display) -> Self {
+        let text = text.to_string();
+        Self { es: text.clone(), en: text }
     }
 }
 

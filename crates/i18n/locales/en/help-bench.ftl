@@ -1,0 +1,30 @@
+### Help of `cupo bench`.
+
+help-bench-how-many-facilities = How many facilities
+help-bench-where-listen = Where to listen
+help-bench-measure-how-fast = Measure how fast it is
+help-bench-all-following-ratios = All of the following, with ratios
+help-bench-booking-per-call-compared = One booking per call, compared with a server that only answers
+help-bench-many-bookings-per-message = Many bookings per message
+help-bench-reports-beds = Reports of beds
+help-bench-search-per-call = One search per call
+help-bench-appointments-publishing = Appointments: publishing hours, moves, and the rush at 8:00
+help-bench-how-many-days-ahead = How many days ahead slots are open
+help-bench-bookings-second-ten = Bookings a second, with ten searches each
+help-bench-referral-per-call-until = One referral per call, until a bed is held and offered
+help-bench-verification-per-call = One verification per call, compared with a server that only answers
+help-bench-bookings-without-checking = Bookings with and without checking the legal basis
+help-bench-bookings-without-encryption = Bookings without encryption and logins, and with them
+help-bench-bookings-while-large = Bookings while a large register is saved, and while none is
+help-bench-how-many-people = How many people
+help-bench-time-leader-death-next = Time from the leader's death to the next booking
+help-bench-server-only-answers = A server that only answers
+help-bench-how-long-each-measurement = How long each measurement takes
+help-bench-cancel-each-booking-later = Cancel each booking later, so that their number stays the same
+help-bench-calls-flight = Calls in flight
+help-bench-calls-per-second-whether = Calls per second, whether or not answers arrive
+help-bench-how-many-streams = How many streams
+help-bench-operations-per-message = Operations per message
+help-bench-messages-sent-ahead = Messages sent ahead of the answers, per stream
+help-bench-how-often-show-servers = How often to show the servers' disk space
+help-bench-how-many-deaths = How many deaths

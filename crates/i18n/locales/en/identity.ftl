@@ -1,0 +1,62 @@
+### Errors about identifiers, keys, credentials and envelopes.
+
+identity-curp-18-characters-not = a CURP has 18 characters, not { $characters }; copy it whole, without spaces
+identity-curp-begins-letter-vowel = a CURP begins with a letter, a vowel or X, and two letters; compare characters 1-4
+identity-characters-5-10-curp = characters 5-10 of a CURP are a date of birth as yymmdd that exists, before 2000 when character 17 is a digit and from 2000 on when a letter; compare them
+identity-character-11-curp-h = character 11 of a CURP is H, M or X; compare it
+identity-characters-12-13-curp = characters 12-13 of a CURP are one of 32 states or NE for born abroad; compare them
+identity-characters-14-16-curp = characters 14-16 of a CURP are consonants; compare them
+identity-character-17-curp-letter = character 17 of a CURP is a letter A-Z or a digit; compare it
+identity-last-character-curp-not = the last character of this CURP is not the digit that the first 17 ask for: one of them was mistaken; copy it again
+identity-temporary-identifier-1 = a temporary identifier has 1 to { $temporary_characters_max } characters, not { $characters }; give the wristband's number
+identity-character-temporary-identifier = character { $position } of a temporary identifier must be A-Z, 0-9, hyphen, point or slash
+identity-curp-nss = this is a CURP or an NSS; give it as such, not as a temporary identifier
+
+identity-credential-text-begins = a credential's text begins with CUPO1:; scan the credential's own code
+identity-credential-text-most = a credential's text has at most { $credential_text_characters_max } characters, not { $bytes }
+identity-text-after-cupo1 = the text after CUPO1: is no Base45 (RFC 9285); scan the code again
+identity-credential-cannot-valid = a credential cannot be valid from { $issued } to { $expires }; its days are in order, from 1970 on, and at most { $credential_days_max } apart
+identity-bytes-no-credential-cose = these { $bytes } bytes are no credential (a COSE_Sign1 of at most { $credential_bytes_max } bytes); scan the code again
+identity-key-not-among-published = key { $id } is not among the published keys; fetch the newest, or do not take the card
+identity-signature-not-key = the signature is not by key { $id }: the credential is forged or damaged
+identity-issued-when-key-not = issued on { $issued }, when key { $id } was not in use (from { $from } to { $until })
+identity-key-signed-honoured-until = what key { $id } signed was honoured until { $since }; the person needs a renewed credential
+identity-credential-valid = the credential is valid from { $from } on
+identity-credential-expired = the credential expired on { $on }; the person needs a renewed one
+identity-credential-revoked-list = the credential was revoked, as of the list of { $time }; ask for the newest one the person has
+identity-list-cannot-replaced = a list of { $issued } cannot be replaced on { $next_update }; the next update comes later, within 2^63 seconds
+identity-list-revokes-most = a list revokes at most { $revocations_max } credentials, not { $at_least } or more; leave out those that have expired
+identity-bytes-no-revocation-list = these { $bytes } bytes are no revocation list (a COSE_Sign1 of at most { $revocation_list_bytes_max } bytes); fetch it again
+identity-key-not-among-published-keys = key { $id } is not among the published keys; fetch the newest, or do not take the list
+identity-signature-not-key-list = the signature is not by key { $id }: the list is forged or damaged; fetch it again
+identity-issued-when-key-not-use = issued on { $issued }, when key { $id } was not in use; fetch a newer list
+identity-list-before-hand = the list is of { $issued }, before the one at hand ({ $current }); keep the newer
+identity-bytes-no-credential = these { $bytes } bytes are no credential; draw what an issuer signed
+identity-module-takes-1-pixels = a module takes 1 to { $module_pixels_max } pixels a side, not { $module_pixels }
+identity-sheet-takes-1-cards = a sheet takes 1 to { $sheet_cards_max } cards, not { $cards }; print several sheets
+identity-envelope-takes-bytes-not = an envelope takes { $envelope_plaintext_bytes_max } bytes, not { $bytes }; send what identifies the patient and the transfer note's fields, no scans
+identity-key-booking = the key is of { $key } and the booking at { $destination }; take that facility's key
+identity-nothing-sealed-key = nothing can be sealed to this key: it is of small order; ask the facility for another
+identity-bytes-no-envelope-version = these { $bytes } bytes are no envelope of version 1 of at most { $envelope_bytes_max } bytes
+identity-sealed-key = sealed to key { $sealed_to }, and this is { $held }; open it with that one, or ask again
+identity-envelope-sealed-another = the envelope was sealed for another commitment, facility or person, or was changed since; ask the sender for it again
+identity-key-file-most-bytes = a key file has at most { $key_file_bytes_max } bytes, not { $bytes }; is it another file?
+identity-line-key-file-cannot = line { $line } of the key file cannot be read; it holds `current = <version>` and for each key `[[key]]` with `version` and `secret`
+identity-key-file-1-keys = a key file has 1 to { $key_versions_max } keys, not { $count }; remove those rotated out
+identity-versions-keys-count-1 = versions of keys count from 1 to 255; give the key another version than 0
+identity-version-given-twice = version { $version } is given twice; a new key takes a new version
+identity-versions-same-secret = versions { $one } and { $other } have the same secret; draw a new one for each
+identity-secret-version-not-32 = the secret of version { $version } is not 32 random bytes in hexadecimal (64 digits) or base64 (44 characters); draw one with `openssl rand -hex 32`
+identity-version-called-current-no = version { $version } is called current and has no key; add it or name another
+identity-line-signing-key-file = line { $line } of the signing key's file cannot be read; it holds `secret = "…"`
+identity-secret-not-32-random = the secret is not 32 random bytes in hexadecimal (64 digits) or base64 (44 characters)
+identity-line-published-keys-cannot = line { $line } of the published keys cannot be read; each `[[key]]` has `public`, `from`, `until` and `honoured_until`
+identity-most-keys-published-not = at most { $published_keys_max } keys are published, not { $count }; leave out those no longer honoured
+identity-public-key-no-ed25519 = `public` of key { $place } is no Ed25519 public key of 32 bytes in hexadecimal or base64
+identity-day-key-not-date = a day of key { $place } is not a date written as YYYY-MM-DD
+identity-until-honoured-key-not = `from`, `until` and `honoured_until` of key { $id } are not in this order; correct them
+identity-key-published-twice = key { $id } is published twice; remove one, or draw another key
+identity-line-facility-key-file = line { $line } of the facility's key file cannot be read; a private one holds `facility` and `secret`, a public one `facility`, `public` and `fingerprint`
+identity-facility-key-file-no = `facility` of the key file is no CLUES: { $error }
+identity-key-not-32-random = the key is not 32 random bytes in hexadecimal (64 digits) or base64 (44 characters)
+identity-key-fingerprint-not-file = the key's fingerprint is { $of_the_key }, not what the file says; ask the facility

@@ -1,0 +1,49 @@
+### Phrases inside tables and error reports.
+
+output-no-cluster-yet = there is no cluster yet: cupo cluster init
+output-disk-nearly-full = its disk is nearly full
+output-clock-wrong = its clock is wrong
+output-state-differs = its state differs
+output-no-majority = there is no majority
+output-stalled = is stalled
+output-failed = failed
+output-failed-item = failed on { $item }
+output-task-failures = task { $task } { $state } (failures: { $count })
+output-removed-cluster = was removed from the cluster: stop it
+output-no-member = is no member: cupo cluster join
+
+output-person-permission = the person's permission
+output-more-distance = more distance
+output-more-time = more time
+output-no-isolation = no isolation
+output-neither-isolation-nor = neither isolation nor ventilator
+output-no-ventilator = no ventilator
+
+output-monday = Monday
+output-tuesday = Tuesday
+output-wednesday = Wednesday
+output-thursday = Thursday
+output-friday = Friday
+output-saturday = Saturday
+output-sunday = Sunday
+
+output-mexico-city = Mexico City
+output-detail-time = { $city } time
+
+output-visit = visit
+output-teleconsultation = teleconsultation
+output-bed = bed
+output-censable = censable
+output-adult = adult
+output-paediatric = paediatric
+output-isolation = isolation
+output-ventilator = ventilator
+
+output-error = error
+output-why = why
+output-what-to-do = what to do
+output-reason = reason
+output-request = request
+
+output-yes = yes
+output-no = no

@@ -1,0 +1,31 @@
+### Reminders for patients. They may appear on a lock screen: never name the service or facility.
+
+reminder-text-reminder = Your appointment is on { $when }.{ $how } Missing it { $cost }. If you cannot { $go }, { $call }.
+reminder-text-confirm = Your appointment is on { $when }.{ $how } Missing it { $cost }. To confirm or cancel, { $call }.
+reminder-text-offer = There is a place on { $when }.{ $how } Confirm it before { $until }, or { $call }.
+reminder-text-booked = You have a new appointment on { $when }.{ $how } If you cannot { $go }, { $call }.
+reminder-text-closed = Your appointment on { $when } has to be moved. { $first }, { $call }.
+reminder-text-moved-and-closed = Your appointment on { $was } was moved to { $when }, but has to be moved again. { $first }, { $call }.
+reminder-text-stands = Your appointment on { $when } stands after all.{ $how } If you cannot { $go }, { $call }.
+reminder-text-moved = Your appointment has changed: it is now on { $when }.{ $how } If you cannot { $go }, { $call }.
+reminder-text-other-mode = Your appointment on { $when } will be held in another way.{ $how } If you cannot { $go }, { $call }.
+reminder-text-elsewhere = Your appointment is now at another facility, on { $when }.{ $how } { $first }, { $call }.
+reminder-text-lapsed = The place that was kept for you on { $when } is closed. To get another, { $call }.
+reminder-text-offer-withdrawn = The place that was kept for you on { $when } is no longer available. If in doubt, { $call }.
+reminder-text-gone = Your appointment on { $was } was moved. { $first }, { $call }.
+reminder-text-cancelled = Your appointment on { $when } was cancelled. To get another, { $call }.
+reminder-text-moved-and-cancelled = Your appointment on { $was }, which had been moved to { $when }, was cancelled. To get another, { $call }.
+reminder-person = { " " }It is in person.
+reminder-video-call = { " " }It is a video call: do not go to the clinic.
+reminder-video-call-own-clinic = { " " }It is a video call from your own clinic: go there.
+reminder-telephone-call = { " " }It is a telephone call: do not go to the clinic.
+reminder-person-specialist-facility = { " " }It is in person, at the specialist's facility.
+reminder-go = go
+reminder-attend = attend
+reminder-before-go = Before you go
+reminder-before = Before then
+reminder-day-time-clocks = { $day } at { $time }{ $clocks } (number { $number })
+reminder-call-telephone = call { $telephone }
+reminder-call-clinic = call your clinic
+reminder-costs-health-service-pesos = costs the health service { $pesos } pesos
+reminder-leaves-somebody-else = leaves somebody else without one

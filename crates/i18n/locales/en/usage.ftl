@@ -1,0 +1,30 @@
+### Errors in command-line arguments.
+
+usage-options = [OPTIONS]
+usage-default = [default:{ " " }
+usage-not-go = { $option } does not go with { $beside }
+usage-no-effect-refused = it would have no effect, so it is refused
+usage-leave-out-change = leave { $option } out or change { $beside }
+usage-dead-node-same = --dead and --node are the same node { $node }
+usage-node-lost-data-voted = a node that lost its data voted in ways that nobody remembers: its number is not used again
+usage-give-new-node-number = give the new node a number that was never used
+usage-time-not-clear = a time is not clear
+usage-write-like-give-near = write it like this, or give --near
+usage-until-not-after = --until { $until } is not after --from { $from }
+usage-give-later-until-none = give a later --until, or none: it is 30 days after --from
+usage-unknown-argument = unknown argument { $argument }
+usage-unknown-command = unknown command { $named }
+usage-command-missing = a command is missing
+usage-argument-missing = { $argument } is missing
+usage-not-go-2 = { $argument } does not go with { $prior }
+usage-needs-value = { $argument } needs a value
+usage-not-valid = { $value } is not valid for { $argument }
+usage-command-not-written = the command is not written correctly
+usage-takes-valid = it takes one of: { $valid }
+usage-least-more = it is { $least } or more
+usage-goes-least-most = it goes from { $least } to { $most }
+usage-whole-number-expected-0 = a whole number is expected, 0 or more
+usage-too-large = it is too large
+usage-ip-address-port-expected = an IP address and a port are expected, like 127.0.0.1:7401
+usage-mean-text = did you mean { $text }?
+usage-same-command-help-shows = the same command with --help shows how to write it

@@ -1,0 +1,30 @@
+### Web UI: auditor pages.
+
+web-auditor-search-journal = Search the journal
+web-auditor-person-booking-facility = Person, booking, facility or clerk
+web-auditor-curp-credential-booking = A CURP or credential, a booking's number, a CLUES, or desk:17. Searches are logged.
+web-auditor-search = Search
+web-auditor-no-booking-clues-clerk = It is no booking, CLUES or clerk; and as a person: { $problem }
+web-auditor-address-not-say-whom = An address does not say whom it is about: search for the person again.
+web-auditor-emergencies-owe = Emergencies that owe a justification
+web-auditor-disputed-permissions = Disputed permissions
+web-auditor-permission-recorded = Permission { $id }. Recorded by:
+web-auditor-witness = witness { $witness }
+web-auditor-countersigned = Countersigned by:
+web-auditor-mark-examined = Mark as examined
+web-auditor-due-when = due on { $when }
+web-auditor-overdue = overdue
+web-auditor-permissions-withdrawn = Permissions that were withdrawn
+web-auditor-person-mark = A person · { $mark }
+web-auditor-booking-id = Booking { $id }
+web-auditor-newest-first = The newest first
+web-auditor-nothing-found = Nothing was found.
+web-auditor-until-mexico-city-time = Until (Mexico City time)
+web-auditor-see-older-ones = See older ones
+web-auditor-see-more = See more
+web-auditor-when = When
+web-auditor-who = Who
+web-auditor-what = What
+web-auditor-legal-basis = Legal basis
+web-auditor-proof = Proof
+web-auditor-see-person = See the person

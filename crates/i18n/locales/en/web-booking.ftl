@@ -1,0 +1,38 @@
+### Web UI: booking pages.
+
+web-booking-number = Number
+web-booking-what = What
+web-booking-when = When
+web-booking-where = Where
+web-booking-telephone = Telephone
+web-booking-legal-basis = Legal basis
+web-booking-kept-until = Kept until
+web-booking-expected-until = Expected until
+web-booking-place-kept = A place is kept
+web-booking-appointment-confirmed = Appointment confirmed
+web-booking-appointment-moved = Appointment to be moved
+web-booking-seen = Seen by
+web-booking-bed-booked = Bed booked
+web-booking-booking-cancelled = Booking cancelled
+web-booking-number-id-status = Number { $id }: { $status }
+web-booking-facility-closed-hour = The facility has closed this hour. The appointment must be moved.
+web-booking-confirm = Confirm
+web-booking-give-place-back = Give the place back
+web-booking-cancel-booking = Cancel the booking
+web-booking-cancel-booking-2 = Cancel this booking?
+web-booking-yes-cancel = Yes, cancel it
+web-booking-no-keep = No, keep it
+web-booking-cancel-following-visits = Cancel this and the following visits
+web-booking-cancelled-mistake = Cancelled by mistake: restore it
+web-booking-cancelled-mistake-2 = It was cancelled by mistake
+web-booking-visits-series-remain = These visits of the series remain cancelled, numbers: { $numbers }
+web-booking-booking-restored = Booking restored
+web-booking-show-appointment = Show the appointment
+web-booking-see-new-appointment-number = See the new appointment, number { $successor }
+web-booking-confirming-replaces-appointment = Confirming replaces appointment number { $number }, which becomes free.
+web-booking-move-following-visits = Move this and the following visits
+web-booking-practitioner = Practitioner
+web-booking-print = Print
+web-booking-hospital-yet-accept = The hospital has yet to accept.
+
+web-booking-care = booking and care

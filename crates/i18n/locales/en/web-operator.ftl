@@ -1,0 +1,57 @@
+### Web UI: operator pages.
+
+web-operator-days-rest = Days of rest
+web-operator-ley-federal-del-trabajo = Those of the Ley Federal del Trabajo, art. 74, count already. These are its own.
+web-operator-own-days = Its own days
+web-operator-days-whose-slots-open = Days whose slots are open change when the hours are computed again: on each clinic's page, or by this command, which only shows it with --preview.
+web-operator-date = Date
+web-operator-name = Name
+web-operator-source-contract-circular = Source: a contract or circular
+web-operator-add-day = Add the day
+web-operator-remove = Remove
+
+web-operator-whole-country = The whole country
+web-operator-referrals-out-time = Referrals out of time
+web-operator-referred = Referred by:
+web-operator-all-beds = All beds
+web-operator-free-beds-state = Free beds by state
+web-operator-fewer-bed-ten-free = ⚠ fewer than one bed in ten is free · ▼ ▲ change in the last { $duration }
+web-operator-institution = By institution
+web-operator-hospitals-fullest-first = Hospitals, the fullest first
+web-operator-name-2 = Name
+web-operator-free = Free
+web-operator-beds = Beds
+web-operator-late-reports = Late reports
+web-operator-bookings-without-bed = Bookings without a bed
+web-operator-system-takes-bookings = The system takes bookings · server { $leader } of { $members_count } leads · revision { $revision }
+web-operator-server-not-answer = Server { $id } does not answer. Tell who runs it.
+web-operator-server-task-failed = On server { $node_id }, task { $task } failed (failures: { $count }). Tell the system administrators.
+web-operator-server-task-stalled = On server { $node_id }, task { $task } is stalled. Tell the system administrators.
+web-operator-see-all = See all
+web-operator-server-cannot-book = Server { $node_id } cannot book: this is the last that it knew. Tell who runs it.
+
+web-operator-add-service = Add a service
+web-operator-facility-clues = The facility's CLUES
+web-operator-five-letters-six-digits = Five letters and six digits, such as OCIMB000123.
+web-operator-open = Open
+web-operator-services = Services
+web-operator-closed = closed
+web-operator-service-added = Service { $code } was added.
+web-operator-new-ward = New ward
+web-operator-beds-offered-once-ward = Its beds are offered once the ward reports how many are free.
+web-operator-new-service-appointments = New service with appointments
+web-operator-appointments-once-facility = It has appointments once the facility publishes its schedule.
+web-operator-code-lower-case = Code: lower-case letters, digits, hyphens
+web-operator-number-beds = Number of beds
+web-operator-number-beds-enter = Number of beds: enter a number from 1 to { $beds_per_service_max }.
+web-operator-area = Area
+web-operator-age-group = Age group
+web-operator-all = All
+web-operator-isolation = With isolation
+web-operator-ventilator = With a ventilator
+web-operator-specialty = Specialty
+web-operator-remote = Remote
+web-operator-yes = Yes
+web-operator-no = No
+web-operator-add-ward = Add the ward
+web-operator-add-service-2 = Add the service

@@ -1,0 +1,83 @@
+### Errors about certificates, tokens and sign-in.
+
+auth-valid-days-not = vale de { $least } a { $most } días, no { $days }
+auth-no-certificate-revoke = no hay certificado de { $certified } por revocar
+
+auth-mode-lets-others-read = con permisos { $mode } otros lo pueden leer o cambiar (chmod 600 o 440)
+auth-not-hold-should-pem = no contiene lo que debe, en PEM
+auth-key-another-certificate = la llave es de otro certificado
+auth-found-should-wanted = es de { $found }, y debe ser de { $wanted }
+
+auth-line-issuer-key-file = no se entiende la línea { $line }; el archivo del emisor lleva `cluster` y, por cada llave, `[[key]]` con `version` y `secret`
+auth-issuer-1-keys-each = un emisor tiene de 1 a { $own_keys_max } llaves, cada una con su versión de 1 a 255 y 32 bytes al azar en base64 (`openssl rand -base64 32`)
+auth-version-255-last = la versión 255 fue la última; crea otro emisor
+auth-cluster-name-1-64 = el nombre de un clúster tiene de 1 a 64 letras, dígitos y guiones
+auth-token-holds-second-hours = un token vale de un segundo a { $hours } horas
+auth-numbers-people-below = los números de las personas son menores que { $named_elsewhere }
+auth-system-gives-no-random = el sistema no da bytes al azar
+
+auth-mail-server-smtp-host = un servidor de correo es smtp://HOST:PUERTO o smtps://HOST:PUERTO, sin contraseña
+auth-secret-mail-line-user = el secreto del correo es una línea USUARIO:CONTRASEÑA
+auth-sender-not-mail-address = el remitente no es una dirección de correo
+
+auth-damaged = está dañado
+auth-expired = ya venció
+auth-not-valid-yet = todavía no vale
+auth-revoked = fue revocado
+auth-unknown-authority-issued = lo expidió una autoridad desconocida
+auth-not-use = no es para este uso
+auth-another-address = es de otra dirección
+auth-names-nobody-cluster = no nombra a nadie de este clúster
+auth-none = no lo hay
+
+auth-first-certificate-no-dns = su primer certificado no incluye ningún nombre DNS (subjectAltName)
+
+auth-offers-no-sign-code = { $issuer } no permite entrar con un código (RFC 8628)
+auth-offers-no-sign-page = { $issuer } no ofrece una página de acceso (authorization_endpoint)
+auth-issuer-says-error = { $issuer } responde { $error }
+auth-code-not-confirmed-time = el código no se confirmó a tiempo
+
+auth-certificate-refused = se rechaza su certificado: { $detail }
+auth-refuses-certificate-shown = rechaza el certificado que se le presenta: { $detail }
+auth-speaks-no-tls = no habla TLS
+auth-not-node = ahí está { $found }, no el nodo { $wanted }
+
+auth-cannot-connect-other-nodes = no sirve para conectarse a otros nodos: expídelo con serverAuth y clientAuth
+auth-not-valid-node-address = no vale para la dirección del nodo: expídelo con --address { $ip }
+
+auth-webhook-https-address-http = un webhook es una dirección https://, o http:// en esta máquina
+auth-secret-bytes-base64 = el secreto tiene de { $least } a { $most } bytes en base64: { $make }
+
+auth-institution-three-letters = una institución son tres letras: IMS
+auth-audience-must-non-empty = audience debe ser un texto no vacío, o una lista de ellos
+auth-most-issuers-taken = se aceptan hasta { $issuers_max } emisores
+auth-issuer-name-problem = emisor { $name }: { $problem }
+auth-stands-twice = aparece dos veces
+auth-not-taken = { $weak } no se acepta; los algoritmos son { $algorithms }
+auth-say-where-keys = indica `keys`: un archivo o una dirección https
+
+auth-hours-must-1-24 = hours va de 1 a 24
+auth-not-say-how = { $file }: no dice cómo consultar a Llave MX: { $said }
+
+auth-tokens-audience-but-only = sus tokens tienen la audiencia { $cluster }, pero solo se acepta { $accepted }; corrige su nombre o indica su `audience`
+auth-none-keys = ninguna de sus llaves sirve para { $algorithms }; corrige `algorithms` o `keys`
+auth-citizens-signs = [citizens] firma como { $name }; agrega un [[issuer]] con ese nombre
+auth-keys-lack-key-citizens = a sus `keys` les falta la llave de [citizens]; ejecuta de nuevo `cupo token keys publish`
+
+auth-no-set-keys-rfc = no es un juego de llaves (RFC 7517): { $error }
+auth-no-key-signatures = no tiene llaves de firma
+auth-keys-most-taken = tiene { $many } llaves; se aceptan hasta { $keys_max }
+
+auth-no-answer = { $address }: la respuesta no es válida
+
+auth-publishes-no-addresses = { $issuer } no publica sus direcciones: { $error }
+auth-calls-itself = { $issuer } dice llamarse { $name }
+auth-address-status = { $address }: código { $status }
+auth-timeout-global = no contestó a tiempo
+auth-https-address-needed = { $address }: hace falta una dirección https
+auth-no-certificate-pem = { $file }: no tiene un certificado en PEM
+auth-more-bytes = { $path }: pasa de { $answer_bytes_max } bytes
+
+auth-role-desk-facility-citizen = un papel es desk, facility, citizen, operator o auditor
+
+auth-provider-unreachable = no se pudo consultar al proveedor ({ $detail })

@@ -1,0 +1,30 @@
+### Help of `cupo bench`.
+
+help-bench-how-many-facilities = Cuántos establecimientos
+help-bench-where-listen = Dónde escuchar
+help-bench-measure-how-fast = Mide qué tan rápido es
+help-bench-all-following-ratios = Todas las siguientes, con sus proporciones
+help-bench-booking-per-call-compared = Una reserva por llamada, comparada con un servidor que solo responde
+help-bench-many-bookings-per-message = Muchas reservas por mensaje
+help-bench-reports-beds = Reportes de camas
+help-bench-search-per-call = Una búsqueda por llamada
+help-bench-appointments-publishing = Citas: publicar horarios, cambiarlas, y la demanda de las 8:00
+help-bench-how-many-days-ahead = Con cuántos días de anticipación se reserva
+help-bench-bookings-second-ten = Reservas por segundo, con diez búsquedas cada una
+help-bench-referral-per-call-until = Una referencia por llamada, hasta que se le ofrece una cama apartada
+help-bench-verification-per-call = Una verificación por llamada, comparada con un servidor que solo responde
+help-bench-bookings-without-checking = Reservas con y sin revisar el fundamento legal
+help-bench-bookings-without-encryption = Reservas sin cifrado ni sesión, y con ellos
+help-bench-bookings-while-large = Reservas mientras se guarda un padrón grande, y sin guardarlo
+help-bench-how-many-people = Cuántas personas
+help-bench-time-leader-death-next = Tiempo desde la caída del líder hasta la siguiente reserva
+help-bench-server-only-answers = Un servidor que solo contesta
+help-bench-how-long-each-measurement = Cuánto dura cada medición
+help-bench-cancel-each-booking-later = Cancela cada reserva después, para que su número sea constante
+help-bench-calls-flight = Llamadas a la vez
+help-bench-calls-per-second-whether = Llamadas por segundo, lleguen o no las respuestas
+help-bench-how-many-streams = Cuántos flujos
+help-bench-operations-per-message = Operaciones por mensaje
+help-bench-messages-sent-ahead = Mensajes enviados sin esperar respuesta, por flujo
+help-bench-how-often-show-servers = Cada cuánto mostrar el espacio en disco de los servidores
+help-bench-how-many-deaths = Cuántas caídas

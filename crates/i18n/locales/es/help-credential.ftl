@@ -1,0 +1,31 @@
+### Help of `cupo credential`.
+
+help-credential-key = Las llaves con que se firman
+help-credential-sign = Firma una credencial y escribe su texto (CUPO1)
+help-credential-verify = Verifica una credencial, sin servidor
+help-credential-picture = Dibuja una credencial
+help-credential-list = Firma la lista de credenciales anuladas
+help-credential-list-next = Cuándo saldrá la siguiente lista
+help-credential-change-issue = Expide la primera credencial, según el calendario
+help-credential-issue-birth-year = Año de nacimiento, si se identifica por número; no se guarda
+help-credential-change-renew = Expide una nueva porque la última vence
+help-credential-change-replace = Expide una nueva porque la última se perdió
+help-credential-change-suspend = Suspende una credencial
+help-credential-change-reinstate = Reactiva una credencial suspendida
+help-credential-change-revoke = Anula una credencial
+
+help-credential-verify-keys = Archivo de las llaves públicas
+help-credential-verify-list = Lista firmada de credenciales anuladas
+help-credential-verify-on = Día en que se muestra [si falta: hoy]
+help-credential-sign-issued = Salida de `credential issue -o json`; - para stdin
+help-credential-sign-from = Primer día de validez [si falta: hoy]
+help-credential-sign-for-others = Para verificadores ajenos a cupo: vence cuando su último día termina en todo México
+help-credential-key-new = Crea una llave secreta
+help-credential-key-publish = Agrega esta llave a la lista de llaves públicas
+help-credential-publish-with = Lista anterior de llaves públicas, que se conservan
+help-credential-publish-from = Primer día en que firma [si falta: hoy]
+help-credential-publish-until = Último día en que firma
+help-credential-publish-honoured-until = Hasta qué día es válido lo que firmó
+help-credential-pictures-svg = La tarjeta, en SVG
+help-credential-pictures-png = El código QR, en PNG
+help-credential-pictures-pdf = La tarjeta en una hoja, en PDF

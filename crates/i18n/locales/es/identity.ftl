@@ -1,0 +1,62 @@
+### Errors about identifiers, keys, credentials and envelopes.
+
+identity-curp-18-characters-not = una CURP tiene 18 caracteres, no { $characters }; cópiala completa, sin espacios
+identity-curp-begins-letter-vowel = una CURP comienza con una letra, una vocal o X, y dos letras; coteja los caracteres 1 a 4
+identity-characters-5-10-curp = los caracteres 5 a 10 de una CURP son una fecha de nacimiento aammdd que existe; cotéjalos
+identity-character-11-curp-h = el carácter 11 de una CURP es H, M o X; cotéjalo
+identity-characters-12-13-curp = los caracteres 12 y 13 de una CURP son una entidad, o NE si nació fuera; cotéjalos
+identity-characters-14-16-curp = los caracteres 14 a 16 de una CURP son consonantes; cotéjalos
+identity-character-17-curp-letter = el carácter 17 de una CURP es una letra A-Z o un dígito; cotéjalo
+identity-last-character-curp-not = el último carácter de esta CURP no es el dígito que piden los 17 primeros: alguno se copió mal; cópiala de nuevo
+identity-temporary-identifier-1 = un identificador provisional tiene de 1 a { $temporary_characters_max } caracteres, no { $characters }; indica el número de la pulsera
+identity-character-temporary-identifier = el carácter { $position } de un identificador provisional debe ser A-Z, 0-9, guion, punto o diagonal
+identity-curp-nss = esto es una CURP o un NSS, y no un identificador provisional; indica la CURP en su campo, o el número de la pulsera
+
+identity-credential-text-begins = el texto de una credencial comienza con CUPO1:; escanea el código de la credencial
+identity-credential-text-most = el texto de una credencial tiene hasta { $credential_text_characters_max } caracteres, no { $bytes }
+identity-text-after-cupo1 = lo que sigue a CUPO1: no es Base45 (RFC 9285); escanea el código de nuevo
+identity-credential-cannot-valid = una credencial no puede valer del { $issued } al { $expires }; sus días van en orden, desde 1970, y con hasta { $credential_days_max } de diferencia
+identity-bytes-no-credential-cose = estos { $bytes } bytes no son una credencial (un COSE_Sign1 de hasta { $credential_bytes_max } bytes); escanea el código de nuevo
+identity-key-not-among-published = la llave { $id } no está publicada; consigue las más recientes o no aceptes la tarjeta
+identity-signature-not-key = la firma no es de la llave { $id }: la credencial es falsa o está dañada
+identity-issued-when-key-not = se expidió el { $issued }, cuando la llave { $id } no estaba en uso (del { $from } al { $until })
+identity-key-signed-honoured-until = lo que firmó la llave { $id } valió hasta el { $since }; hay que renovar la credencial
+identity-credential-valid = la credencial vale a partir del { $from }
+identity-credential-expired = la credencial venció el { $on }; hay que renovarla
+identity-credential-revoked-list = la credencial está anulada, según la lista del { $time }; pide a la persona la más reciente
+identity-list-cannot-replaced = una lista del { $issued } no se puede reemplazar el { $next_update }; la siguiente sale después, en menos de 2^63 segundos
+identity-list-revokes-most = una lista anula hasta { $revocations_max } credenciales, no { $at_least } o más; quita las vencidas
+identity-bytes-no-revocation-list = estos { $bytes } bytes no son una lista de anuladas (un COSE_Sign1 de hasta { $revocation_list_bytes_max } bytes); consíguela de nuevo
+identity-key-not-among-published-keys = la llave { $id } no está publicada; consigue las más recientes o no aceptes la lista
+identity-signature-not-key-list = la firma no es de la llave { $id }: la lista es falsa o está dañada; consíguela de nuevo
+identity-issued-when-key-not-use = se expidió el { $issued }, cuando la llave { $id } no estaba en uso; consigue una lista más reciente
+identity-list-before-hand = la lista es del { $issued }, anterior a la que ya tienes ({ $current }); conserva la más reciente
+identity-bytes-no-credential = estos { $bytes } bytes no son una credencial; dibuja una firmada
+identity-module-takes-1-pixels = un módulo mide de 1 a { $module_pixels_max } pixeles por lado, no { $module_pixels }
+identity-sheet-takes-1-cards = en una hoja caben de 1 a { $sheet_cards_max } tarjetas, no { $cards }; imprime varias hojas
+identity-envelope-takes-bytes-not = en un sobre caben { $envelope_plaintext_bytes_max } bytes, no { $bytes }; envía los datos del paciente y de la nota de traslado, sin imágenes
+identity-key-booking = la llave es de { $key } y la reserva es en { $destination }; usa la llave de ese establecimiento
+identity-nothing-sealed-key = con esta llave no se puede cifrar: es de orden pequeño; pide otra al establecimiento
+identity-bytes-no-envelope-version = estos { $bytes } bytes no son un sobre de la versión 1, de hasta { $envelope_bytes_max } bytes
+identity-sealed-key = se cifró para la llave { $sealed_to } y esta es { $held }; ábrelo con aquella o pídelo de nuevo
+identity-envelope-sealed-another = el sobre es de otra reserva, establecimiento o persona, o fue alterado; pídelo de nuevo a quien lo envió
+identity-key-file-most-bytes = un archivo de llaves tiene hasta { $key_file_bytes_max } bytes, no { $bytes }; ¿es otro?
+identity-line-key-file-cannot = no se entiende la línea { $line }; el archivo lleva `current = <versión>` y, por cada llave, `[[key]]` con `version` y `secret`
+identity-key-file-1-keys = el archivo lleva de 1 a { $key_versions_max } llaves, no { $count }; quita las que ya no se usan
+identity-versions-keys-count-1 = las versiones van de 1 a 255; dale a la llave una distinta de 0
+identity-version-given-twice = la versión { $version } está dos veces; una llave nueva lleva una versión nueva
+identity-versions-same-secret = las versiones { $one } y { $other } tienen el mismo secreto; genera uno para cada una
+identity-secret-version-not-32 = el secreto de la versión { $version } debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres); genera uno con `openssl rand -hex 32`
+identity-version-called-current-no = `current` nombra la versión { $version }, que no tiene llave; agrégala o nombra otra
+identity-line-signing-key-file = no se entiende la línea { $line }; el archivo de la llave lleva `secret = "…"`
+identity-secret-not-32-random = el secreto debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres)
+identity-line-published-keys-cannot = no se entiende la línea { $line } de las llaves públicas; cada `[[key]]` lleva `public`, `from`, `until` y `honoured_until`
+identity-most-keys-published-not = se publican hasta { $published_keys_max } llaves, no { $count }; quita las que ya no valen
+identity-public-key-no-ed25519 = `public` de la llave { $place } no es una llave pública Ed25519 de 32 bytes en hexadecimal o base64
+identity-day-key-not-date = una fecha de la llave { $place } no está escrita como AAAA-MM-DD
+identity-until-honoured-key-not = `from`, `until` y `honoured_until` de la llave { $id } no van en ese orden; corrígelos
+identity-key-published-twice = la llave { $id } está publicada dos veces; quita una o genera otra
+identity-line-facility-key-file = no se entiende la línea { $line }; una llave secreta lleva `facility` y `secret`; una pública, `facility`, `public` y `fingerprint`
+identity-facility-key-file-no = `facility` no es una CLUES: cinco letras y seis dígitos
+identity-key-not-32-random = la llave debe tener 32 bytes al azar, en hexadecimal (64 dígitos) o base64 (44 caracteres)
+identity-key-fingerprint-not-file = la huella de la llave es { $of_the_key }, no la que dice el archivo; pregunta al establecimiento

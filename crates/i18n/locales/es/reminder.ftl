@@ -1,0 +1,31 @@
+### Reminders for patients. They may appear on a lock screen: never name the service or facility.
+
+reminder-text-reminder = Tienes cita el { $when }.{ $how } Faltar { $cost }. Si no puedes { $go }, { $call }.
+reminder-text-confirm = Tienes cita el { $when }.{ $how } Faltar { $cost }. Para confirmar o cancelar, { $call }.
+reminder-text-offer = Hay lugar el { $when }.{ $how } Confírmalo antes de las { $until }, o { $call }.
+reminder-text-booked = Tienes una cita nueva el { $when }.{ $how } Si no puedes { $go }, { $call }.
+reminder-text-closed = Tu cita del { $when } debe cambiarse. { $first }, { $call }.
+reminder-text-moved-and-closed = Tu cita del { $was } pasó al { $when }, pero debe cambiarse. { $first }, { $call }.
+reminder-text-stands = Tu cita del { $when } sí se mantiene.{ $how } Si no puedes { $go }, { $call }.
+reminder-text-moved = Tu cita cambió: ahora es el { $when }.{ $how } Si no puedes { $go }, { $call }.
+reminder-text-other-mode = Tu cita del { $when } cambió de modalidad.{ $how } Si no puedes { $go }, { $call }.
+reminder-text-elsewhere = Tu cita pasó a otra unidad: ahora es el { $when }.{ $how } { $first }, { $call }.
+reminder-text-lapsed = El lugar que te apartamos para el { $when } se cerró. Para pedir otro, { $call }.
+reminder-text-offer-withdrawn = El lugar que te apartamos para el { $when } ya no está disponible. Si tienes dudas, { $call }.
+reminder-text-gone = Tu cita del { $was } se cambió. { $first }, { $call }.
+reminder-text-cancelled = Tu cita del { $when } se canceló. Para pedir otra, { $call }.
+reminder-text-moved-and-cancelled = Tu cita del { $was }, que había pasado al { $when }, se canceló. Para pedir otra, { $call }.
+reminder-person = { " " }Es presencial.
+reminder-video-call = { " " }Es por videollamada: no vayas a la unidad.
+reminder-video-call-own-clinic = { " " }Es por videollamada desde tu unidad: acude a ella.
+reminder-telephone-call = { " " }Es por teléfono: no vayas a la unidad.
+reminder-person-specialist-facility = { " " }Es presencial, en la unidad del especialista.
+reminder-go = ir
+reminder-attend = atenderla
+reminder-before-go = Antes de ir
+reminder-before = Antes de esa hora
+reminder-day-time-clocks = { $day } a las { $time }{ $clocks } (folio { $number })
+reminder-call-telephone = llama al { $telephone }
+reminder-call-clinic = llama a tu unidad
+reminder-costs-health-service-pesos = le cuesta { $pesos } pesos al sistema de salud
+reminder-leaves-somebody-else = deja a otra persona sin cita

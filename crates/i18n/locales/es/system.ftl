@@ -1,0 +1,24 @@
+### Errors of the operating system.
+
+system-not-found = no existe el archivo o el directorio
+system-permission-denied = no tienes permiso
+system-already-exists = ya existe
+system-is-a-directory = es un directorio
+system-not-a-directory = una parte de la ruta no es un directorio
+system-invalid-filename = el nombre es demasiado largo
+system-storage-full = el disco está lleno
+system-read-only-filesystem = el disco no admite escrituras
+system-addr-in-use = la dirección ya está en uso
+system-addr-not-available = la dirección no es de esta máquina
+system-connection-refused = nadie escucha ahí
+system-connection-reset = el otro lado cortó la conexión
+system-broken-pipe = el otro lado ya no lee
+system-network-unreachable = no se alcanza la red
+system-host-unreachable = no se alcanza esa máquina
+system-would-block = no está disponible por ahora
+system-timed-out = no contestó a tiempo
+system-not-permitted = no está permitido
+system-input-output = falló la lectura o la escritura
+system-too-many-files = hay demasiados archivos abiertos
+system-invalid-utf8 = el texto no está en UTF-8
+system-error-code = { $description } (error { $code } del sistema)

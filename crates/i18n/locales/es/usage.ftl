@@ -1,0 +1,30 @@
+### Errors in command-line arguments.
+
+usage-options = [OPCIONES]
+usage-default = [si falta:{ " " }
+usage-not-go = { $option } no va con { $beside }
+usage-no-effect-refused = no tendría efecto, así que se rechaza
+usage-leave-out-change = quita { $option } o cambia { $beside }
+usage-dead-node-same = --dead y --node son el mismo nodo { $node }
+usage-node-lost-data-voted = un nodo que perdió sus datos votó de maneras que nadie recuerda: su número no se usa otra vez
+usage-give-new-node-number = da al nodo nuevo un número que nunca se haya usado
+usage-time-not-clear = la hora de --from o --until no es clara
+usage-write-like-give-near = escríbela así, o da --near
+usage-until-not-after = --until { $until } no es posterior a --from { $from }
+usage-give-later-until-none = indica un --until posterior, o ninguno: son 30 días desde --from
+usage-unknown-argument = no conozco el argumento { $argument }
+usage-unknown-command = no conozco el comando { $named }
+usage-command-missing = falta decir qué comando
+usage-argument-missing = falta { $argument }
+usage-not-go-2 = { $argument } no va con { $prior }
+usage-needs-value = falta el valor de { $argument }
+usage-not-valid = { $value } no es válido para { $argument }
+usage-command-not-written = el comando está mal escrito
+usage-takes-valid = toma uno de: { $valid }
+usage-least-more = va de { $least } en adelante
+usage-goes-least-most = va de { $least } a { $most }
+usage-whole-number-expected-0 = se espera un número entero, 0 o mayor
+usage-too-large = es demasiado grande
+usage-ip-address-port-expected = se espera una dirección IP y un puerto, como 127.0.0.1:7401
+usage-mean-text = ¿quisiste decir { $text }?
+usage-same-command-help-shows = el mismo comando con --help muestra cómo se escribe

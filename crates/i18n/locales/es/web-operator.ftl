@@ -1,0 +1,57 @@
+### Web UI: operator pages.
+
+web-operator-days-rest = Días de descanso
+web-operator-ley-federal-del-trabajo = Los de la Ley Federal del Trabajo, art. 74, ya cuentan. Aquí van los propios.
+web-operator-own-days = Días propios
+web-operator-days-whose-slots-open = Los días que ya tienen citas abiertas cambian al recalcular las horas: en la página de cada clínica, o con este comando, que con --preview solo lo muestra.
+web-operator-date = Fecha
+web-operator-name = Nombre
+web-operator-source-contract-circular = Fuente: contrato o circular
+web-operator-add-day = Agregar el día
+web-operator-remove = Quitar
+
+web-operator-whole-country = Todo el país
+web-operator-referrals-out-time = Referencias fuera de tiempo
+web-operator-referred = Refiere:
+web-operator-all-beds = Todas las camas
+web-operator-free-beds-state = Camas libres por estado
+web-operator-fewer-bed-ten-free = ⚠ menos de una cama libre de cada diez · ▼ ▲ cambio en los últimos { $duration }
+web-operator-institution = Por institución
+web-operator-hospitals-fullest-first = Hospitales, los más llenos primero
+web-operator-name-2 = Nombre
+web-operator-free = Libres
+web-operator-beds = Camas
+web-operator-late-reports = Reportes atrasados
+web-operator-bookings-without-bed = Reservas sin cama
+web-operator-system-takes-bookings = El sistema reserva · dirige el servidor { $leader } de { $members_count } · revisión { $revision }
+web-operator-server-not-answer = El servidor { $id } no responde. Avisa a sistemas.
+web-operator-server-task-failed = En el servidor { $node_id } falló la tarea { $task } (fallas: { $count }). Avisa a sistemas.
+web-operator-server-task-stalled = En el servidor { $node_id }, la tarea { $task } no logra continuar. Avisa a sistemas.
+web-operator-see-all = Ver todas
+web-operator-server-cannot-book = El servidor { $node_id } no puede reservar: esto es lo último que supo. Avisa a sistemas.
+
+web-operator-add-service = Agregar un servicio
+web-operator-facility-clues = CLUES del establecimiento
+web-operator-five-letters-six-digits = Cinco letras y seis dígitos, como OCIMB000123.
+web-operator-open = Abrir
+web-operator-services = Servicios
+web-operator-closed = cerrado
+web-operator-service-added = Se agregó el servicio { $code }.
+web-operator-new-ward = Nueva sala con camas
+web-operator-beds-offered-once-ward = Sus camas se ofrecen en cuanto la sala reporte cuántas están libres.
+web-operator-new-service-appointments = Nuevo servicio de consulta
+web-operator-appointments-once-facility = Tendrá citas en cuanto el establecimiento publique su horario.
+web-operator-code-lower-case = Clave: minúsculas, dígitos y guiones
+web-operator-number-beds = Número de camas
+web-operator-number-beds-enter = Número de camas: escribe un número de 1 a { $beds_per_service_max }.
+web-operator-area = Área
+web-operator-age-group = Grupo de edad
+web-operator-all = Todos
+web-operator-isolation = Con aislamiento
+web-operator-ventilator = Con ventilador
+web-operator-specialty = Especialidad
+web-operator-remote = A distancia
+web-operator-yes = Sí
+web-operator-no = No
+web-operator-add-ward = Agregar la sala
+web-operator-add-service-2 = Agregar el servicio

@@ -1,0 +1,36 @@
+//! The files of `locales/`, embedded in the program and parsed on first use.
+
+use crate::{Bundle, Language, Texts};
+use std::sync::OnceLock;
+
+/// Embeds `locales/<language>/<area>.ftl` for each area.
+macro_rules! areas {
+    ($($area:literal)*) => {
+        &[$(($area, Texts {
+            es: include_str!(concat!("../locales/es/", $area, ".ftl")),
+            en: include_str!(concat!("../locales/en/", $area, ".ftl")),
+        })),*]
+    };
+}
+
+/// Sorted, so that the last area that is a prefix of an id is also the longest.
+const AREAS: &[(&str, Texts<&str>)] = areas! {
+    "api" "auth" "cli" "client" "column" "config" "demo" "document" "fact" "field" "help"
+    "help-bench" "help-booking" "help-consent" "help-credential" "help-facility" "help-place"
+    "help-referral" "help-schedule" "identity" "import" "input" "node" "notice" "output" "problem"
+    "reason" "reminder" "system" "toml" "triage" "usage" "web" "web-auditor" "web-booking"
+    "web-citizen" "web-desk" "web-operator" "web-ward" "word"
+};
+
+static BUNDLES: [Texts<OnceLock<Bundle>>; AREAS.len()] =
+    [const { Texts { es: OnceLock::new(), en: OnceLock::new() } }; AREAS.len()];
+
+/// The file in which `id` belongs.
+pub fn bundle(id: &str, language: Language) -> Option<&'static Bundle> {
+    let is_prefix = |area| id.strip_prefix(area).is_some_and(|rest| rest.starts_with('-'));
+    let index = AREAS.iter().rposition(|(area, _)| is_prefix(*area))?;
+    Some(BUNDLES[index].get(language).get_or_init(|| {
+        let source = AREAS[index].1.into_language(language);
+        Bundle::parse(source.to_owned()).expect("the catalogue's test parses every file")
+    }))
+}

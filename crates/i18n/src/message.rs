@@ -1,0 +1,122 @@
+//! Message ids, their arguments, and localization.
+
+use crate::{Language, Texts, embedded};
+use std::fmt::Display;
+
+/// A message of the catalogue, in no particular language yet. Created by [`t!`](crate::t).
+///
+/// An id that is not in the catalogue is displayed as itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Message(&'static str);
+
+/// The values of a message's variables, by name.
+pub type Arguments<'a> = [(&'a str, &'a dyn Argument)];
+
+impl Message {
+    /// Use [`t!`](crate::t) instead, so that the catalogue's test finds the id.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn new(id: &'static str) -> Self {
+        Self(id)
+    }
+
+    /// Looks up an id that is only known at run time.
+    #[must_use]
+    pub fn find(id: &str) -> Option<Self> {
+        embedded::bundle(id, Language::default())?.id(id).map(Self)
+    }
+
+    /// The id.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        self.0
+    }
+
+    /// The text of a message that has no variables.
+    #[must_use]
+    pub fn into_language(self, language: Language) -> &'static str {
+        embedded::bundle(self.0, language).and_then(|bundle| bundle.text(self.0)).unwrap_or(self.0)
+    }
+
+    /// The text of a message that has no variables, in every language.
+    #[must_use]
+    pub fn texts(self) -> Texts<&'static str> {
+        Texts::each(|language| self.into_language(language))
+    }
+
+    /// Formats the message in every language.
+    #[must_use]
+    pub fn with(self, arguments: &Arguments<'_>) -> Texts<String> {
+        Texts::each(|language| language.localize_with(self, arguments))
+    }
+
+    /// The names of the variables that the message uses in `language`.
+    #[must_use]
+    pub fn variables(self, language: Language) -> Vec<&'static str> {
+        embedded::bundle(self.0, language).map_or_else(Vec::new, |bundle| bundle.variables(self.0))
+    }
+}
+
+impl From<Message> for Texts<String> {
+    fn from(message: Message) -> Self {
+        message.with(&[])
+    }
+}
+
+/// The value of a variable: anything that implements `Display`, or another localized text.
+///
+/// Values reach Fluent as strings, so numbers are printed exactly as Rust prints them.
+pub trait Argument {
+    /// The value as it appears in a text in `language`.
+    fn render(&self, language: Language) -> String;
+}
+
+impl<T: Display + ?Sized> Argument for T {
+    fn render(&self, _: Language) -> String {
+        self.to_string()
+    }
+}
+
+impl Argument for Message {
+    fn render(&self, language: Language) -> String {
+        self.into_language(language).to_owned()
+    }
+}
+
+impl<T: Display> Argument for Texts<T> {
+    fn render(&self, language: Language) -> String {
+        self.get(language).to_string()
+    }
+}
+
+impl<T: Display> Argument for &Texts<T> {
+    fn render(&self, language: Language) -> String {
+        (**self).render(language)
+    }
+}
+
+/// Something that selects a language: a [`Language`], or a request that carries one.
+pub trait Localize {
+    /// The text of a message that has no variables.
+    fn localize(&self, message: Message) -> &'static str;
+
+    /// Formats a message.
+    fn localize_with(&self, message: Message, arguments: &Arguments<'_>) -> String;
+
+    /// Lets [`t!`](crate::t) take a value or a reference to it.
+    #[doc(hidden)]
+    fn as_localizer(&self) -> &Self {
+        self
+    }
+}
+
+impl Localize for Language {
+    fn localize(&self, message: Message) -> &'static str {
+        message.into_language(*self)
+    }
+
+    fn localize_with(&self, Message(id): Message, arguments: &Arguments<'_>) -> String {
+        let bundle = embedded::bundle(id, *self);
+        bundle.and_then(|bundle| bundle.format(id, arguments, *self)).unwrap_or_else(|| id.into())
+    }
+}

@@ -1,0 +1,64 @@
+//! Messages for errors of the operating system.
+
+use crate::{Language, Message, Texts, t};
+use std::io::{Error, ErrorKind};
+
+/// `EPERM`, `EIO` and `EMFILE`, which have no `ErrorKind` of their own. The numbers are the same
+/// on every Unix.
+const NOT_PERMITTED: i32 = 1;
+const INPUT_OUTPUT: i32 = 5;
+const TOO_MANY_FILES: i32 = 24;
+
+/// Describes an I/O error in every language. An error of an unknown kind, or one that carries its
+/// own description, keeps its English text, which still helps in a search.
+#[must_use]
+pub fn io_error(error: &Error) -> Texts<String> {
+    let description = describe(error).filter(|_| error.get_ref().is_none());
+    match (description, error.raw_os_error()) {
+        (Some(description), Some(code)) => t!("system-error-code", description, code),
+        (Some(description), None) => Texts::each(|language| match language {
+            Language::En => error.to_string(),
+            _ => description.into_language(language).to_owned(),
+        }),
+        (None, _) => Texts::same(error),
+    }
+}
+
+/// The English text of any error, with the I/O error that caused it, if any, localized.
+#[must_use]
+pub fn error_chain(error: &(dyn std::error::Error + 'static)) -> Texts<String> {
+    let mut chain = std::iter::successors(Some(error), |error| error.source());
+    let Some(cause) = chain.find_map(|error| error.downcast_ref::<Error>()) else {
+        return Texts::same(error);
+    };
+    let (text, original, localized) = (error.to_string(), cause.to_string(), io_error(cause));
+    Texts::each(|language| text.replace(&original, localized.get(language)))
+}
+
+fn describe(error: &Error) -> Option<Message> {
+    Some(match (error.kind(), error.raw_os_error()) {
+        (_, Some(NOT_PERMITTED)) => t!("system-not-permitted"),
+        (_, Some(INPUT_OUTPUT)) => t!("system-input-output"),
+        (_, Some(TOO_MANY_FILES)) => t!("system-too-many-files"),
+        // What `read_to_string` returns; other invalid data come with a description.
+        (ErrorKind::InvalidData, None) => t!("system-invalid-utf8"),
+        (ErrorKind::NotFound, _) => t!("system-not-found"),
+        (ErrorKind::PermissionDenied, _) => t!("system-permission-denied"),
+        (ErrorKind::AlreadyExists, _) => t!("system-already-exists"),
+        (ErrorKind::IsADirectory, _) => t!("system-is-a-directory"),
+        (ErrorKind::NotADirectory, _) => t!("system-not-a-directory"),
+        (ErrorKind::InvalidFilename, _) => t!("system-invalid-filename"),
+        (ErrorKind::StorageFull, _) => t!("system-storage-full"),
+        (ErrorKind::ReadOnlyFilesystem, _) => t!("system-read-only-filesystem"),
+        (ErrorKind::AddrInUse, _) => t!("system-addr-in-use"),
+        (ErrorKind::AddrNotAvailable, _) => t!("system-addr-not-available"),
+        (ErrorKind::ConnectionRefused, _) => t!("system-connection-refused"),
+        (ErrorKind::ConnectionReset, _) => t!("system-connection-reset"),
+        (ErrorKind::BrokenPipe, _) => t!("system-broken-pipe"),
+        (ErrorKind::NetworkUnreachable, _) => t!("system-network-unreachable"),
+        (ErrorKind::HostUnreachable, _) => t!("system-host-unreachable"),
+        (ErrorKind::WouldBlock, _) => t!("system-would-block"),
+        (ErrorKind::TimedOut, _) => t!("system-timed-out"),
+        _ => return None,
+    })
+}

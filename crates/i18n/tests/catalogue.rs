@@ -1,0 +1,187 @@
+//! The languages agree with each other and with the code that uses them.
+
+use i18n::{Bundle, Language, Message, Texts, t};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+type Variables = BTreeSet<String>;
+
+/// Prefixes of the messages whose arguments are only known at run time. The tests of their crates
+/// check that every variable gets a value.
+const RUN_TIME_ARGUMENTS: [&str; 3] = ["reason-", "problem-", "reminder-text-"];
+
+/// Messages that quote a library's English error in English only, so their variables may differ.
+const QUOTES_ENGLISH: [&str; 6] = [
+    "cli-json-invalid",
+    "identity-facility-key-file-no",
+    "import-workbook-cannot-opened",
+    "problem-export-events",
+    "problem-export-text",
+    "problem-findings-line",
+];
+
+/// One use of `t!`.
+#[derive(Debug, PartialEq)]
+struct Call {
+    id: String,
+    arguments: Variables,
+}
+
+#[test]
+fn every_language_has_the_same_messages_and_variables() {
+    let Texts { es, en } = Texts::each(catalogue);
+    let mut problems = Vec::new();
+    for id in es.keys().chain(en.keys()).collect::<BTreeSet<_>>() {
+        match (es.get(id), en.get(id)) {
+            (Some(es), Some(en)) if es == en || QUOTES_ENGLISH.contains(&id.as_str()) => {}
+            (Some(es), Some(en)) => problems.push(format!("{id}: es has {es:?}, en has {en:?}")),
+            (None, _) => problems.push(format!("{id} is missing in es")),
+            (_, None) => problems.push(format!("{id} is missing in en")),
+        }
+    }
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
+}
+
+#[test]
+fn every_message_is_embedded_and_has_text() {
+    for language in [Language::Es, Language::En] {
+        for (id, variables) in catalogue(language) {
+            let message = Message::find(&id);
+            let message = message.unwrap_or_else(|| panic!("{id}: wrong file, or unlisted area"));
+            let arguments: Vec<_> = variables.iter().map(|name| (&**name, &"x" as _)).collect();
+            let text = message.with(&arguments).into_language(language);
+            assert!(!text.trim().is_empty() && text != id, "{id} has no text in {language:?}");
+            assert!(!text.contains("{$"), "{id} is not fully formatted: {text}");
+        }
+    }
+}
+
+#[test]
+fn every_message_is_used_and_every_call_matches_its_message() {
+    let Texts { es: mut messages, en } = Texts::each(catalogue);
+    for (id, variables) in en {
+        messages.entry(id).or_default().extend(variables);
+    }
+    let mut unused: BTreeSet<_> = messages.keys().collect();
+    let mut problems = Vec::new();
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate has a parent");
+    for path in files(crates, "rs") {
+        let source = std::fs::read_to_string(&path).expect("a source file is UTF-8");
+        let name = path.strip_prefix(crates).expect("it is in a crate").display().to_string();
+        if name.contains("test") {
+            continue;
+        }
+        let source = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+        for Call { id, arguments } in calls(source) {
+            unused.remove(&id);
+            let is_deferred = RUN_TIME_ARGUMENTS.iter().any(|prefix| id.starts_with(prefix));
+            match messages.get(&id) {
+                None => problems.push(format!("{name}: {id} does not exist")),
+                Some(variables) if *variables == arguments || is_deferred => {}
+                Some(variables) => {
+                    problems.push(format!("{name}: {id} takes {variables:?}, not {arguments:?}"));
+                }
+            }
+        }
+    }
+    problems.extend(unused.iter().map(|id| format!("{id} is not used")));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n"));
+}
+
+#[test]
+fn calls_are_found_in_every_form() {
+    let source = r#"
+        // t!("commented")
+        assert!("no message"); t!("a"); t!(self.get("no id"), "b", x = f(1, ')', "\","), y,);
+        t!("c", outer = t!(language, "d", inner = |one, other| one))
+    "#;
+    let call = |id: &str, arguments: &[&str]| Call {
+        id: id.to_owned(),
+        arguments: arguments.iter().map(ToString::to_string).collect(),
+    };
+    let expected =
+        [call("a", &[]), call("b", &["x", "y"]), call("c", &["outer"]), call("d", &["inner"])];
+    assert_eq!(calls(source), expected);
+}
+
+#[test]
+fn arguments_are_inserted_verbatim_in_each_language() {
+    let description = Texts { es: "uno", en: "one" };
+    let texts = t!("system-error-code", description, code = 1_234_567);
+    assert!(texts.es.starts_with("uno (") && texts.en.starts_with("one ("), "{texts:?}");
+    assert!(texts.en.ends_with(" 1234567)"), "no grouping or isolation marks: {texts:?}");
+}
+
+/// The variables of each message in a language's folder.
+fn catalogue(language: Language) -> BTreeMap<String, Variables> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("locales").join(language.code());
+    let mut messages = BTreeMap::new();
+    for path in files(&folder, "ftl") {
+        let source = std::fs::read_to_string(&path).expect("a Fluent file is UTF-8");
+        let bundle = Bundle::parse(source).unwrap_or_else(|error| panic!("{path:?}: {error:?}"));
+        for id in bundle.ids() {
+            let variables = bundle.variables(id).into_iter().map(str::to_owned).collect();
+            assert!(messages.insert(id.to_owned(), variables).is_none(), "{id} is in two files");
+        }
+    }
+    messages
+}
+
+/// The uses of `t!` in Rust source, outside comment lines.
+fn calls(source: &str) -> Vec<Call> {
+    let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let code = lines.collect::<Vec<_>>().join("\n");
+    let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let starts = code.match_indices("t!(").filter(|(at, _)| !code[..*at].ends_with(is_name));
+    let call = |(at, opening): (usize, &str)| {
+        let parts = split_arguments(&code[at + opening.len()..]);
+        let mut parts = parts.into_iter().skip_while(|part| !part.starts_with('"'));
+        let id = parts.next()?.trim_matches('"').to_owned();
+        let names = parts.filter_map(|part| {
+            let (name, rest) = part.split_at(part.find(|c| !is_name(c)).unwrap_or(part.len()));
+            // Anything else follows a comma inside a value, as between a closure's parameters.
+            let is_argument = !name.is_empty() && (rest.is_empty() || rest.starts_with(" ="));
+            is_argument.then(|| name.to_owned())
+        });
+        Some(Call { id, arguments: names.collect() })
+    };
+    starts.filter_map(call).collect()
+}
+
+/// Splits `code` at its top-level commas, up to the first unmatched closing bracket.
+fn split_arguments(code: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut depth, mut in_string) = (Vec::new(), 0, 0, false);
+    let mut bytes = code.bytes().enumerate();
+    while let Some((at, byte)) = bytes.next() {
+        match byte {
+            b'\\' => drop(bytes.next()),
+            b'"' => in_string = !in_string,
+            _ if in_string => {}
+            b'\'' if code.as_bytes().get(at + 2) == Some(&b'\'') => drop(bytes.nth(1)),
+            b'(' | b'[' | b'{' => depth += 1,
+            b')' | b']' | b'}' if depth > 0 => depth -= 1,
+            b',' | b')' if depth == 0 => {
+                parts.push(code[start..at].trim());
+                start = at + 1;
+                if byte == b')' {
+                    break;
+                }
+            }
+            _ => {}
+        }
+    }
+    parts
+}
+
+fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for entry in std::fs::read_dir(folder).expect("the folder is readable") {
+        let path = entry.expect("its entries are readable").path();
+        if path.is_dir() {
+            found.extend(files(&path, extension));
+        } else if path.extension().is_some_and(|own| own == extension) {
+            found.push(path);
+        }
+    }
+    found
+}
