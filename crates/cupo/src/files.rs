@@ -76,12 +76,12 @@ impl Context {
 pub(in crate::commands) fn text(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
     let text = match String::from_utf8(bytes(file, bytes_max)?) {
         Ok(text) if !text.starts_with('\u{feff}') => text,
-        Ok(text) => written::table::encoding::text(text.as_bytes()).into_owned(),
-        Err(other) => written::table::encoding::text(other.as_bytes()).into_owned(),
+        Ok(text) => table::encoding::text(text.as_bytes()).into_owned(),
+        Err(other) => table::encoding::text(other.as_bytes()).into_owned(),
     };
     match text.contains(char::REPLACEMENT_CHARACTER) {
         true => Err(ill(file, t!("cli-damaged-letters").into())),
-        false => Ok(written::table::encoding::composed(text)),
+        false => Ok(table::encoding::composed(text)),
     }
 }
 

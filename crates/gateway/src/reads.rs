@@ -1,8 +1,6 @@
 //! Looks that are answered first and journalled afterwards, so that no ward waits for a majority.
 
-use crate::limits::{
-    READ_INTERVAL, READINESS_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX,
-};
+use crate::limits::{READ_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX};
 use ledger::Command;
 use replica::{Instant, Replica, TaskFailures};
 use std::collections::{HashSet, VecDeque};

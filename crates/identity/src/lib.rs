@@ -20,16 +20,17 @@ mod envelope;
 mod error;
 mod fresh;
 mod identifier;
+mod key_id;
 mod key_text;
 pub mod limits;
 mod nss;
 mod picture;
-mod revocation;
 mod temporary;
 mod token;
 
+pub use credential::revocation::RevocationList;
 pub use credential::{
-    Credential, Issuer, KeyId, Midnight, Presented, PublishedKey, PublishedKeys, RevocationsKnown,
+    Credential, Issuer, Midnight, Presented, PublishedKey, PublishedKeys, RevocationsKnown,
     SignedCredential, Verified, Verifier,
 };
 pub use curp::Curp;
@@ -44,8 +45,8 @@ pub use error::{
 };
 pub use fresh::Fresh;
 pub use identifier::Identifier;
+pub use key_id::KeyId;
 pub use nss::Nss;
 pub use picture::{Drawing, Picture, Shape, card, is_printable, pdf, sheet, text_width_um};
-pub use revocation::RevocationList;
 pub use temporary::{Temporary, TemporaryKind};
 pub use token::{Keys, Token};

@@ -1,6 +1,6 @@
 //! Why a server does not start, and what to do about each.
 
-use crate::key_check::KeyMismatch;
+use crate::key_mismatch::KeyMismatch;
 use access::FileError;
 use i18n::{Message, Texts, t};
 use std::io;

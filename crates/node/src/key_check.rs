@@ -5,6 +5,7 @@
 
 use crate::data::IDENTITY;
 use crate::error::StartError;
+use crate::key_mismatch::KeyMismatch;
 use i18n::{Texts, t};
 use identity::{Curp, Keys, Token};
 use replica::Replica;
@@ -14,7 +15,6 @@ use std::path::Path;
 use std::sync::Arc;
 use store::disk::Disk;
 use store::{StoreError, key_fingerprints};
-use terminal::{Exit, Explanation};
 
 /// How a restore checks the identity keys.
 #[derive(Default)]
@@ -23,26 +23,6 @@ pub struct KeyOptions {
     pub known_curp: Option<Curp>,
     /// Whether to restore although the keys do not match.
     pub accept_other_keys: bool,
-}
-
-/// How the configured identity keys differ from those of the data.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", self.texts().en)]
-pub enum KeyMismatch {
-    /// A key has another secret.
-    Different {
-        /// The key's version.
-        version: u32,
-    },
-    /// A key is absent.
-    Missing {
-        /// The key's version.
-        version: u32,
-        /// The people who are known only by absent keys.
-        people: u64,
-    },
-    /// The keys do not find the CURP that the operator gave.
-    UnknownCurp,
 }
 
 /// What the operator should know about the keys of a restore that proceeds.
@@ -131,32 +111,6 @@ pub(crate) fn restore(
         _ if finds_curp == Some(false) => Err(KeyMismatch::UnknownCurp),
         Some(mismatch) => Ok(Some(KeyWarning::Mismatch(mismatch))),
         None => Ok((fit.unverified && finds_curp.is_none()).then_some(KeyWarning::Unverified)),
-    }
-}
-
-impl KeyMismatch {
-    /// The difference in Spanish and English.
-    fn texts(self) -> Texts<String> {
-        match self {
-            Self::Different { version } => t!("node-key-identity-keys-not", version),
-            Self::Missing { version, people } => {
-                t!("node-key-missing-identity-keys", version, people)
-            }
-            Self::UnknownCurp => t!("node-keys-curp-known-not").into(),
-        }
-    }
-
-    pub(crate) fn explain_at_restore(self) -> Explanation {
-        self.explain(t!("node-set-identity-keys-lost").into())
-    }
-
-    pub(crate) fn explain_at_start(self, record: &str) -> Explanation {
-        self.explain(t!("node-put-previous-key-back", record))
-    }
-
-    fn explain(self, remedy: Texts<String>) -> Explanation {
-        let what = t!("node-identity-keys-not-match");
-        Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", what, self.texts(), remedy)
     }
 }
 

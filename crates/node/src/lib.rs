@@ -9,6 +9,7 @@ mod ending;
 mod error;
 mod key;
 mod key_check;
+mod key_mismatch;
 mod keys;
 pub mod limits;
 mod node;

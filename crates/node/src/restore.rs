@@ -20,7 +20,8 @@ use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 use terminal::{Exit, Explain, Explanation};
 
-pub use key_check::{KeyMismatch, KeyOptions, KeyWarning};
+pub use crate::key_mismatch::KeyMismatch;
+pub use key_check::{KeyOptions, KeyWarning};
 
 /// Where in a directory a copy of the state lies: no node has its own there, so that a node's
 /// directory named by mistake stays as it is.

@@ -233,3 +233,5 @@ pub const fn bounds(measure: Measure) -> (i16, i16) {
         Measure::Pain => (0, 10),
     }
 }
+
+const _: () = assert!(crate::limits::ADULT_MONTHS < bounds(Measure::AgeMonths).1);

@@ -1,9 +1,6 @@
 //! What findings may say. Beyond these bounds somebody mistyped: the values are wider than what is
 //! compatible with life, so that no true one is refused.
 
-use crate::findings::Measure;
-use crate::findings::bounds;
-
 /// The most signs of one patient; more are a list that nobody looked through.
 pub const SIGNS_MAX: usize = 16;
 
@@ -12,5 +9,3 @@ pub const RULES_MAX: usize = 64;
 
 /// From this age on, in months, the early warning score holds (NEWS2: 16 years).
 pub const ADULT_MONTHS: i16 = 16 * 12;
-
-const _: () = assert!(ADULT_MONTHS < bounds(Measure::AgeMonths).1);

@@ -15,6 +15,7 @@ pub mod free_text;
 mod input;
 mod limits;
 pub mod names;
+pub mod outcome;
 pub mod reason;
 pub mod time;
 mod unary;

@@ -1,17 +1,9 @@
 //! Parses a location in Mexico, given as `LAT,LON`.
 
 use crate::import::position::{meant, micro_degrees};
+use crate::values::Near;
 use crate::values::error::{ValueError, wrong};
 use i18n::t;
-
-/// A place in Mexico, in degrees.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Near {
-    /// Degrees north.
-    pub latitude: f64,
-    /// Degrees east.
-    pub longitude: f64,
-}
 
 /// A position in Mexico, `LAT,LON` in degrees; a comma may stand for the point where something else
 /// stands between them. One elsewhere is refused with what was probably meant.

@@ -24,7 +24,7 @@ use wire::v1::{
     BedCount, Capacity, CountedWard, ErrorReason, Facility, Outcome, ReportCapacityRequest,
     WardCount,
 };
-use written::counts::census::Numbers;
+use written::counts::Numbers;
 use written::counts::{self, Count, is_as_before};
 use written::values;
 use written::values::time::{self, Time};

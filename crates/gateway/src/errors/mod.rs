@@ -16,7 +16,7 @@ use std::fmt::Display;
 use std::time::Duration;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
-use wire::convert::outcome;
+use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, reason, v1};
 

@@ -20,7 +20,8 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status};
 use v1::catalogue_service_server::CatalogueService;
 use wire::Changing;
-use wire::convert::{catalogue, outcome, request};
+use wire::convert::{catalogue, request};
+use wire::outcome;
 use wire::{FieldError, Problem, names, v1};
 
 /// The catalogue's service.

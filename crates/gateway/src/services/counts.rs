@@ -7,7 +7,8 @@ use crate::state::Edge;
 use ledger::model::RequestId;
 use ledger::{Act, Command};
 use replica::Consistency;
-use wire::convert::{capacity, outcome, request};
+use wire::convert::{capacity, request};
+use wire::outcome;
 use wire::{names, v1};
 
 /// Carries counts out, each on its own, and shows the beds as they are then.

@@ -15,7 +15,8 @@ use ledger::model::{
 };
 use ledger::operations::Disclose;
 use ledger::{Act, Command, Refusal, View};
-use wire::convert::{outcome, person, request};
+use wire::convert::{person, request};
+use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{reason, time, v1};
 

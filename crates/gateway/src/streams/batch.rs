@@ -6,7 +6,7 @@ use crate::state::Edge;
 use ledger::model::CommitmentId;
 use ledger::{Act, Applied, Command, Done, Outcome};
 use replica::Instant;
-use wire::convert::outcome;
+use wire::outcome;
 use wire::{InputError, v1};
 
 /// One message's commands.

@@ -1,8 +1,9 @@
 //! Who signs credentials and revocation lists.
 
-use super::{Content, Credential, KeyId, Midnight, Signed, SignedCredential};
+use super::{Content, Credential, Midnight, Signed, SignedCredential};
 use crate::error::{IssueError, SigningKeyError};
 use crate::fresh::Fresh;
+use crate::key_id::KeyId;
 use crate::key_text::{SecretText, hexadecimal, line_of};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
 use ed25519_dalek::{SigningKey, VerifyingKey};

@@ -3,6 +3,7 @@
 mod base45;
 mod issuer;
 mod published;
+pub(crate) mod revocation;
 mod signed;
 mod verifier;
 
@@ -14,14 +15,13 @@ pub(crate) use signed::{Content, Signed, claims, integer};
 
 use crate::day::Day;
 use crate::error::CredentialError;
-use crate::key_text::hexadecimal;
+use crate::key_id::KeyId;
 use crate::limits::{CREDENTIAL_BYTES_MAX, CREDENTIAL_DAYS_MAX, CREDENTIAL_TEXT_CHARACTERS_MAX};
 use coset::CborSerializable;
 use coset::cbor::value::Value;
 use coset::iana::{CwtClaimName, EnumI64};
-use ed25519_dalek::VerifyingKey;
 use ledger::model::PersonId;
-use sha2::{Digest, Sha256};
+use sha2::Digest;
 use std::fmt;
 use std::num::NonZeroU128;
 
@@ -61,30 +61,6 @@ impl Midnight {
             Self::Utc => 0,
             Self::Mexico => 8 * 3_600,
         }
-    }
-}
-
-/// A key's short name: the first four bytes of SHA-256 of the public key. Two published keys never
-/// share it, because [`PublishedKeys`] refuses them.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct KeyId(pub [u8; 4]);
-
-impl KeyId {
-    pub(crate) fn of(key: &VerifyingKey) -> Self {
-        let hash = Sha256::digest(key.as_bytes());
-        Self([hash[0], hash[1], hash[2], hash[3]])
-    }
-}
-
-impl fmt::Display for KeyId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&hexadecimal(&self.0))
-    }
-}
-
-impl fmt::Debug for KeyId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(self, f)
     }
 }
 

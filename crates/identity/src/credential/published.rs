@@ -1,8 +1,9 @@
 //! The public keys by which anybody verifies, offline, what issuers signed.
 
-use super::{Issuer, KeyId};
+use super::Issuer;
 use crate::day::Day;
 use crate::error::PublishedKeysError;
+use crate::key_id::KeyId;
 use crate::key_text::{hexadecimal, key_of, line_of};
 use crate::limits::{KEY_FILE_BYTES_MAX, PUBLISHED_KEYS_MAX};
 use ed25519_dalek::VerifyingKey;

@@ -1,6 +1,6 @@
 //! What a signature is around: COSE_Sign1 with EdDSA (RFC 9052, 9053), in one spelling only.
 
-use super::KeyId;
+use crate::key_id::KeyId;
 use coset::cbor::value::Value;
 use coset::{
     CborSerializable, ContentType, CoseSign1, CoseSign1Builder, HeaderBuilder,

@@ -1,9 +1,9 @@
 //! Credentials from issue to refusal.
 
 use super::*;
+use crate::credential::revocation::RevocationList;
 use crate::error::{IssueError, PublishedKeysError, VerifyError};
 use crate::fresh::Fresh;
-use crate::revocation::RevocationList;
 use proptest::prelude::*;
 
 /// The file of two published keys.

@@ -1,10 +1,11 @@
 //! Whether a credential holds: with published keys and a list alone, without a network.
 
-use super::{Content, Credential, KeyId, PublishedKeys, Signed, SignedCredential};
+use super::{Content, Credential, PublishedKeys, Signed, SignedCredential};
+use crate::credential::revocation::RevocationList;
 use crate::day::Day;
 use crate::error::{ListError, VerifyError};
+use crate::key_id::KeyId;
 use crate::limits::CREDENTIAL_BYTES_MAX;
-use crate::revocation::RevocationList;
 
 /// When a credential is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

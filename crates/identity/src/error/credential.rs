@@ -1,8 +1,8 @@
 //! Why a credential is not issued, read, drawn, or does not hold; and its list.
 
 use super::Spanish;
-use crate::credential::KeyId;
 use crate::day::Day;
+use crate::key_id::KeyId;
 use thiserror::Error;
 
 /// Why a text is no credential's.

@@ -1,8 +1,8 @@
 //! Why nothing is sealed or opened.
 
 use super::Spanish;
-use crate::envelope::Fingerprint;
 use ledger::model::Clues;
+use ledger::model::Fingerprint;
 use thiserror::Error;
 
 /// Why nothing is sealed.

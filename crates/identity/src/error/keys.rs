@@ -1,9 +1,9 @@
 //! Why a file of keys is not taken.
 
 use super::Spanish;
-use crate::credential::KeyId;
-use crate::envelope::Fingerprint;
+use crate::key_id::KeyId;
 use ledger::model::CluesError;
+use ledger::model::Fingerprint;
 use thiserror::Error;
 
 /// Why a file of token keys is not taken.

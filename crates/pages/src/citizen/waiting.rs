@@ -8,9 +8,9 @@ use crate::limits::PLACES_SHOWN;
 use crate::visit::Visit;
 use crate::{booking, forms, frame, places};
 use client::records;
+use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};
-use geography::STATES;
 use wire::v1;
 
 /// Orders positions by their distance from one; good enough within a state.

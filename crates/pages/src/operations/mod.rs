@@ -14,9 +14,9 @@ use crate::workplace::HOME;
 use crate::{forms, live, places};
 use client::records::words;
 use country::{Country, Sum};
+use geography::STATES;
 use i18n::{Message, t};
 use maud::{Markup, html};
-use geography::STATES;
 use terminal::output::Cell;
 use wire::v1;
 

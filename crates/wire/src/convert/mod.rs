@@ -9,7 +9,6 @@ pub mod commitment;
 pub mod event;
 pub mod findings;
 pub mod need;
-pub mod outcome;
 pub mod person;
 pub(crate) mod person_change;
 pub mod place;

@@ -17,10 +17,10 @@ use audit::Jurisdiction;
 use calendar::{LocalDate, Zone};
 use client::records::{self, words};
 pub use error::{ValueError, wrong};
+use geography::STATES;
 use i18n::t;
 use identity::{Curp, Spanish};
 use ledger::model::Clues;
-use geography::STATES;
 use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::{Author, BedType, Specialty};
@@ -190,4 +190,13 @@ pub fn author(text: &str) -> Result<Author, ValueError> {
 /// The name of a value in the public messages.
 pub(super) fn published(list: &str, text: &str) -> String {
     format!("{list}_{}", text.to_ascii_uppercase().replace('-', "_"))
+}
+
+/// A place in Mexico, in degrees.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Near {
+    /// Degrees north.
+    pub latitude: f64,
+    /// Degrees east.
+    pub longitude: f64,
 }

@@ -2,8 +2,8 @@
 
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
-use i18n::t;
 use geography::STATES;
+use i18n::t;
 use terminal::language::Texts;
 
 /// What is said of a text that names no state.

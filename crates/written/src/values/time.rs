@@ -1,13 +1,13 @@
 //! Times as people write them: with their distance from UTC, or as the clocks of a place show them.
 
-use crate::location::Near;
+use crate::values::Near;
 use crate::values::error::{ValueError, wrong};
 use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
 use client::records::now;
+use geography::STATES;
 use i18n::t;
 use ledger::limits::COUNTED_SKEW_SECONDS;
 use ledger::model::Moment;
-use geography::STATES;
 
 /// What is said of a text that is no time.
 const WRONG: ValueError = wrong(t!("input-time-written-2026-11"));

@@ -8,7 +8,6 @@ use crate::tokens::possession::{Binding, Possession, Spent, Target};
 use crate::tokens::remembered::Proof;
 use crate::tokens::{cryptography, issuer_check};
 use crate::{Caller, Certificate, Citizens, http_client};
-use base64::Engine;
 use i18n::Texts;
 use jsonwebtoken::errors::ErrorKind;
 use jsonwebtoken::{Algorithm, Validation, decode, get_current_timestamp};

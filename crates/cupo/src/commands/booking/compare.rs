@@ -128,10 +128,10 @@ const OTHERWISE: Cell = Cell::Word { code: "otherwise", names: t!("cli-stands-ot
 
 /// The bookings of a list in JSON, a record a line, or a table with a line of keys.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
-    if !written::table::encoding::is_json(bytes) {
+    if !table::encoding::is_json(bytes) {
         return rows(bytes, warnings);
     }
-    let records = json(&written::table::encoding::text(bytes))?;
+    let records = json(&table::encoding::text(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
         !Key::is_informational(key) && Key::HEADINGS.iter().all(|(known, _)| known.0 != *key)

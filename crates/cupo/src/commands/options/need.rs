@@ -5,7 +5,7 @@ use i18n::t;
 use ledger::model::Moment;
 use terminal::say;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
-use written::location::Near;
+use written::values::Near;
 use written::values::ValueError;
 use written::values::time::Time;
 use written::values::{self, choices, time};

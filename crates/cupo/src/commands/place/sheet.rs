@@ -18,8 +18,8 @@ use terminal::{Exit, Explain, Explanation, say};
 use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use written::location::Near;
 use written::values;
+use written::values::Near;
 
 /// A printable list of the beds of a region.
 #[derive(Clone, Debug, Args)]

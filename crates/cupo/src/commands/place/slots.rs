@@ -1,7 +1,7 @@
 //! `cupo place slots`: the days on which a service has room, and the hours of one of them.
 
 use crate::commands::context::Page;
-use crate::commands::schedule::calendar;
+use crate::commands::schedule::holidays;
 use crate::commands::{Context, Failure, PeopleError};
 use calendar::{LocalDate, Zone};
 use clap::Args;
@@ -52,7 +52,7 @@ pub struct PlaceSlots {
 }
 
 /// The facility of a place, and the place.
-fn facility(text: &str) -> Result<(Clues, String), values::error::ValueError> {
+fn facility(text: &str) -> Result<(Clues, String), values::ValueError> {
     let code = text.strip_prefix("facilities/").and_then(|rest| rest.split('/').next());
     let clues = values::clues(code.unwrap_or(text))?;
     Ok((clues, text.to_owned()))
@@ -96,7 +96,7 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
     if let Some(day) =
         wanted.day.filter(|_| slots.is_empty() && request.parent.contains("/services/"))
     {
-        calendar::tell_of_day(context, clues, records::code(&request.parent), day).await;
+        holidays::tell_of_day(context, clues, records::code(&request.parent), day).await;
     }
     if wanted.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
         tell_next_day(context, &request).await?;

@@ -1,18 +1,18 @@
 //! `cupo schedule close` and `open`: slots out of use and back into it, by the clinic's own clock.
 
-pub(crate) mod calendar;
 pub(crate) mod file;
+pub(crate) mod holidays;
 pub(crate) mod hours;
 pub(crate) mod quotas;
 pub(crate) mod subscription;
 
-use super::schedule::calendar::Calendar;
 use super::schedule::hours::Standing;
 use super::{Context, Failure};
 use crate::messages::Notice;
-use ::calendar::{LocalDate, LocalTime, Zone};
+use calendar::{LocalDate, LocalTime, Zone};
 use clap::{Args, Subcommand};
 use client::{ClientError, records};
+use holidays::Calendar;
 use i18n::t;
 use ledger::model::{Clues, Moment};
 use terminal::{Exit, say};
@@ -68,7 +68,7 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let (hours, blocked, preview) = match about {
         Schedule::Standing(about) => return hours::run(context, about).await,
         Schedule::Calendar(about) => {
-            return crate::commands::schedule::calendar::run(context, about).await;
+            return holidays::run(context, about).await;
         }
         Schedule::Close { hours, preview } => (hours, true, *preview),
         Schedule::Open(hours) => (hours, false, false),
@@ -89,13 +89,7 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let answer = asked!(context, ask, CapacityServiceClient::block_slots, request);
     let is_empty = |error: &ClientError| error.reason() == Some(ErrorReason::UnknownSlot);
     if answer.as_ref().map_or_else(is_empty, |_| !blocked) {
-        crate::commands::schedule::calendar::tell_of_day(
-            context,
-            hours.clues,
-            &hours.service,
-            hours.day,
-        )
-        .await;
+        holidays::tell_of_day(context, hours.clues, &hours.service, hours.day).await;
     }
     let answer = answer?;
     let rows: Vec<_> = answer.stranded.iter().map(records::commitment).collect();
@@ -130,7 +124,7 @@ impl Hours {
 #[derive(Clone, Copy, Debug)]
 pub struct Until(Option<LocalTime>);
 
-fn until(text: &str) -> Result<Until, values::error::ValueError> {
+fn until(text: &str) -> Result<Until, values::ValueError> {
     (text.trim() != "24:00").then(|| time::clock(text)).transpose().map(Until)
 }
 

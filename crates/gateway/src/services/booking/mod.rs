@@ -23,7 +23,8 @@ use std::sync::Arc;
 use tonic::{Request, Response, Status, Streaming};
 use v1::booking_service_server::BookingService;
 use wire::Changing;
-use wire::convert::{booking, commitment, outcome, place, request};
+use wire::convert::{booking, commitment, place, request};
+use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{FieldError, names, time, v1};
 

@@ -1,0 +1,30 @@
+//! The identifier of a signing key.
+
+use crate::key_text::hexadecimal;
+use ed25519_dalek::VerifyingKey;
+use sha2::Sha256;
+use std::fmt;
+
+/// A key's short name: the first four bytes of SHA-256 of the public key. Two published keys never
+/// share it, because [`PublishedKeys`] refuses them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct KeyId(pub [u8; 4]);
+
+impl KeyId {
+    pub(crate) fn of(key: &VerifyingKey) -> Self {
+        let hash = Sha256::digest(key.as_bytes());
+        Self([hash[0], hash[1], hash[2], hash[3]])
+    }
+}
+
+impl fmt::Display for KeyId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&hexadecimal(&self.0))
+    }
+}
+
+impl fmt::Debug for KeyId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}

@@ -1,0 +1,50 @@
+//! The error for identity keys that do not match the stored data.
+
+use i18n::{Texts, t};
+use terminal::{Exit, Explanation};
+
+/// How the configured identity keys differ from those of the data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.texts().en)]
+pub enum KeyMismatch {
+    /// A key has another secret.
+    Different {
+        /// The key's version.
+        version: u32,
+    },
+    /// A key is absent.
+    Missing {
+        /// The key's version.
+        version: u32,
+        /// The people who are known only by absent keys.
+        people: u64,
+    },
+    /// The keys do not find the CURP that the operator gave.
+    UnknownCurp,
+}
+
+impl KeyMismatch {
+    /// The difference in Spanish and English.
+    fn texts(self) -> Texts<String> {
+        match self {
+            Self::Different { version } => t!("node-key-identity-keys-not", version),
+            Self::Missing { version, people } => {
+                t!("node-key-missing-identity-keys", version, people)
+            }
+            Self::UnknownCurp => t!("node-keys-curp-known-not").into(),
+        }
+    }
+
+    pub(crate) fn explain_at_restore(self) -> Explanation {
+        self.explain(t!("node-set-identity-keys-lost").into())
+    }
+
+    pub(crate) fn explain_at_start(self, record: &str) -> Explanation {
+        self.explain(t!("node-put-previous-key-back", record))
+    }
+
+    fn explain(self, remedy: Texts<String>) -> Explanation {
+        let what = t!("node-identity-keys-not-match");
+        Explanation::new(Exit::Conflict, "OTHER_IDENTITY_KEYS", what, self.texts(), remedy)
+    }
+}
