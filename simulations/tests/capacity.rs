@@ -127,7 +127,7 @@ fn nobody_crosses_without_a_right() {
 fn surges_bring_more_and_closed_facilities_take_nobody() {
     let usual = small();
     let oaxaca = state_of_letters("OC").expect("a state");
-    let beds = |one: &nation::Establishment| {
+    let beds = |one: &synthetic::Establishment| {
         one.record.services.iter().filter_map(|put| put.beds).sum::<u32>()
     };
     let largest = usual.establishments.iter().max_by_key(|one| beds(one)).expect("there are some");

@@ -9,7 +9,7 @@ use crate::support::node::Node;
 use crate::support::page::{Section, Terminal};
 use crate::support::program::{cupo, root, run};
 use crate::support::{Client, Cluster, Desk, Load, Nation, reason_of, verdict};
-use access::Outgoing;
+use auth::Outgoing;
 use std::fs;
 use std::net::Ipv4Addr;
 use std::os::unix::fs::PermissionsExt;
@@ -299,7 +299,7 @@ async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &st
     // A slow machine may hold an election meanwhile: that is no refusal of anybody.
     let passing = |status: &Status| {
         assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
-        assert_eq!(access::Unsecured::behind(status), None);
+        assert_eq!(auth::Unsecured::behind(status), None);
     };
     for node in &cluster.nodes {
         let client = Client::secured([node.address.as_str()].into_iter(), &tls);

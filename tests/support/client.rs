@@ -1,6 +1,6 @@
 //! Somebody who asks any node, and asks again under the same request id until there is an answer.
 
-use access::Outgoing;
+use auth::Outgoing;
 use hyper_util::rt::TokioIo;
 use std::future::Future;
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -4,7 +4,7 @@ use super::client::Client;
 use super::node::Node;
 use super::program::{Said, cupo, root, run};
 use super::proxy::Proxy;
-use access::Outgoing;
+use auth::Outgoing;
 use std::fs;
 use std::net::{Ipv4Addr, TcpListener};
 use std::os::unix::fs::PermissionsExt;

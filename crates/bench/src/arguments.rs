@@ -2,11 +2,11 @@
 
 use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand};
+use i18n::say;
 use i18n::t;
+use input::values;
 use std::net::SocketAddr;
 use std::time::Duration;
-use terminal::say;
-use written::values;
 
 /// Measurements. Each starts three servers of its own in a temporary directory.
 #[derive(Clone, Debug, Subcommand)]

@@ -12,10 +12,10 @@ use crate::arguments::BenchAppointments;
 use demo::{Connections, DemoError};
 use futures::stream::{FuturesUnordered, StreamExt};
 use ledger::model::Moment;
-use nation::Chance;
 use serde_json::json;
 use std::cell::RefCell;
 use std::time::{Duration, Instant};
+use synthetic::Chance;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{self, Specialty};
 

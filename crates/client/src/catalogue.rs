@@ -1,8 +1,8 @@
 //! Builds the import record that adds one service to a facility, for the CLI and the web UI.
 
-use crate::records::code;
+use i18n::Texts;
 use i18n::t;
-use terminal::language::Texts;
+use wire::names::code;
 use wire::v1::service_kind::Kind;
 use wire::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,

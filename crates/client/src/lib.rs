@@ -11,7 +11,6 @@ pub mod limits;
 pub mod proof;
 mod purpose;
 mod reason;
-pub mod records;
 mod session;
 mod status;
 

@@ -6,14 +6,15 @@ use super::purpose::Purpose;
 use super::reason::reason_of;
 use super::status;
 use crate::limits;
-use access::{Outgoing, Unsecured, connector};
+use auth::{Outgoing, Unsecured, connector};
 use configuration::limits::CONNECT_TIMEOUT;
+use i18n::process;
+use i18n::{Language, Texts};
 use std::future::Future;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
-use terminal::language::{self, Language, Texts};
 use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::transport::{Channel, Endpoint};
 use tonic::{Code, Request, Response, Status};
@@ -192,7 +193,7 @@ impl Session {
             servers,
             preferred: AtomicUsize::new(0),
             timeout,
-            language: language::spoken(),
+            language: process::spoken(),
             request,
             author: None,
             institution: String::new(),

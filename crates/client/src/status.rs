@@ -3,12 +3,12 @@
 
 use super::reason::reason_of;
 use crate::limits;
-use access::Unsecured;
+use auth::Unsecured;
+use i18n::Texts;
 use i18n::t;
 use std::error::Error;
 use std::io;
 use std::time::Duration;
-use terminal::language::Texts;
 use tonic::{Code, Status, TimeoutExpired};
 use tonic_types::StatusExt;
 use wire::v1::ErrorReason;

@@ -1,9 +1,9 @@
 //! What is wrong with a configuration, as people are told it.
 
 use crate::ConfigurationError;
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::{Message, Texts, t};
-use terminal::Exit;
-use terminal::{Explain, Explanation};
 
 impl Explain for ConfigurationError {
     fn explain(&self) -> Explanation {

@@ -3,8 +3,10 @@
 
 use crate::commands::{PeopleError, replace};
 use crate::messages::Notice;
-use access::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
+use auth::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
+use i18n::process;
 use i18n::t;
+use input::values::{self, choices};
 use ledger::model::Clues;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -12,9 +14,7 @@ use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
-use terminal::language::{self};
 use wire::v1::Author;
-use written::values::{self, choices};
 
 /// A login is renewed when it holds for less than this, in seconds: a command takes no longer.
 const RENEWED_BEFORE: u64 = 60;
@@ -223,7 +223,7 @@ impl Kept {
                 let found = Provider::find(&provider.issuer, &provider.client);
                 match found.and_then(|known| known.renew(refresh.reveal())) {
                     Ok(tokens) => kept.take(tokens),
-                    Err(error) => Notice::NotRenewed(error.texts()).tell(language::spoken()),
+                    Err(error) => Notice::NotRenewed(error.texts()).tell(process::spoken()),
                 }
             }
             Ok::<_, PeopleError>(kept.clone())

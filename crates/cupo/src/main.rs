@@ -11,18 +11,17 @@
 mod arguments;
 mod commands;
 mod contexts;
-mod files;
 mod limits;
 mod messages;
-mod paper;
-mod people_error;
 
 use arguments::{Mistake, translated_help};
 use clap::error::ErrorKind;
+use errors::Exit;
+use errors::Explain;
+use i18n::Language;
+use i18n::process;
 use std::io::{self, Write};
 use std::process::ExitCode;
-use terminal::language::{self, Language};
-use terminal::{Exit, Explain};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -30,7 +29,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let arguments: Vec<String> =
         std::env::args_os().map(|argument| argument.to_string_lossy().into_owned()).collect();
-    let language = language::settle(&arguments);
+    let language = process::settle(&arguments);
     let explanation = match arguments::parse(&arguments) {
         Ok(read) => match commands::run(&read.common, read.command, arguments::grammar()) {
             Ok(exit) => return exit.into(),

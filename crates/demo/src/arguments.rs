@@ -1,10 +1,10 @@
 //! `cupo demo`.
 
+use i18n::say;
 use i18n::t;
+use input::values;
 use std::path::PathBuf;
 use std::time::Duration;
-use terminal::say;
-use written::values;
 
 /// Three servers and a synthetic nation.
 #[derive(Clone, Debug, clap::Args)]

@@ -3,9 +3,9 @@
 use super::connections::Connections;
 use super::founding::{Founded, slot_number};
 use super::notebook::{Person, Told};
+use i18n::Texts;
 use i18n::t;
 use std::collections::{BTreeMap, BTreeSet};
-use terminal::language::Texts;
 use tonic::Status;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;

@@ -14,16 +14,17 @@ use super::screen::{Picture, Screen};
 use super::servers::{Happening, Servers};
 use super::wards::Hospital;
 use crate::arguments::Demo;
-use client::{Session, records};
+use client::Session;
+use errors::Exit;
 use i18n::t;
+use i18n::{Language, Texts};
 use ledger::model::{Clues, Moment, PersonId};
-use nation::{Habits, Nation};
+use output::tables;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use terminal::Exit;
-use terminal::language::{Language, Texts};
+use synthetic::{Habits, Nation};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc::{self, UnboundedReceiver};
 use tokio::task::JoinSet;
@@ -159,7 +160,7 @@ impl Stage<'_> {
         let intensive = founded.wards.iter().find(|ward| ward.service.contains("intensive"));
         let facility = intensive.or(founded.wards.first()).map_or("", |ward| &ward.facility);
         let person = NonZeroU128::new(u128::from_be_bytes(citizen(session).await?)).map(PersonId);
-        self.logins.sign_in(Clues::parse(records::code(facility)).ok(), person)?;
+        self.logins.sign_in(Clues::parse(wire::names::code(facility)).ok(), person)?;
         Ok(facility.to_owned())
     }
 

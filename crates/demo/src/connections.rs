@@ -1,6 +1,6 @@
 //! Connections to every server, for what is too fast or too long to go through a session.
 
-use access::{Outgoing, connector};
+use auth::{Outgoing, connector};
 use std::sync::Arc;
 use std::time::Duration;
 use tonic::Request;

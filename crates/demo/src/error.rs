@@ -1,11 +1,11 @@
 //! Why a demo cannot go on.
 
 use client::ClientError;
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::t;
 use std::io;
 use std::time::Duration;
-use terminal::Exit;
-use terminal::{Explain, Explanation};
 
 /// Why a demo or a measurement cannot go on.
 #[derive(Debug, thiserror::Error)]

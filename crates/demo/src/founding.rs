@@ -5,11 +5,12 @@ use super::error::DemoError;
 use super::feed::Feed;
 use super::people::OPERATOR;
 use client::{ClientError, Session};
+use input::import::{BATCH_ROWS, import_batch, put_institutions};
 use ledger::model::{Added, AgendaShape, Moment, ServiceKind, Text};
 use ledger::operations::PutFacility;
-use nation::{Chance, Establishment, Nation, SimulatedWard, Statement};
+use output::progress;
 use std::time::{Duration, Instant};
-use terminal::output::progress;
+use synthetic::{Chance, Establishment, Nation, SimulatedWard, Statement};
 use tonic::transport::Channel;
 use wire::v1::capacity_item::Item;
 use wire::v1::cluster_service_client::ClusterServiceClient;
@@ -18,7 +19,6 @@ use wire::v1::{
     AgendaPublication, ErrorReason, GetStatusRequest, GetStatusResponse, InitializeRequest, Member,
     Outcome, Report, UpgradeRequest,
 };
-use written::import::{BATCH_ROWS, import_batch, put_institutions};
 
 /// Days of slots that facilities publish.
 pub const AGENDA_DAYS: u16 = 14;

@@ -7,10 +7,10 @@ use super::founding::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
 use client::{ClientError, Session, call};
 use ledger::model::{Moment, ServiceKind};
-use nation::{Establishment, Nation};
+use output::tell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use terminal::tell;
+use synthetic::{Establishment, Nation};
 use tokio_util::sync::CancellationToken;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
@@ -73,7 +73,7 @@ pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishS
     }
     let request = |(service, mut shifts): (String, Vec<Shift>)| {
         let mut all = one.record.services.iter();
-        let found = all.find(|found| found.code.as_str() == client::records::code(&service));
+        let found = all.find(|found| found.code.as_str() == wire::names::code(&service));
         let is_remote = found
             .is_some_and(|found| matches!(found.profile.kind, ServiceKind::Teleconsultation(_)));
         for shift in shifts.iter_mut().filter(|_| !is_remote) {

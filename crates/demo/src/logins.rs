@@ -5,7 +5,7 @@
 use super::connections::Connections;
 use super::error::DemoError;
 use super::layout::Layout;
-use access::{Authority, Certified, Citizens, Issuer, Login, Outgoing};
+use auth::{Authority, Certified, Citizens, Issuer, Login, Outgoing};
 use client::ClientError;
 use identity::{Day, Fresh, PublishedKey, PublishedKeys};
 use ledger::model::{Author, Clues, PersonId, Role};
@@ -129,7 +129,7 @@ impl Layout {
 /// key is the same each time, as that of identifiers is: a demo's people are nobody.
 fn pages(directory: &Path) -> io::Result<PathBuf> {
     let signer = identity::Issuer::generate(&Fresh::new(*b"the key of a demo proves nothing"));
-    let Day(today) = ledger::model::Day::of(client::records::now()).into();
+    let Day(today) = ledger::model::Day::of(output::tables::now()).into();
     let until = Day(today + i32::from(DAYS));
     let published = PublishedKey::of(&signer, Day(today - 1), until, until)
         .and_then(|key| PublishedKeys::new(vec![key]));

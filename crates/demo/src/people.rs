@@ -8,13 +8,13 @@ use bytes::Bytes;
 use calendar::{LocalDate, Zone};
 use client::{ClientError, Session, call, reason_of};
 use identity::Curp;
+use input::policy;
 use prost_types::Timestamp;
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::policy_service_client::PolicyServiceClient;
-use written::policy;
 
 /// Who feeds and puts.
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
@@ -114,7 +114,7 @@ pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
     let curp = |curp: &str| v1::person_reference::Person::Curp(curp.to_owned());
     let named =
         |who: &str| Some(v1::PersonReference { person: Some(curp(who)), ..Default::default() });
-    let child = child(Zone::CAPITAL.local(client::records::now()).date);
+    let child = child(Zone::CAPITAL.local(output::tables::now()).date);
     let number = register(session, curp(CITIZEN)).await?;
     register(session, curp(&child)).await?;
     let parent = v1::AddRepresentativeRequest {

@@ -3,11 +3,11 @@
 use super::figures::Snapshot;
 use super::servers::{Happening, Life};
 use i18n::t;
+use i18n::{Language, Texts};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, IsTerminal, Write};
 use std::time::Duration;
-use terminal::language::{Language, Texts};
 
 /// What the screen shows.
 #[derive(Clone, Debug, Default)]

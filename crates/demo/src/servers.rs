@@ -4,12 +4,12 @@
 //! at once when it cannot go on (`kill -9` from another terminal looks the same).
 
 use super::layout::Layout;
+use i18n::process;
 use std::fs::{File, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
-use terminal::language;
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
@@ -173,7 +173,7 @@ impl Process {
             command.env_remove(unknown.name);
         }
         command
-            .args(["--lang", language::spoken().code()])
+            .args(["--lang", process::spoken().code()])
             .args(["server", "run", "--config"])
             .arg(&self.config);
         command
@@ -278,8 +278,8 @@ mod tests {
         let command = process.command();
         let arguments: Vec<_> =
             command.as_std().get_args().map(|word| word.to_string_lossy()).collect();
-        let spoken = language::spoken();
-        assert_eq!(language::Language::of_tag(&arguments[1]), Some(spoken));
+        let spoken = process::spoken();
+        assert_eq!(i18n::Language::of_tag(&arguments[1]), Some(spoken));
         assert_eq!(arguments, ["--lang", spoken.code(), "server", "run", "--config", "node.toml"]);
     }
 }

@@ -1,6 +1,6 @@
 //! In which language a caller is answered.
 
-use reasons::Language;
+use i18n::Language;
 
 /// The language a caller asks for by `accept-language`: the first of its list that is one of ours,
 /// by weight as RFC 9110 §12.5.4 has it.

@@ -121,7 +121,7 @@ pub(crate) const JOURNAL_BATCHES_PER_STEP: usize = 256;
 pub(crate) const JOURNAL_LOOK_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Bytes of a call's headers: a token may have half of them.
-pub(crate) const HEADER_BYTES_MAX: u32 = 2 * access::limits::TOKEN_BYTES_MAX as u32;
+pub(crate) const HEADER_BYTES_MAX: u32 = 2 * auth::limits::TOKEN_BYTES_MAX as u32;
 
 /// Bytes of headers that HTTP/2 decodes, so that the error for oversized ones can explain itself.
 pub(crate) const HEADER_BYTES_DECODED_MAX: u32 = 8 * HEADER_BYTES_MAX;

@@ -1,8 +1,8 @@
 //! What the edge may be told to do differently: data only.
 
 use crate::limits::BATCH_MAX;
-use access::Acceptor;
 use audit::{Jurisdiction, Signer};
+use auth::Acceptor;
 use router::MeasuredWays;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -24,7 +24,7 @@ pub struct Settings {
     /// Places that a desk or a facility may hold at a time.
     pub caller_holds_max: usize,
     /// Whose tokens are taken; without it whoever calls from this machine is taken at their word.
-    pub logins: Option<Arc<access::Logins>>,
+    pub logins: Option<Arc<auth::Logins>>,
     /// The proxies that are believed when they say from where a call comes.
     pub proxies: Vec<IpAddr>,
     /// Calls answered at the same time; a stream counts while it is opened.

@@ -10,12 +10,14 @@ mod bundle;
 mod embedded;
 mod language;
 mod message;
+pub mod process;
 mod system;
 mod toml_error;
 
 pub use bundle::{Bundle, SyntaxError};
 pub use language::{Language, Texts};
 pub use message::{Argument, Arguments, Localize, Message};
+pub use process::say;
 pub use system::{error_chain, io_error};
 pub use toml_error::{expected_type, from_toml, unexpected_value};
 

@@ -3,8 +3,8 @@
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use identity::{
-    Credential, Curp, Day, Destination, FacilityKey, Fresh, Identifier, Issuer, Keys, Picture,
-    Presented, PublishedKey, PublishedKeys, RevocationList, SignedCredential, Verifier, open, seal,
+    Credential, Curp, Day, Destination, FacilityKey, Fresh, Identifier, Issuer, Keys, Presented,
+    PublishedKey, PublishedKeys, RevocationList, SignedCredential, Verifier, open, seal,
 };
 use ledger::model::{Clues, CommitmentId, PersonId};
 use std::hint::black_box;
@@ -65,9 +65,6 @@ fn credentials(c: &mut Criterion) {
             let read = SignedCredential::from_text(black_box(&text)).expect("it was written so");
             verifier.verify(&read, presented)
         });
-    });
-    group.bench_function("qr_png", |b| {
-        b.iter(|| Picture::of(black_box(&signed)).and_then(|picture| picture.png(8)));
     });
     group.finish();
 }

@@ -2,7 +2,7 @@
 
 use crate::key_text::hexadecimal;
 use ed25519_dalek::VerifyingKey;
-use sha2::Sha256;
+use sha2::{Digest, Sha256};
 use std::fmt;
 
 /// A key's short name: the first four bytes of SHA-256 of the public key. Two published keys never

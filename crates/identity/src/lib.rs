@@ -24,7 +24,6 @@ mod key_id;
 mod key_text;
 pub mod limits;
 mod nss;
-mod picture;
 mod temporary;
 mod token;
 
@@ -40,13 +39,12 @@ pub use envelope::{
 };
 pub use error::{
     CredentialError, CurpError, FacilityKeyError, IssueError, KeysError, ListError, NssError,
-    OpenError, PictureError, PublishedKeysError, SealError, SigningKeyError, Spanish,
-    TemporaryError, VerifyError,
+    OpenError, PublishedKeysError, SealError, SigningKeyError, Spanish, TemporaryError,
+    VerifyError,
 };
 pub use fresh::Fresh;
 pub use identifier::Identifier;
 pub use key_id::KeyId;
 pub use nss::Nss;
-pub use picture::{Drawing, Picture, Shape, card, is_printable, pdf, sheet, text_width_um};
 pub use temporary::{Temporary, TemporaryKind};
 pub use token::{Keys, Token};

@@ -49,12 +49,6 @@ pub const ENVELOPE_PLAINTEXT_BYTES_MAX: usize = 16 * 1024;
 /// Bytes of a sealed envelope: the plaintext and what surrounds it.
 pub const ENVELOPE_BYTES_MAX: usize = ENVELOPE_PLAINTEXT_BYTES_MAX + 256;
 
-/// Cards on one sheet of letter paper (215.9 × 279.4 mm): two columns of four.
-pub const SHEET_CARDS_MAX: usize = 8;
-
-/// Pixels a side of one QR module may take in a picture: beyond it nobody sees a difference.
-pub const MODULE_PIXELS_MAX: u32 = 64;
-
 const _: () = {
     assert!(TOKEN_BYTES >= 16 && TOKEN_BYTES <= 32);
     assert!(KEY_VERSIONS_MAX <= u8::MAX as usize);

@@ -2,7 +2,7 @@
 
 use super::error::StartError;
 use super::{key, keys, node, site, ways};
-use access::{PublicCertificate, Tls};
+use auth::{PublicCertificate, Tls};
 use configuration::Configuration;
 
 /// Loads every file that a starting node loads, except its data, and checks what would otherwise

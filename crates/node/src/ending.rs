@@ -1,11 +1,11 @@
 //! How a server ends: asked to, or because it must not go on.
 
+use errors::Exit;
+use errors::Explanation;
+use i18n::process;
 use i18n::{Message, Texts, t};
 use replica::Fatal;
 use std::io;
-use terminal::Exit;
-use terminal::Explanation;
-use terminal::language;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 /// Waits for somebody to ask the server to stop.
@@ -39,7 +39,7 @@ impl Asked {
 /// agreement would be a zombie. Whoever supervises it starts it again.
 pub(super) fn fatal(reason: &Fatal) {
     // A closed stderr is nobody who could be told.
-    let _ = explain(reason).print(io::stderr(), language::spoken());
+    let _ = explain(reason).print(io::stderr(), process::spoken());
     std::process::exit(Exit::Other.number().into());
 }
 

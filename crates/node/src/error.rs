@@ -1,14 +1,14 @@
 //! Why a server does not start, and what to do about each.
 
 use crate::key_mismatch::KeyMismatch;
-use access::FileError;
+use auth::FileError;
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::{Message, Texts, t};
+use input::table::TableError;
 use std::io;
 use store::StoreError;
 use store::identity::IdentityError;
-use terminal::Exit;
-use terminal::{Explain, Explanation};
-use written::table::TableError;
 
 /// Why a server does not start.
 #[derive(Debug, thiserror::Error)]
@@ -81,7 +81,7 @@ pub enum StartError {
     },
     /// The settings of the pages are wrong.
     #[error(transparent)]
-    Pages(#[from] pages::SettingsError),
+    Pages(#[from] web::SettingsError),
     /// The files of TLS are wrong.
     #[error(transparent)]
     Tls(#[from] FileError),

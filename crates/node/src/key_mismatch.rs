@@ -1,7 +1,8 @@
 //! The error for identity keys that do not match the stored data.
 
+use errors::Exit;
+use errors::Explanation;
 use i18n::{Texts, t};
-use terminal::{Exit, Explanation};
 
 /// How the configured identity keys differ from those of the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -25,7 +26,7 @@ pub enum KeyMismatch {
 
 impl KeyMismatch {
     /// The difference in Spanish and English.
-    fn texts(self) -> Texts<String> {
+    pub(crate) fn texts(self) -> Texts<String> {
         match self {
             Self::Different { version } => t!("node-key-identity-keys-not", version),
             Self::Missing { version, people } => {

@@ -1,7 +1,7 @@
 //! The keys that turn identifiers of people into tokens, and whose tokens callers may bring.
 
 use super::error::StartError;
-use access::{Logins, secret_text};
+use auth::{Logins, secret_text};
 use configuration::Configuration;
 use i18n::Texts;
 use identity::{Keys, Spanish};

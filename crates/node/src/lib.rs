@@ -26,8 +26,8 @@ pub use data::adopt;
 pub use error::StartError;
 
 use configuration::Configuration;
+use errors::Exit;
 use std::io::{self, IsTerminal};
-use terminal::Exit;
 use tracing_subscriber::EnvFilter;
 
 /// Serves until asked to stop.
@@ -43,7 +43,7 @@ pub fn run(read: &Configuration) -> Result<Exit, StartError> {
         .enable_all()
         .build()
         .map_err(StartError::Threads)?;
-    let exit = runtime.block_on(crate::node::live(read))?;
+    let exit = runtime.block_on(node::live(read))?;
     // Whatever still runs has had its time.
     runtime.shutdown_background();
     Ok(exit)

@@ -10,17 +10,17 @@ use super::{keys, rate_limits, site, ways};
 use crate::limits;
 use crate::notice::Notice;
 use crate::transport::{Passport, PeerClient, PeerServer};
-use access::{Certified, Tls, TlsFiles};
 use audit::Signer;
+use auth::{Certified, Tls, TlsFiles};
 use configuration::Configuration;
+use errors::Exit;
 use gateway::{Attestation, Gateway};
+use i18n::process;
 use identity::Keys;
 use replica::{Election, Fatal, NodeId, Pact, Parts, Replica, Residence};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
-use terminal::Exit;
-use terminal::language;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
@@ -29,9 +29,9 @@ use tokio_util::sync::CancellationToken;
 /// # Errors
 /// Why it did not start.
 pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
-    let language = language::spoken();
+    let language = process::spoken();
     let mut asked = Asked::new().map_err(StartError::Threads)?;
-    access::supervision::on_panic(|task| ending::fatal(&Fatal::panic_in(task)));
+    auth::supervision::on_panic(|task| ending::fatal(&Fatal::panic_in(task)));
     let identity_keys = keys::read(&read.node.identity_keys)?;
     let (measured_ways, logins) = (ways::read(&read.node.measured_ways)?, keys::logins(read)?);
     let (pages, public) = (site::settings(read)?, site::public_certificate(read)?);
@@ -89,7 +89,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
 
 /// Waits for a planned stop until its timeout or a second signal.
 async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Future<Output = ()>) {
-    let (node, seconds, language) = (read.node.node, read.node.stop_seconds, language::spoken());
+    let (node, seconds, language) = (read.node.node, read.node.stop_seconds, process::spoken());
     Notice::Stopping { node, seconds }.tell(language);
     tokio::select! {
         () = stopped => {}
@@ -178,5 +178,5 @@ async fn when_ready(replica: Replica, node: u64, key_record: KeyRecord) {
     if let Err(error) = key_record.save() {
         replica.failures().record("identity-key-record", "", &error);
     }
-    Notice::Ready { node, leader }.tell(language::spoken());
+    Notice::Ready { node, leader }.tell(process::spoken());
 }

@@ -1,8 +1,8 @@
 //! What a server says on stderr of its own life.
 
+use i18n::Language;
 use i18n::t;
-use terminal::language::Language;
-use terminal::tell;
+use output::tell;
 
 /// Something an operator may want to know.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,6 +7,8 @@ use super::data::{IDENTITY, identity};
 use super::error::StartError;
 use super::{key_check, keys};
 use configuration::{Cluster, Configuration};
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::{Message, Texts, t};
 use identity::Keys;
 use replica::checkpoint::identity_keys::Fingerprints;
@@ -18,7 +20,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
-use terminal::{Exit, Explain, Explanation};
 
 pub use crate::key_mismatch::KeyMismatch;
 pub use key_check::{KeyOptions, KeyWarning};

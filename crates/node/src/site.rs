@@ -1,17 +1,17 @@
 //! Puts the pages on the gateway's port. Neither crate knows the other, so they build side by side.
 
 use crate::error::StartError;
-use access::PublicCertificate;
+use auth::PublicCertificate;
 use configuration::Configuration;
 use futures::future::BoxFuture;
 use gateway::{Changes, Site};
-use pages::{Pages, Settings};
 use replica::Clock;
 use std::path::Path;
 use std::sync::Arc;
 use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tonic::service::Routes;
+use web::{Pages, Settings};
 
 /// What a node's file says of its pages.
 pub(super) fn settings(read: &Configuration) -> Result<Settings, StartError> {

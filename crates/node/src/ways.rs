@@ -2,15 +2,15 @@
 
 use super::error::StartError;
 use crate::limits::MEASURED_WAYS_MAX;
+use i18n::Texts;
 use i18n::t;
+use input::table::{self, Column as _, Faults, Row, TableError};
 use router::MeasuredWays;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::ops::RangeInclusive;
 use std::path::Path;
 use std::sync::Arc;
-use terminal::language::Texts;
-use written::table::{self, Column as _, Faults, Row, TableError};
 
 /// The columns of the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,7 +75,7 @@ fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
 fn way(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
     let number = |column: Column, within: RangeInclusive<u32>| {
         let text = row.of(column);
-        let number = written::values::units::count(text).filter(|number| within.contains(number));
+        let number = input::values::units::count(text).filter(|number| within.contains(number));
         number.ok_or_else(|| {
             let (heading, least, most) = (column.heading(), within.start(), within.end());
             t!("node-not-number", heading, text, least, most)

@@ -23,7 +23,6 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 mod three;
-mod three;
 
 const FACILITIES: u32 = 2_000;
 const SLOTS: u64 = 360;

@@ -14,6 +14,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// How long each row is measured.
 const MEASURED: Duration = Duration::from_secs(4);
 
+mod three;
+
 fn main() {
     three::run(|[replicas]| async move {
         let [leader, follower, ..] = &replicas[..] else { unreachable!("there are three") };

@@ -234,4 +234,4 @@ pub const fn bounds(measure: Measure) -> (i16, i16) {
     }
 }
 
-const _: () = assert!(crate::limits::ADULT_MONTHS < bounds(Measure::AgeMonths).1);
+const _: () = assert!(ADULT_MONTHS < bounds(Measure::AgeMonths).1);

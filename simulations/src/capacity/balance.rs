@@ -205,8 +205,8 @@ fn narrow(bounds: &mut BTreeMap<At, (u64, u64)>, line: &[At]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use nation::Chance;
     use std::collections::BTreeSet;
+    use synthetic::Chance;
 
     fn code(letters: &str) -> InstitutionCode {
         InstitutionCode::parse(letters).expect("three letters")

@@ -2,8 +2,8 @@
 
 use super::patient::Patient;
 use ledger::model::{InstitutionCode, Moment};
-use nation::Establishment;
 use std::collections::BTreeSet;
+use synthetic::Establishment;
 
 /// What is drilled.
 pub struct Scenario {

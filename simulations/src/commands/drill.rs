@@ -3,9 +3,9 @@
 use super::{compared, seed};
 use crate::capacity::Surge;
 use crate::capacity::model::{Options, scenario, state_of_letters};
-use nation::ESTABLISHMENTS_MAX;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use synthetic::ESTABLISHMENTS_MAX;
 
 /// What is drilled.
 #[derive(Debug, clap::Args)]

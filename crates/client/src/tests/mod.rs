@@ -4,12 +4,12 @@ pub(crate) mod released;
 
 use super::endpoints::{DEFAULT_ENDPOINTS, endpoints};
 use super::{ClientError, Purpose, Session};
+use errors::Exit;
+use errors::Explain;
 use std::collections::HashMap;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
-use terminal::Exit;
-use terminal::Explain;
 use tonic::codegen::http::{HeaderMap, Response};
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};

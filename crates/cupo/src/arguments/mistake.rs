@@ -3,7 +3,7 @@
 use super::Arguments;
 use crate::commands::{Cluster, ClusterChange, Command, Kind, Needed, Place, Question, Referral};
 use calendar::Zone;
-use written::values::ValueError;
+use input::values::ValueError;
 
 /// What is wrong with a command line.
 #[derive(Debug)]

@@ -11,8 +11,8 @@ pub use usage::translated_help;
 
 use crate::commands::{Command, Common};
 use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
+use i18n::say;
 use i18n::t;
-use terminal::say;
 
 /// The whole command line.
 #[derive(Debug, Parser)]

@@ -2,12 +2,12 @@
 
 use super::{Arguments, Mistake, parse, translated};
 use clap::CommandFactory;
+use errors::Exit;
+use errors::Explain;
+use input::values;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
-use terminal::Exit;
-use terminal::Explain;
-use written::values;
 
 #[test]
 fn the_grammar_holds_together() {
@@ -338,14 +338,14 @@ fn values_are_read_within_their_bounds() {
         assert!(values::kilometres(wrong).is_err(), "{wrong}");
     }
     for wrong in ["", "91,0", "0,181", "1;2", "NaN,0", "19.4", "19,43", "40.4,-3.7", "1,2,3"] {
-        assert!(written::location::near(wrong).is_err(), "{wrong}");
+        assert!(input::location::near(wrong).is_err(), "{wrong}");
     }
-    let mexico = written::location::near("19.43,-99.13").expect("it is in Mexico");
+    let mexico = input::location::near("19.43,-99.13").expect("it is in Mexico");
     for same in ["19.43, -99.13", "19.43 -99.13", "19,43; -99,13"] {
-        assert_eq!(written::location::near(same).ok(), Some(mexico), "{same}");
+        assert_eq!(input::location::near(same).ok(), Some(mexico), "{same}");
     }
     for slip in ["19.43,99.13", "-99.13,19.43", "99.13,19.43"] {
-        let told = written::location::near(slip).expect_err("it is elsewhere").to_string();
+        let told = input::location::near(slip).expect_err("it is elsewhere").to_string();
         assert!(told.contains("19.43,-99.13"), "{told}");
     }
     assert_eq!(values::commitment("holds/7").ok(), Some(7));
@@ -363,5 +363,5 @@ fn what_is_not_said_has_a_default() {
     let words = ["cupo", "version"].map(String::from);
     let read = parse(&words).expect("it is well said");
     assert_eq!(read.common.timeout, Duration::from_secs(10));
-    assert_eq!(read.common.output, terminal::output::Format::Table);
+    assert_eq!(read.common.output, output::Format::Table);
 }

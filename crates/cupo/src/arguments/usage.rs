@@ -3,10 +3,10 @@
 use super::mistake::Mistake;
 use crate::commands::unrepeated;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::t;
-use terminal::Exit;
-use terminal::language::{Language, Texts};
-use terminal::{Explain, Explanation};
+use i18n::{Language, Texts};
 
 /// The help with the few words of the parser's own in this language.
 #[must_use]

@@ -1,14 +1,18 @@
 //! `cupo affiliation`.
 
 use super::{Context, Failure};
-use crate::files;
 use clap::{Args, Subcommand};
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::files;
+use input::import::read_feed;
+use input::values::choices;
 use ledger::limits::FEED_LINES_MAX;
+use output::sheet;
+use output::tables;
+use output::{Cell, progress};
 use std::path::PathBuf;
-use terminal::output::{Cell, progress};
-use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::v1::consistency::Want;
 use wire::v1::people_service_client::PeopleServiceClient;
@@ -16,8 +20,6 @@ use wire::v1::{
     AffiliationLine, Consistency, FeedAffiliationsRequest, FeedAffiliationsResponse,
     GetFeedsRequest, GetFeedsResponse,
 };
-use written::import::read_feed;
-use written::values::choices;
 
 /// What institutions say of whom they answer for.
 #[derive(Debug, Subcommand)]
@@ -66,8 +68,8 @@ pub(super) async fn run(context: &Context, about: &Affiliation) -> Result<Exit, 
         Affiliation::Feed(wanted) => feed(context, wanted).await,
         Affiliation::List => {
             let listed = feeds(context).await?;
-            let rows: Vec<_> = listed.feeds.iter().map(records::feed).collect();
-            context.records(&records::FEED, &rows)?;
+            let rows: Vec<_> = listed.feeds.iter().map(tables::feed).collect();
+            context.records(&tables::FEED, &rows)?;
             context.ends(rows.len(), String::new());
             Ok(Exit::Done)
         }
@@ -76,7 +78,8 @@ pub(super) async fn run(context: &Context, about: &Affiliation) -> Result<Exit, 
 
 /// Sends a file. The whole of it is read and checked before anything is sent.
 async fn feed(context: &Context, wanted: &AffiliationFeed) -> Result<Exit, Failure> {
-    let bytes = files::table(&wanted.file).map_err(|error| files::naming(&wanted.file, error))?;
+    let bytes = crate::commands::table_files::table(&wanted.file)
+        .map_err(|error| crate::commands::table_files::naming(&wanted.file, error))?;
     let lines = context.with_warnings(|warnings| read_feed(&bytes, warnings))?;
     drop(bytes);
     let newest = feeds(context).await?;

@@ -2,18 +2,21 @@
 
 use super::Failure;
 use super::context::Common;
-use access::{Authority, Certificate, Certified, Issued, Problem};
+use auth::{Authority, Certificate, Certified, Issued, Problem};
 use clap::{Args, Subcommand};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
 use i18n::t;
+use i18n::{process, say};
+use input::values;
 use ledger::model::Clues;
+use output::sheet;
+use output::tables;
+use output::{Cell, Printer};
 use prost_types::Timestamp;
 use std::io;
 use std::path::{Path, PathBuf};
-use terminal::output::{Cell, Printer};
-use terminal::{Exit, language, say, sheet};
 use wire::v1::Author;
-use written::values;
 
 /// Certificates by which nodes, hospitals' systems and programs prove who they are.
 #[derive(Clone, Debug, Subcommand)]
@@ -131,7 +134,7 @@ sheet! {
 /// Why it was not done.
 pub(super) fn run(common: &Common, about: Certificates) -> Result<Exit, Failure> {
     let open = |place: &Place| Authority::open(&place.directory).map_err(ClientError::from);
-    let printer = || Printer::new(io::stdout(), common.output, language::spoken());
+    let printer = || Printer::new(io::stdout(), common.output, process::spoken());
     let issue = |name: String, reached_by: &[String], term: &Term| {
         let authority = open(&term.place)?;
         let certified = named(&authority, &name, &term.place.directory)?;
@@ -186,13 +189,13 @@ fn shown(file: &Path) -> String {
 
 fn until(seconds: u64) -> Cell {
     let seconds = i64::try_from(seconds).unwrap_or(i64::MAX);
-    records::moment(Some(&Timestamp { seconds, nanos: 0 }), records::NO_PLACE)
+    tables::moment(Some(&Timestamp { seconds, nanos: 0 }), tables::NO_PLACE)
 }
 
 fn state(proven: &Certificate, is_revoked: bool) -> Cell {
     let (code, texts) = if is_revoked {
         ("revoked", t!("cli-revoked"))
-    } else if proven.until < records::now().seconds() {
+    } else if proven.until < tables::now().seconds() {
         ("expired", t!("cli-expired"))
     } else {
         ("valid", t!("cli-valid"))

@@ -3,10 +3,11 @@
 use super::Failure;
 use clap::Args;
 use clap_complete::Shell;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
 use std::io;
 use std::io::Write;
-use terminal::{Exit, say};
 
 /// A shell's completions.
 #[derive(Clone, Copy, Debug, Args)]

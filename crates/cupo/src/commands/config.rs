@@ -6,10 +6,12 @@ use super::server::{NodeFiles, variables};
 use crate::messages::Notice;
 use clap::{Args, Subcommand};
 use configuration::{Configuration, ConfigurationError, Located};
+use errors::Exit;
 use i18n::t;
+use i18n::{process, say};
+use output::sheet;
+use output::{Cell, Printer};
 use std::io;
-use terminal::output::{Cell, Printer};
-use terminal::{Exit, language, say, sheet};
 
 /// A node's configuration.
 #[derive(Debug, Subcommand)]
@@ -50,7 +52,7 @@ pub fn run(common: &Common, options: &Check) -> Result<Exit, Failure> {
         node::check_providers(&read)?;
     }
     let rows: Vec<_> = read.values.iter().map(explained).collect();
-    let language = language::spoken();
+    let language = process::spoken();
     Printer::new(io::stdout(), common.output, language).records(&EXPLAINED, &rows)?;
     let fingerprint = audit::hexadecimal(&read.cluster.fingerprint());
     Notice::ConfigurationGood { fingerprint }.tell(language);
@@ -65,7 +67,7 @@ pub fn adopt(files: &NodeFiles) -> Result<Exit, Failure> {
     let read = read(files)?;
     let fingerprint = audit::hexadecimal(&read.cluster.fingerprint());
     let adopted = node::adopt(&read)?;
-    Notice::Adopted { node: read.node.node, fingerprint, adopted }.tell(language::spoken());
+    Notice::Adopted { node: read.node.node, fingerprint, adopted }.tell(process::spoken());
     Ok(Exit::Done)
 }
 

@@ -4,20 +4,23 @@ use super::Failure;
 use crate::contexts::{Contexts, Kept};
 use crate::messages::Notice;
 use clap::{ArgAction, Args};
+use client::Session;
 use client::limits::PAGE_SIZE_MAX;
-use client::{Session, records};
+use errors::Exit;
 use i18n::t;
+use i18n::{Language, Texts};
+use i18n::{process, say};
+use input::values::{self, choices};
 use ledger::model::Clues;
+use output::sheet;
+use output::tables;
+use output::{Cell, Format, Printer, Row, Rows, Sheet, width};
 use std::io;
 use std::io::{BufWriter, Stdout};
 use std::path::PathBuf;
 use std::time::Duration;
-use terminal::language::{Language, Texts};
-use terminal::output::{Cell, Format, Printer, Row, Rows, Sheet, width};
-use terminal::{Exit, language, say, sheet};
 use uuid::Uuid;
 use wire::v1::Author;
-use written::values::{self, choices};
 
 /// What every command takes.
 #[derive(Clone, Debug, Args)]
@@ -147,7 +150,7 @@ impl Context {
     /// The servers are not named well, or there is no such context.
     pub fn new(common: &Common) -> Result<Self, Failure> {
         let named = common.context.as_deref();
-        let kept = Contexts::read()?.chosen(named)?.renewed(named, records::now().seconds());
+        let kept = Contexts::read()?.chosen(named)?.renewed(named, tables::now().seconds());
         let known = kept.cluster.as_deref().unwrap_or(client::DEFAULT_ENDPOINTS);
         let cluster = common.cluster.as_deref().unwrap_or(known);
         let request = common.request_id.unwrap_or_else(Uuid::now_v7);
@@ -170,7 +173,7 @@ impl Context {
         if let Some(token) = kept.token.filter(|_| is_for_this) {
             session = session.signed_in(token.reveal())?;
         }
-        Ok(Self { session, format: common.output, language: language::spoken() })
+        Ok(Self { session, format: common.output, language: process::spoken() })
     }
 
     /// Who asks, and under which identity: what every change says.
@@ -220,7 +223,7 @@ impl Context {
 
     /// Tells people something, given in Spanish and in English, beside the data.
     pub fn tell(&self, texts: Texts<String>) {
-        terminal::tell(&texts.into_language(self.language));
+        output::tell(&texts.into_language(self.language));
     }
 
     /// Says whether there is more than was shown, or nothing at all.

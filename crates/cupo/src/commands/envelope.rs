@@ -2,22 +2,25 @@
 
 use super::credential::files::fresh;
 use super::{Context, Failure, PeopleError};
-use crate::files;
-use crate::paper::note;
-use crate::paper::note::Note;
 use clap::{Args, Subcommand};
 use client::ClientError;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
 use identity::limits::{
     ENVELOPE_BYTES_MAX, ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX,
 };
 use identity::{Destination, FacilityKey, FacilityPublicKey, OpenError, Spanish};
+use input::files;
+use input::values;
 use ledger::model::{Clues, CommitmentId, PersonId};
+use output::Cell;
+use output::documents::note;
+use output::documents::note::Note;
+use output::sheet;
 use std::io::Write;
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
-use terminal::output::Cell;
-use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
@@ -26,7 +29,6 @@ use wire::v1::{
     AttachEnvelopeRequest, Consistency, GetFacilityRequest, PublishEnvelopeKeyRequest,
     ReleaseEnvelopeRequest, ShredEnvelopeRequest,
 };
-use written::values;
 use zeroize::Zeroizing;
 
 /// What identifies a patient, sealed to one facility.

@@ -4,17 +4,17 @@ use super::{Context, Failure};
 use crate::limits::STORY_PAGES_MAX;
 use crate::messages::Notice;
 use client::limits::HISTORY_PAGE_MAX;
-use client::records;
+use errors::Exit;
 use i18n::t;
-use terminal::Exit;
-use terminal::output::Format;
+use input::values;
+use input::values::{ValueError, wrong};
+use output::Format;
+use output::tables;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::event::Happening;
 use wire::v1::list_booking_history_request::By;
 use wire::v1::referral_service_client::ReferralServiceClient;
-use written::values;
-use written::values::{ValueError, wrong};
 
 /// Of what it is asked why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,8 +56,8 @@ pub async fn run(context: &Context, of: Explained) -> Result<Exit, Failure> {
     if context.format == Format::Table {
         tables(context, &story.events)?;
     } else {
-        let row = records::explanation(&name, &story.events);
-        context.thing(&records::EXPLANATION, &row)?;
+        let row = tables::explanation(&name, &story.events);
+        context.thing(&tables::EXPLANATION, &row)?;
     }
     if story.first_revision > 1 {
         Notice::KeptFrom { first: story.first_revision }.tell(context.language);
@@ -65,7 +65,7 @@ pub async fn run(context: &Context, of: Explained) -> Result<Exit, Failure> {
     if !story.next_page_token.is_empty() {
         Notice::More { token: story.next_page_token }.tell(context.language);
     }
-    let checks = story.events.iter().filter_map(records::decided).map(check);
+    let checks = story.events.iter().filter_map(tables::decided).map(check);
     let broken = checks.filter(|check| *check == v1::DecisionCheck::Broken).count();
     if broken > 0 {
         Notice::DecisionBroken.tell(context.language);
@@ -79,21 +79,21 @@ fn check(change: &v1::ReferralChange) -> v1::DecisionCheck {
 
 /// What happened, and below it each decision with its candidates.
 fn tables(context: &Context, story: &[v1::Event]) -> Result<(), Failure> {
-    let rows: Vec<_> = story.iter().map(|told| records::event(told, "")).collect();
-    context.records(&records::EVENT, &rows)?;
+    let rows: Vec<_> = story.iter().map(|told| tables::event(told, "")).collect();
+    context.records(&tables::EVENT, &rows)?;
     for told in story {
-        let Some(change) = records::decided(told) else { continue };
+        let Some(change) = tables::decided(told) else { continue };
         let why = change.decision.clone().unwrap_or_default();
-        context.thing(&records::DECISION, &records::decision(told))?;
-        let rows: Vec<_> = why.rows.iter().map(records::decision_row).collect();
+        context.thing(&tables::DECISION, &tables::decision(told))?;
+        let rows: Vec<_> = why.rows.iter().map(tables::decision_row).collect();
         if !rows.is_empty() {
-            context.records(&records::DECISION_ROW, &rows)?;
-            let rows: Vec<_> = why.rows.iter().map(records::parts).collect();
-            context.records(&records::COST, &rows)?;
+            context.records(&tables::DECISION_ROW, &rows)?;
+            let rows: Vec<_> = why.rows.iter().map(tables::parts).collect();
+            context.records(&tables::COST, &rows)?;
         }
-        let rows: Vec<_> = why.exclusions.iter().map(records::exclusion).collect();
+        let rows: Vec<_> = why.exclusions.iter().map(tables::exclusion).collect();
         if !rows.is_empty() {
-            context.records(&records::EXCLUSION, &rows)?;
+            context.records(&tables::EXCLUSION, &rows)?;
         }
     }
     Ok(())

@@ -8,13 +8,14 @@ use super::snapshot::restore::RestoreRefusal;
 use client::ClientError;
 use configuration::ConfigurationError;
 use demo::DemoError;
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::t;
+use input::policy::PolicyFileError;
+use input::table::TableError;
 use node::StartError;
 use node::restore::RestoreError;
 use std::io;
-use terminal::{Exit, Explain, Explanation};
-use written::policy::PolicyFileError;
-use written::table::TableError;
 
 /// Why a command was not done.
 #[derive(Debug, thiserror::Error)]

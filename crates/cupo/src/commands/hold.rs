@@ -5,8 +5,9 @@ use super::place::take;
 use super::place::take::{Fenced, HoldCreate, hold_seconds};
 use super::{Context, Failure};
 use clap::Subcommand;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
 
 /// Holds.
 #[derive(Debug, Subcommand)]

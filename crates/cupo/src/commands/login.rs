@@ -3,19 +3,21 @@
 use super::context::Common;
 use super::{Failure, PeopleError};
 use crate::contexts::{Contexts, Kept, SignedIn};
-use crate::files;
 use crate::messages::Notice;
-use access::limits::TOKEN_BYTES_MAX;
-use access::{Pkce, Provider, Said, Tokens};
+use auth::limits::TOKEN_BYTES_MAX;
+use auth::{Pkce, Provider, Said, Tokens};
 use clap::{Args, Subcommand};
-use client::records::{self, NO_PLACE};
+use errors::Exit;
 use i18n::t;
+use i18n::{process, say};
+use input::files;
+use input::values;
+use output::sheet;
+use output::tables::{self, NO_PLACE};
+use output::{Cell, Printer};
 use prost_types::Timestamp;
 use std::io;
 use std::path::{Path, PathBuf};
-use terminal::output::{Cell, Printer};
-use terminal::{Exit, language, say, sheet};
-use written::values;
 
 /// Signs in.
 #[derive(Clone, Debug, Args)]
@@ -87,7 +89,7 @@ sheet! {
 pub(super) fn until(seconds: Option<u64>) -> Cell {
     let seconds = seconds.and_then(|seconds| i64::try_from(seconds).ok());
     let time = seconds.map(|seconds| Timestamp { seconds, nanos: 0 });
-    records::moment(time.as_ref(), NO_PLACE)
+    tables::moment(time.as_ref(), NO_PLACE)
 }
 
 /// Signs in, and keeps the login with the options that are given.
@@ -126,7 +128,7 @@ pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
 fn brought(file: &Path) -> Result<Tokens, PeopleError> {
     let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
     match Said::read(&text) {
-        Some(said) if said.until().is_some_and(|until| until <= records::now().seconds()) => {
+        Some(said) if said.until().is_some_and(|until| until <= tables::now().seconds()) => {
             let texts = t!("cli-token-expired");
             Err(files::ill(file, texts.into()))
         }
@@ -155,12 +157,12 @@ fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError
 
 /// The tokens of whoever confirms the provider's code in a browser.
 fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
-    let refused = |error: access::SignInError| PeopleError::NotSignedIn(error.texts().into());
+    let refused = |error: auth::SignInError| PeopleError::NotSignedIn(error.texts().into());
     let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
     let (resource, pkce) = (wanted.resource.as_deref(), Pkce::new(rand::random()));
     let invitation = provider.invite(&wanted.scope, resource, &pkce).map_err(refused)?;
     let (address, code) = (invitation.address(), invitation.code());
-    Notice::Confirm { address, code }.tell(language::spoken());
+    Notice::Confirm { address, code }.tell(process::spoken());
     provider.await_tokens(&invitation, &pkce).map_err(refused)
 }
 
@@ -201,7 +203,7 @@ pub fn contexts(common: &Common, about: &Contextual) -> Result<Exit, Failure> {
             let rows: Vec<_> = rows.collect();
             printer(common).records(&CONTEXT, &rows)?;
             if rows.is_empty() {
-                Notice::NothingFound.tell(language::spoken());
+                Notice::NothingFound.tell(process::spoken());
             }
             Ok(Exit::Done)
         }
@@ -245,5 +247,5 @@ fn show(common: &Common, name: &str, is_current: bool, kept: &Kept) -> Result<Ex
 }
 
 fn printer(common: &Common) -> Printer<io::Stdout> {
-    Printer::new(io::stdout(), common.output, language::spoken())
+    Printer::new(io::stdout(), common.output, process::spoken())
 }

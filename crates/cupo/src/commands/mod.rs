@@ -37,6 +37,7 @@ mod remind;
 mod schedule;
 mod server;
 mod snapshot;
+pub(crate) mod table_files;
 mod token;
 mod verify;
 mod version;
@@ -44,12 +45,12 @@ mod ward;
 mod watch;
 mod whoami;
 
-pub use crate::files::{replace, unrepeated};
-pub use crate::people_error::PeopleError;
 pub use cluster::Cluster;
 pub use cluster::members::ClusterChange;
 pub use context::{Common, Context};
+pub use errors::PeopleError;
 pub use failure::Failure;
+pub use input::files::{replace, unrepeated};
 pub use options::need::{Kind, Needed};
 pub use place::Place;
 pub use referral::Referral;
@@ -81,10 +82,11 @@ use whoami::Access;
 
 use crate::messages::Notice;
 use clap::Subcommand;
-use client::records::now;
 use configuration::UnknownVariable;
-use terminal::language;
-use terminal::{Exit, say};
+use errors::Exit;
+use i18n::process;
+use i18n::say;
+use output::tables::now;
 
 /// What is to be done.
 #[derive(Debug, Subcommand)]
@@ -195,13 +197,13 @@ pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<
     if !matches!(command, Command::Server(_) | Command::Config(_)) {
         // A node that is not what its operator meant it to be does harm: those two refuse it.
         for UnknownVariable { name, nearest } in configuration::unknown_here() {
-            Notice::UnknownVariable { name, nearest }.tell(language::spoken());
+            Notice::UnknownVariable { name, nearest }.tell(process::spoken());
         }
     }
     match command {
         Command::Demo(wanted) => {
             let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-            let ended = demo::run(&wanted, language::spoken(), now());
+            let ended = demo::run(&wanted, process::spoken(), now());
             Ok(runtime.block_on(ended)?)
         }
         Command::Bench(wanted) => {

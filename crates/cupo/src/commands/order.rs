@@ -5,15 +5,16 @@ use super::context::Page;
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
 use clap::Subcommand;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
+use input::values::choices;
+use output::tables;
 use wire::v1::policy_service_client::PolicyServiceClient;
 use wire::v1::{
     CountersignOrderRequest, EndOrderRequest, EnterOrderRequest, JustifyRequest,
     ListJustificationsRequest, ListOrdersRequest,
 };
-use written::values::choices;
 
 /// Judicial orders.
 #[derive(Debug, Subcommand)]
@@ -97,8 +98,8 @@ pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failur
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListOrdersRequest { page_size, page_token, author };
             let page = asked!(context, read, PolicyServiceClient::list_orders, request)?;
-            let rows: Vec<_> = page.orders.iter().map(records::order).collect();
-            context.records(&records::ORDER, &rows)?;
+            let rows: Vec<_> = page.orders.iter().map(tables::order).collect();
+            context.records(&tables::ORDER, &rows)?;
             context.ends(rows.len(), page.next_page_token);
             Ok(Exit::Done)
         }
@@ -126,8 +127,8 @@ pub(super) async fn justification(
             let author = context.session.author();
             let request = ListJustificationsRequest { page_size, page_token, author };
             let page = asked!(context, read, PolicyServiceClient::list_justifications, request)?;
-            let rows: Vec<_> = page.justifications.iter().map(records::justification).collect();
-            context.records(&records::JUSTIFICATION, &rows)?;
+            let rows: Vec<_> = page.justifications.iter().map(tables::justification).collect();
+            context.records(&tables::JUSTIFICATION, &rows)?;
             context.ends(rows.len(), page.next_page_token);
             Ok(Exit::Done)
         }

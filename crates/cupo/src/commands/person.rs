@@ -6,10 +6,14 @@ use super::{Context, Failure, verify};
 use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::output::Cell;
-use terminal::{Exit, say, sheet};
+use input::values::{self, choices};
+use output::Cell;
+use output::sheet;
+use output::tables;
 use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{
@@ -17,7 +21,6 @@ use wire::v1::{
     MergePersonsRequest, PersonResponse, RecordDeathRequest, RegisterPersonRequest,
     RemoveRepresentativeRequest, UnlinkPersonRequest,
 };
-use written::values::{self, choices};
 
 /// The register of people.
 #[derive(Debug, Subcommand)]
@@ -89,7 +92,7 @@ pub struct Represent {
 sheet! {
     /// Whom something was done for.
     KNOWN known(number: &[u8], revision: u64) {
-        "number" t!("column-known-number") => records::person_number(number);
+        "number" t!("column-known-number") => tables::person_number(number);
         "revision" t!("column-known-revision") => Cell::Number(revision);
     }
 }
@@ -196,7 +199,7 @@ async fn show(context: &Context, named: &Named) -> Result<Exit, Failure> {
     let request = GetPersonRequest { person, institution_code, author };
     let answer = asked!(context, read, PeopleServiceClient::get_person, request)?;
     let person = answer.person.unwrap_or_default();
-    context.thing(&records::PERSON, &records::person(&person))?;
+    context.thing(&tables::PERSON, &tables::person(&person))?;
     Ok(Exit::Done)
 }
 

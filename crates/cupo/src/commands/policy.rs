@@ -1,23 +1,25 @@
 //! `cupo policy`.
 
 use super::{Context, Failure, PeopleError};
-use crate::files;
 use crate::messages::Notice;
 use clap::Subcommand;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::files;
+use input::import::put_institutions;
+use input::policy;
 use ledger::model::InstitutionCode;
+use output::sheet;
+use output::{Cell, Format};
 use std::io::Write;
 use std::path::PathBuf;
-use terminal::output::{Cell, Format};
-use terminal::{Exit, say, sheet};
 use wire::v1;
 use wire::v1::consistency::Want;
 use wire::v1::policy_service_client::PolicyServiceClient;
 use wire::v1::{
     Consistency, GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse,
 };
-use written::import::put_institutions;
-use written::policy;
 
 /// The policy.
 #[derive(Debug, Subcommand)]
@@ -93,7 +95,7 @@ pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failu
 ///
 /// # Errors
 /// Why it was not done; what was done stands, and doing it again does no harm.
-pub(in crate::commands) async fn begin(context: &Context) -> Result<u32, Failure> {
+pub(crate) async fn begin(context: &Context) -> Result<u32, Failure> {
     let policy = policy::shipped();
     let named = InstitutionCode::parse(&policy.unaffiliated_institution_code);
     put_institutions(&context.session, &named.into_iter().collect()).await?;
@@ -134,7 +136,7 @@ async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
 ///
 /// # Errors
 /// What a server refused, or that nobody answered in time.
-pub(in crate::commands) async fn in_force(context: &Context) -> Result<GetPolicyResponse, Failure> {
+pub(crate) async fn in_force(context: &Context) -> Result<GetPolicyResponse, Failure> {
     get(context, 0).await
 }
 

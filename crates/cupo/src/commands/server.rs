@@ -2,10 +2,10 @@
 
 use clap::{Args, Subcommand};
 use configuration::{NodeFlags, known_variables};
+use i18n::say;
 use i18n::t;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use terminal::say;
 
 /// One server.
 #[derive(Debug, Subcommand)]

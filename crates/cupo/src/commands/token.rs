@@ -4,21 +4,23 @@ use super::context::Common;
 use super::login::{self, until};
 use super::{Failure, PeopleError};
 use crate::contexts::Contexts;
-use crate::files;
-use access::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
-use access::{Issuer, IssuerError, Login, Said, binding};
+use auth::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
+use auth::{Issuer, IssuerError, Login, Said, binding};
 use clap::{Args, Subcommand};
+use errors::Exit;
 use i18n::t;
+use i18n::{process, say};
+use input::files;
+use input::values::{self, choices};
 use ledger::model::{Clues, InstitutionCode, PersonId};
+use output::sheet;
+use output::{Cell, Printer};
 use std::io::{self, Write};
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use terminal::output::{Cell, Printer};
-use terminal::{Exit, language, say, sheet};
 use uuid::Uuid;
 use wire::v1::{Author, Role};
-use written::values::{self, choices};
 
 const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 
@@ -177,6 +179,6 @@ fn show(common: &Common, token: Option<&Path>) -> Result<(), Failure> {
             claim(name, value)
         })
         .collect();
-    Printer::new(io::stdout(), common.output, language::spoken()).records(&CLAIM, &rows)?;
+    Printer::new(io::stdout(), common.output, process::spoken()).records(&CLAIM, &rows)?;
     Ok(())
 }

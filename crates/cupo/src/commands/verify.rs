@@ -3,17 +3,18 @@
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
 use clap::Args;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use i18n::{Language, Texts};
+use input::values::{self, choices};
+use output::Format;
+use output::tables;
 use std::io::Write;
 use std::time::Duration;
-use terminal::language::{Language, Texts};
-use terminal::output::Format;
-use terminal::{Exit, say};
 use wire::v1::consistency::Want;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
-use written::values::{self, choices};
 
 /// A question of a counter.
 #[derive(Clone, Debug, Args)]
@@ -59,7 +60,7 @@ pub(super) async fn run(context: &Context, asked: &PersonVerify) -> Result<Exit,
             (said.into_language(context.language), known.into_language(context.language));
         writeln!(std::io::stdout(), "{said}{known}")?;
     } else {
-        context.thing(&records::VERIFIED_PERSON, &records::verified_person(&answer))?;
+        context.thing(&tables::VERIFIED_PERSON, &tables::verified_person(&answer))?;
     }
     Ok(if answer.permitted { Exit::Done } else { wire::reason::row(answer.reason()).exit })
 }
@@ -103,7 +104,7 @@ fn right(answer: &VerifyResponse) -> Texts<String> {
     let Some(basis) = &answer.basis else {
         return t!("cli-own-institution", since);
     };
-    let name = |language: Language| records::basis_kind(basis.kind).human(language);
+    let name = |language: Language| tables::basis_kind(basis.kind).human(language);
     let policy = basis.policy_version.unwrap_or_default();
     match basis.kind() {
         BasisKind::Emergency => t!("cli-emergency-justified-policy", policy),

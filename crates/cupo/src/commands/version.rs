@@ -2,11 +2,13 @@
 
 use super::Failure;
 use super::context::Common;
+use errors::Exit;
+use i18n::process;
 use i18n::t;
 use ledger::model::FeatureLevel;
+use output::sheet;
+use output::{Cell, Printer};
 use std::io;
-use terminal::output::{Cell, Printer};
-use terminal::{Exit, language, sheet};
 
 /// The commit that `build.rs` found; none if the sources are not in a git checkout.
 const COMMIT: Option<&str> = option_env!("BUILT_FROM_COMMIT");
@@ -28,6 +30,6 @@ sheet! {
 /// # Errors
 /// stdout's.
 pub fn run(common: &Common) -> Result<Exit, Failure> {
-    Printer::new(io::stdout(), common.output, language::spoken()).thing(&VERSION, &version())?;
+    Printer::new(io::stdout(), common.output, process::spoken()).thing(&VERSION, &version())?;
     Ok(Exit::Done)
 }

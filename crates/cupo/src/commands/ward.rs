@@ -2,20 +2,27 @@
 
 use super::facility::get;
 use super::{Context, Failure, PeopleError};
-use crate::files;
 use crate::messages::Notice;
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
 use client::limits::COUNTS_MAX;
-use client::records;
+use errors::Exit;
+use errors::Explain;
+use i18n::Texts;
+use i18n::say;
 use i18n::t;
+use input::counts::Numbers;
+use input::counts::{self, Count, is_as_before};
+use input::files;
+use input::values;
+use input::values::time::{self, Time};
+use input::values::{ValueError, wrong};
 use ledger::model::{Clues, Moment, ServiceCode};
+use output::sheet;
+use output::tables;
+use output::{Cell, Format};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use terminal::Explain;
-use terminal::language::Texts;
-use terminal::output::{Cell, Format};
-use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::convert::capacity;
 use wire::reason;
@@ -24,11 +31,6 @@ use wire::v1::{
     BedCount, Capacity, CountedWard, ErrorReason, Facility, Outcome, ReportCapacityRequest,
     WardCount,
 };
-use written::counts::Numbers;
-use written::counts::{self, Count, is_as_before};
-use written::values;
-use written::values::time::{self, Time};
-use written::values::{ValueError, wrong};
 
 /// The beds of wards.
 #[derive(Debug, Subcommand)]
@@ -119,7 +121,7 @@ pub async fn run(context: &Context, about: Ward) -> Result<Exit, Failure> {
 /// The columns in which most wards have no beds, where this one has none.
 fn zeros(row: &[Cell]) -> Vec<&'static str> {
     let seldom = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
-    let none = records::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Whole(0));
+    let none = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Whole(0));
     none.map(|(column, _)| column.key).filter(|key| seldom.contains(key)).collect()
 }
 
@@ -145,16 +147,16 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let facility = context.facility(clues).await?;
     let beds = get::beds(context, &facility).await?;
     let row = |beds: &Capacity| {
-        let row = records::ward(beds, &facility.time_zone);
+        let row = tables::ward(beds, &facility.time_zone);
         let spared = match context.format {
             Format::Table => zeros(&row),
             Format::Csv => implied(beds),
             Format::Json | Format::Ndjson => Vec::new(),
         };
-        row.without(&records::WARD, &spared)
+        row.without(&tables::WARD, &spared)
     };
     let rows: Vec<_> = beds.iter().map(row).collect();
-    context.records(&records::WARD, &rows)?;
+    context.records(&tables::WARD, &rows)?;
     context.ends(rows.len(), String::new());
     Ok(Exit::Done)
 }
@@ -201,7 +203,8 @@ async fn table(
     file: &Path,
     facility: Option<Clues>,
 ) -> Result<Vec<Count>, Failure> {
-    let bytes = files::table(file).map_err(|error| files::naming(file, error))?;
+    let bytes = crate::commands::table_files::table(file)
+        .map_err(|error| crate::commands::table_files::naming(file, error))?;
     let counts =
         context.with_warnings(|warnings| counts::read_counts(&bytes, facility, warnings))?;
     let mut wards = BTreeMap::new();
@@ -212,7 +215,8 @@ async fn table(
             Err(Failure::Client(error)) if error.explain().exit == Exit::NotFound => Vec::new(),
             beds => beds?,
         };
-        let name = |one: &Capacity| format!("{}/services/{}", named.name, records::code(&one.name));
+        let name =
+            |one: &Capacity| format!("{}/services/{}", named.name, wire::names::code(&one.name));
         wards.extend(beds.into_iter().map(|one| (name(&one), one)));
     }
     Ok(context.with_warnings(|warnings| counts::known(counts, &wards, warnings))?)
@@ -234,7 +238,7 @@ fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
         let problem = wrong(t!("cli-before-whole-hospital"));
         return Err(problem.texts());
     }
-    let code = written::service::code(service);
+    let code = input::service::code(service);
     let service = code.as_ref().map_or(service.as_str(), ServiceCode::as_str);
     let name = match whole {
         true => format!("facilities/{clues}"),
@@ -254,7 +258,7 @@ sheet! {
     /// What became of a ward's count, and what can be booked there now.
     COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
         let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
-        let clues = records::code(facility);
+        let clues = wire::names::code(facility);
         let outcome = outcome(ward, Clues::parse(clues).ok().and_then(|clues| zones.get(&clues)));
         let beds = ward.capacity.as_ref();
         let is_refused = outcome.reason() != ErrorReason::Unspecified;
@@ -293,7 +297,7 @@ fn show_here(value: &mut String, zone: Zone) {
 
 /// Why a count was refused, or why fewer beds can be booked than it calls available.
 fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
-    if let Some(why) = records::refusal(outcome) {
+    if let Some(why) = tables::refusal(outcome) {
         return why;
     }
     let place = ward.name.trim_start_matches("facilities/").replace("/services/", " ");

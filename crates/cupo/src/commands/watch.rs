@@ -3,12 +3,15 @@
 use super::{Context, Failure};
 use crate::messages::Notice;
 use clap::Args;
-use client::{Asked, ClientError, call, limits, records};
+use client::{Asked, ClientError, call, limits};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
 use ledger::model::Clues;
+use output::Printer;
+use output::tables;
 use std::io::{BufWriter, Stdout};
-use terminal::output::Printer;
-use terminal::{Exit, say};
 use tonic::Streaming;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::cluster_service_client::ClusterServiceClient;
@@ -16,7 +19,6 @@ use wire::v1::{
     Event, WatchCapacityRequest, WatchCapacityResponse, WatchRequest, WatchResponse,
     watch_capacity_response, watch_response,
 };
-use written::values;
 
 /// Everything that happens.
 #[derive(Clone, Debug, Args)]
@@ -82,9 +84,9 @@ pub async fn capacity(
     };
     let step = |message: WatchCapacityResponse| match message.message? {
         watch_capacity_response::Message::Current(current) => {
-            let now = records::now();
-            let rows = current.capacities.iter().map(|beds| records::capacity(beds, now));
-            let shown = context.records(&records::CAPACITY, &rows.collect::<Vec<_>>());
+            let now = tables::now();
+            let rows = current.capacities.iter().map(|beds| tables::capacity(beds, now));
+            let shown = context.records(&tables::CAPACITY, &rows.collect::<Vec<_>>());
             shown.ok().filter(|()| current.complete).map(|()| Step::Nothing(current.revision))
         }
         watch_capacity_response::Message::Events(events) => {
@@ -108,7 +110,7 @@ where
     A: Future<Output = Result<Streaming<M>, ClientError>>,
 {
     let mut printer = context.printer();
-    printer.header(&records::EVENT)?;
+    printer.header(&tables::EVENT)?;
     let end = tokio::signal::ctrl_c();
     tokio::pin!(end);
     loop {
@@ -174,7 +176,7 @@ fn show(
         Some(Step::Nothing(revision)) => Ok(Some(revision)),
         Some(Step::Happened(events, revision)) => {
             for event in &events {
-                printer.line(&records::EVENT, &records::event(event, zone))?;
+                printer.line(&tables::EVENT, &tables::event(event, zone))?;
             }
             Ok(Some(revision))
         }

@@ -2,15 +2,17 @@
 
 use super::{Context, Failure};
 use clap::Subcommand;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::output::Cell;
-use terminal::{Exit, say, sheet};
+use input::values;
+use output::Cell;
+use output::sheet;
+use output::tables;
 use wire::convert::request::author_text;
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::{Author, EndLoginsRequest, GetCallerRequest, GetCallerResponse};
-use written::values;
 
 /// Logins.
 #[derive(Debug, Subcommand)]
@@ -31,14 +33,14 @@ sheet! {
         };
         "facility" t!("column-caller-facility") => given(&found.facility);
         "institution_code" t!("column-caller-institution-code") => given(&found.institution_code);
-        "person" t!("column-caller-person") => records::person_number(&found.person);
+        "person" t!("column-caller-person") => tables::person_number(&found.person);
         "proof" t!("column-caller-proof") => proof(found.proof());
         "expire_time" t!("column-caller-expire-time") => {
-            records::moment(found.expire_time.as_ref(), records::NO_PLACE)
+            tables::moment(found.expire_time.as_ref(), tables::NO_PLACE)
         };
         "represents" t!("column-caller-represents") => {
             let all = found.represents.iter();
-            Cell::List(all.map(|one| records::person_number(&one.person)).collect())
+            Cell::List(all.map(|one| tables::person_number(&one.person)).collect())
         };
     }
 }

@@ -1,9 +1,9 @@
 //! What is said on stderr on the way.
 
 use i18n::t;
+use i18n::{Language, Texts};
 use ledger::model::Clues;
-use terminal::language::{Language, Texts};
-use terminal::tell;
+use output::tell;
 
 /// Something people may want to know, apart from the data that were asked for.
 #[derive(Clone, Debug, PartialEq, Eq)]

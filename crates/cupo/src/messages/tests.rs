@@ -5,7 +5,7 @@ use i18n::t;
 #[test]
 fn the_help_names_every_exit_code() {
     let texts = t!("help-exit-codes-0-done").texts();
-    for exit in terminal::Exit::ALL {
+    for exit in errors::Exit::ALL {
         let line = format!("\n  {}  ", exit.number());
         assert!(texts.es.contains(&line) && texts.en.contains(&line), "{exit:?} is not documented");
     }

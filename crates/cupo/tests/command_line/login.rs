@@ -1,7 +1,7 @@
 //! Signing in once, against a provider and a cluster that a test starts on this machine.
 
 use super::{cupo, text};
-use access::{Issuer, Login, Said};
+use auth::{Issuer, Login, Said};
 use axum::Router;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, Uri};
@@ -196,7 +196,7 @@ fn somebody_signs_in_by_code_and_stays_signed_in() {
     // What the provider gave is over within a minute, so the next command gets another one.
     let token = world.asked_by("facility list").expect("the cluster is told who asks");
     let until = Said::read(&token).and_then(|said| said.until()).expect("it says until when");
-    assert!(until > client::records::now().seconds() + 3_000);
+    assert!(until > output::tables::now().seconds() + 3_000);
     let forms = world.forms.lock().expect("nobody panics").clone();
     let last = forms.last().expect("it was asked");
     assert_eq!(last["refresh_token"], "secret-refresh-token");

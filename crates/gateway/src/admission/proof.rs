@@ -4,7 +4,7 @@ use super::origin::Origin;
 use crate::connections::Visitor;
 use crate::errors::Complaint;
 use crate::settings::Settings;
-use access::{Caller, Certificate, Certified, Target, Unproven};
+use auth::{Caller, Certificate, Certified, Target, Unproven};
 use ledger::model::{Author, Moment, Role};
 use std::sync::{Arc, OnceLock};
 use tonic::codegen::http::HeaderMap;
@@ -108,7 +108,7 @@ fn by_certificate(
     let (cluster, author, facility) = match &shown.certified {
         Certified::Node { .. } => return Ok(None),
         Certified::Facility { cluster, clues } => {
-            let principal = access::principal("cupo", clues.as_str());
+            let principal = auth::principal("cupo", clues.as_str());
             (cluster, Author { principal, role: Role::Facility }, Some(*clues))
         }
         Certified::Author { cluster, author } => (cluster, *author, None),

@@ -6,7 +6,7 @@
 //! again what it knows of: whose a booking is, and what the law permits.
 
 use crate::errors::Complaint;
-use access::Caller;
+use auth::Caller;
 use ledger::model::{Author, Role, Roles};
 use prost::Message;
 use prost_types::FileDescriptorSet;

@@ -6,7 +6,7 @@ use super::Proof;
 use super::proof::{ENDED, unproven};
 use crate::admission::rights::{Reach, Right};
 use crate::errors::Complaint;
-use access::Unproven;
+use auth::Unproven;
 use i18n::t;
 use ledger::model::{Author, Clues, InstitutionCode, Moment, PersonId, RepresentationKind, Role};
 use ledger::{Refusal, View};

@@ -1,7 +1,7 @@
 //! One connection, which ends by itself when nobody greets, or when there was no seat for it.
 
 use super::linger::Linger;
-use access::{Certificate, Stream};
+use auth::{Certificate, Stream};
 use std::future::Future;
 use std::io;
 use std::net::SocketAddr;

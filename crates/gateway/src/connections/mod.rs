@@ -12,7 +12,7 @@ mod linger;
 pub use connection::{Connection, Visitor};
 
 use crate::limits::{ACCEPT_PAUSE, GREETING_TIMEOUT, TOLD_CONNECTIONS_MAX, TOLD_TIMEOUT};
-use access::Acceptor;
+use auth::Acceptor;
 use connection::Welcome;
 use futures::{Stream, stream};
 use std::io;
@@ -127,7 +127,7 @@ fn is_its_own(error: &io::Error) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use access::{Authority, Certified, Outgoing, Tls, TlsFiles};
+    use auth::{Authority, Certified, Outgoing, Tls, TlsFiles};
     use futures::StreamExt;
     use std::time::Duration;
     use tokio::io::AsyncWriteExt;

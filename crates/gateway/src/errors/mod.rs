@@ -7,10 +7,11 @@ mod from;
 mod tests;
 
 use calendar::{Zone, rfc3339};
+use errors::Facts;
+use i18n::{Language, Texts};
 use i18n::{Message, t};
 use ledger::Refusal;
 use ledger::model::Revision;
-use reasons::{Facts, Language, Texts};
 use std::collections::HashMap;
 use std::fmt::Display;
 use std::time::Duration;

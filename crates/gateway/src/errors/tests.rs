@@ -1,8 +1,9 @@
 //! What becomes of complaints on the wire.
 
 use super::Complaint;
+use errors::Reason;
+use i18n::Language;
 use ledger::Refusal;
-use reasons::{Language, Reason};
 use replica::{Member, MembershipError, NodeId};
 use std::time::Duration;
 use tonic::Code;

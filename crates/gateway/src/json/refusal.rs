@@ -2,8 +2,8 @@
 
 use crate::errors::Complaint;
 use crate::limits::HEADER_BYTES_MAX;
+use i18n::Language;
 use i18n::t;
-use reasons::Language;
 use serde_json::{Value, json};
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};

@@ -6,7 +6,7 @@ use crate::admission::{Call, Proof, Who, unproven};
 use crate::errors::Complaint;
 use crate::identify::{Identified, Named, named};
 use crate::state::Edge;
-use access::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
+use auth::{Binding, Caller, Citizens, IssuerError, NotSignedIn};
 use i18n::t;
 use identity::{Presented, SignedCredential};
 use ledger::model::{Day, Moment, PersonId, Purpose, Role};

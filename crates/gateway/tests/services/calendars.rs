@@ -4,7 +4,7 @@ use crate::callers::{Asked, HOSPITAL, Served};
 use crate::reads::readers;
 use crate::tokens::{citizen, login};
 use crate::world::{book, leg, reason, request_id, ward};
-use access::Login;
+use auth::Login;
 use ledger::model::{Clues, Role};
 use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient as Access;

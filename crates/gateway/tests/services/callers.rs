@@ -2,7 +2,7 @@
 
 use crate::tokens::login;
 use crate::world::{World, book, reason, report, request_id, ward};
-use access::{Certificate, Certified, Issuer, Login, Logins};
+use auth::{Certificate, Certified, Issuer, Login, Logins};
 use futures::StreamExt;
 use gateway::{Gateway, Settings, Visitor};
 use ledger::model::{Author, Clues, Role};

@@ -2,7 +2,7 @@
 
 use crate::tokens::{accepting, login};
 use crate::world::{World, reason, request_id, ward};
-use access::Issuer;
+use auth::Issuer;
 use gateway::{Budget, Settings};
 use ledger::model::Role;
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@ use crate::callers::{Asked, HOSPITAL, Served};
 use crate::people::{by_curp, curp};
 use crate::tokens::{citizen, login};
 use crate::world::{book, reason, request_id, ward};
-use access::Login;
+use auth::Login;
 use ledger::model::{InstitutionCode, Role};
 use tonic::Request;
 use uuid::Uuid;

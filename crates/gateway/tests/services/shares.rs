@@ -3,7 +3,7 @@
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::tokens::{accepting, login};
 use crate::world::{World, book, leg, reason, report, request_id, ward};
-use access::Issuer;
+use auth::Issuer;
 use futures::future::join_all;
 use gateway::{RateLimits, Settings};
 use ledger::model::{AgendaShape, Clues, Opening, Role};
@@ -118,7 +118,7 @@ async fn only_its_own_clinic_overfills_a_slot() {
     served.world.capacity().await.publish_agenda(publish).await.expect("it is a slot");
     for (clues, refusal) in [(HOSPITAL, Some("NOT_YOUR_FACILITY")), (LARGE, None)] {
         let facility = Clues::parse(clues).ok();
-        let desk = served.signed_in(&access::Login { facility, ..login(8, Role::Desk) });
+        let desk = served.signed_in(&auth::Login { facility, ..login(8, Role::Desk) });
         let slot = book(&format!("facilities/{LARGE}/slots/0-0"));
         let beyond = v1::BookRequest { overcapacity_reason: "urge".into(), ..slot };
         assert_eq!(booked(&desk, beyond).await.err().as_deref(), refusal);
@@ -170,7 +170,7 @@ async fn stream_messages_larger_than_the_burst_are_slowed_and_finish() {
     let issuer = Issuer::generate("three").expect("an issuer");
     let world = with_low_rates(&issuer).await;
     let bearer = |role| {
-        let login = access::Login { facility: Clues::parse(LARGE).ok(), ..login(1, role) };
+        let login = auth::Login { facility: Clues::parse(LARGE).ok(), ..login(1, role) };
         format!("Bearer {}", issuer.issue(&login).expect("a token"))
     };
     let reports = async {

@@ -3,7 +3,7 @@
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::people::{curp, register};
 use crate::world::{book, reason, request_id, ward};
-use access::{Issuer, Login, Logins};
+use auth::{Issuer, Login, Logins};
 use gateway::Settings;
 use ledger::model::{Author, InstitutionCode, PersonId, Role};
 use std::num::NonZeroU128;

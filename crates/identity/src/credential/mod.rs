@@ -21,7 +21,6 @@ use coset::CborSerializable;
 use coset::cbor::value::Value;
 use coset::iana::{CwtClaimName, EnumI64};
 use ledger::model::PersonId;
-use sha2::Digest;
 use std::fmt;
 use std::num::NonZeroU128;
 
@@ -101,7 +100,8 @@ impl SignedCredential {
     }
 
     /// What it says, and who says so if the signature holds; nothing here tells whether it does.
-    pub(crate) fn read(&self) -> Option<(Credential, KeyId)> {
+    #[must_use]
+    pub fn read(&self) -> Option<(Credential, KeyId)> {
         if self.0.len() > CREDENTIAL_BYTES_MAX {
             return None;
         }

@@ -4,6 +4,7 @@ use super::*;
 use crate::credential::revocation::RevocationList;
 use crate::error::{IssueError, PublishedKeysError, VerifyError};
 use crate::fresh::Fresh;
+use crate::key_text::hexadecimal;
 use proptest::prelude::*;
 
 /// The file of two published keys.

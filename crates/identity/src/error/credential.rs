@@ -133,24 +133,3 @@ pub enum ListError {
         held_seconds: u64,
     },
 }
-
-/// Why a picture is not drawn.
-#[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("{}", self.texts().en)]
-pub enum PictureError {
-    /// It is no credential.
-    Malformed {
-        /// Bytes given.
-        bytes: usize,
-    },
-    /// Too many or no pixels.
-    Pixels {
-        /// Pixels asked for.
-        module_pixels: u32,
-    },
-    /// Too many or no cards.
-    Cards {
-        /// Cards given.
-        cards: usize,
-    },
-}

@@ -6,7 +6,7 @@ mod identifier;
 mod keys;
 mod spanish;
 
-pub use credential::{CredentialError, IssueError, ListError, PictureError, VerifyError};
+pub use credential::{CredentialError, IssueError, ListError, VerifyError};
 pub use envelope::{OpenError, SealError};
 pub use identifier::{CurpError, NssError, TemporaryError};
 pub use keys::{FacilityKeyError, KeysError, PublishedKeysError, SigningKeyError};

@@ -1,14 +1,14 @@
 //! What is wrong with keys, credentials and envelopes, in Spanish.
 
 use super::{
-    CredentialError, FacilityKeyError, IssueError, KeysError, ListError, OpenError, PictureError,
+    CredentialError, FacilityKeyError, IssueError, KeysError, ListError, OpenError,
     PublishedKeysError, SealError, SigningKeyError, VerifyError,
 };
 use crate::day::date_and_time;
 use crate::limits::{
     CREDENTIAL_BYTES_MAX, CREDENTIAL_DAYS_MAX, CREDENTIAL_TEXT_CHARACTERS_MAX, ENVELOPE_BYTES_MAX,
-    ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, MODULE_PIXELS_MAX,
-    PUBLISHED_KEYS_MAX, REVOCATION_LIST_BYTES_MAX, REVOCATIONS_MAX, SHEET_CARDS_MAX,
+    ENVELOPE_PLAINTEXT_BYTES_MAX, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX, PUBLISHED_KEYS_MAX,
+    REVOCATION_LIST_BYTES_MAX, REVOCATIONS_MAX,
 };
 use i18n::{Texts, t};
 use std::fmt::Display;
@@ -93,22 +93,6 @@ impl Spanish for ListError {
                 issued = date_and_time(*issued_at_seconds),
                 current = date_and_time(*held_seconds)
             ),
-        }
-    }
-}
-
-impl Spanish for PictureError {
-    fn texts(&self) -> Texts<String> {
-        match self {
-            Self::Malformed { bytes } => t!("identity-bytes-no-credential", bytes),
-            Self::Pixels { module_pixels } => t!(
-                "identity-module-takes-1-pixels",
-                module_pixels_max = MODULE_PIXELS_MAX,
-                module_pixels
-            ),
-            Self::Cards { cards } => {
-                t!("identity-sheet-takes-1-cards", sheet_cards_max = SHEET_CARDS_MAX, cards)
-            }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Calls over one stream that stays open, and who waits for their answers.
 
-use access::Unsecured;
+use auth::Unsecured;
 use bytes::Bytes;
 use futures::FutureExt;
 use replica::{Instant, PeerCall, Unreachable};

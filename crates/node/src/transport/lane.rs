@@ -3,7 +3,7 @@
 use super::Passport;
 use super::conversation::Conversation;
 use crate::limits;
-use access::{Tls, connector};
+use auth::{Tls, connector};
 use bytes::Bytes;
 use configuration::limits::CONNECT_TIMEOUT;
 use replica::{Instant, PeerCall, Unreachable};

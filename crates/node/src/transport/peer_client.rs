@@ -3,8 +3,8 @@
 use super::Passport;
 use super::lane::{Kind, Lane};
 use crate::limits;
-use access::Tls;
 use async_trait::async_trait;
+use auth::Tls;
 use bytes::Bytes;
 use replica::{Instant, Member, Network, NodeId, PeerCall, Unreachable};
 use std::collections::{BTreeMap, BTreeSet};

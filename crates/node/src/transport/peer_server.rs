@@ -2,7 +2,7 @@
 
 use super::Passport;
 use crate::limits;
-use access::{Acceptor, Certified};
+use auth::{Acceptor, Certified};
 use futures::{Stream, StreamExt, TryStreamExt};
 use gateway::Visitor;
 use replica::{PeerCall, PeerError, Replica};

@@ -1,7 +1,7 @@
 //! Three nodes that talk through real sockets, and strangers who try to connect.
 
 use super::{Passport, PeerClient, PeerServer};
-use access::{Authority, Certified, Tls, TlsFiles};
+use auth::{Authority, Certified, Tls, TlsFiles};
 use bytes::Bytes;
 use ledger::model::{Institution, InstitutionCode, Text};
 use ledger::operations::PutInstitution;

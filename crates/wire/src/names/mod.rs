@@ -215,3 +215,9 @@ pub fn referral_name(id: ReferralId) -> String {
 
 #[cfg(test)]
 pub(crate) mod tests;
+
+/// The end of a resource name: the code of `facilities/{code}`.
+#[must_use]
+pub fn code(name: &str) -> &str {
+    name.rsplit('/').next().unwrap_or(name)
+}

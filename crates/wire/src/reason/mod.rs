@@ -3,13 +3,13 @@
 use crate::convert::{person, referral_message};
 use crate::v1::{self, ErrorReason};
 use crate::{names, time};
+use errors::{Facts, Reason};
 use ledger::model::{
     AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
     InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
     ServiceId, Stage,
 };
 use ledger::{Bound, Refusal};
-use reasons::{Facts, Reason};
 
 /// The domain of every [`ErrorReason`] in a google.rpc.ErrorInfo.
 pub const DOMAIN: &str = "cupo.mx";

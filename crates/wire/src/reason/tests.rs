@@ -2,13 +2,14 @@
 
 use crate::reason::{self, of};
 use crate::v1::ErrorReason;
+use errors::Reason;
+use i18n::Language;
 use ledger::model::{
     AgendaId, CloseReason, Clues, CommitmentId, ConsentRequestId, CredentialStatus, FeatureLevel,
     InstitutionCode, Moment, OfferAnswer, OrderId, PolicyVersion, Purpose, ReferralId, Revision,
     ServiceId, Stage,
 };
 use ledger::{Bound, Refusal};
-use reasons::{Language, Reason};
 use std::collections::BTreeSet;
 
 /// A value of a field, another one for each field of a refusal.

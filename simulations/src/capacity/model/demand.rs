@@ -9,7 +9,7 @@ use crate::capacity::patient::{Patient, Wants};
 use crate::capacity::scenario::{Demand, Surge};
 use calendar::Zone;
 use ledger::model::{InstitutionCode, Moment, ServiceKind, Specialty, Triage};
-use nation::{Chance, Establishment};
+use synthetic::{Chance, Establishment};
 
 /// Admissions of a day in the sector.
 const ADMISSIONS_A_DAY: u64 = 16_000;

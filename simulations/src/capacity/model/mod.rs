@@ -9,8 +9,8 @@ use calendar::{LocalDate, LocalTime, Zone};
 use demand::Volumes;
 use geography::STATES;
 use ledger::model::{Moment, ServiceKind, Specialty};
-use nation::{Chance, Establishment, Nation};
 use std::collections::BTreeSet;
+use synthetic::{Chance, Establishment, Nation};
 
 /// What is drilled.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@ use super::hospitals::Hospital;
 use crate::capacity::patient::{Patient, Wants};
 use crate::capacity::scenario::Former;
 use ledger::model::{InstitutionCode, Moment, Triage};
-use nation::Chance;
+use synthetic::Chance;
 
 /// From this percentage on a hospital takes nobody in, and who arrives is not seen in its numbers.
 pub const FULL_PERCENT: u8 = 95;

@@ -8,8 +8,8 @@ use ledger::model::{
     Added, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
 };
 use ledger::operations::{PutFacility, PutService};
-use nation::{Chance, Establishment};
 use sha2::{Digest, Sha256};
+use synthetic::{Chance, Establishment};
 
 /// The least number of beds of the kind.
 pub const BEDS_MIN: u32 = 2;

@@ -5,7 +5,7 @@
 
 use crate::capacity::Patient;
 use ledger::model::ServiceId;
-use nation::Chance;
+use synthetic::Chance;
 
 /// Of a thousand offers so many are accepted.
 pub const ACCEPTED_PERMILLE: u32 = 940;

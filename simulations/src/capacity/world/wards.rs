@@ -126,7 +126,7 @@ fn published(
     service: Option<ServiceId>,
     first: Option<LocalDate>,
     days: u16,
-    pattern: &nation::Pattern,
+    pattern: &synthetic::Pattern,
     zone: calendar::Zone,
 ) -> Vec<Act> {
     let (Some(service), Some(first)) = (service, first) else { return Vec::new() };

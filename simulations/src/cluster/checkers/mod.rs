@@ -142,7 +142,7 @@ pub fn judge(evidence: &Evidence, notes: &Notes) -> Vec<Violation> {
         (Judge::Growth, growth::judge(evidence)),
         (Judge::Permission, permission::judge(agreed)),
         (Judge::Referral, referral::judge(agreed, &notes.asked)),
-        (Judge::Identity, crate::cluster::checkers::identity::judge(agreed, &evidence.leaks)),
+        (Judge::Identity, identity::judge(agreed, &evidence.leaks)),
     ];
     let each = judgements.into_iter();
     each.flat_map(|(judge, found)| found.into_iter().map(move |what| judge.finds(what))).collect()

@@ -5,18 +5,22 @@ use crate::commands::{Context, Failure};
 use crate::messages::Notice;
 use audit::{Finding, Jurisdiction, Report, VerifyError};
 use clap::Args;
-use client::{call, records};
+use client::call;
+use errors::Exit;
+use errors::problem;
+use errors::{Explain, Explanation};
+use i18n::Texts;
+use i18n::say;
 use i18n::t;
+use input::values;
+use output::tables;
 use std::fs::File;
 use std::io;
 use std::io::{BufReader, BufWriter, Write};
 use std::path::{Path, PathBuf};
-use terminal::language::{Texts, problem};
-use terminal::{Exit, Explain, Explanation, say};
 use tonic::Streaming;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::{ExportRequest, ExportResponse};
-use written::values;
 
 /// Part of the journal.
 #[derive(Clone, Debug, Args)]
@@ -96,7 +100,7 @@ pub(crate) fn verify(context: &Context, file: &Path, keys: &[[u8; 32]]) -> Resul
 
 /// What holds; and of a part, from where on, and on whose word what came before rests.
 fn told(context: &Context, report: &Report) -> Result<Exit, Failure> {
-    context.thing(&records::EXPORT, &records::export(report))?;
+    context.thing(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;
     if header.base.revision > 0 {
         let (first, key) = (header.base.revision + 1, audit::hexadecimal(&header.key));

@@ -12,16 +12,18 @@ use audit::SignedHead;
 use bytes::Bytes;
 use clap::{Args, Subcommand};
 use client::proof::{holds, read};
-use client::{ClientError, call, records};
+use client::{ClientError, call};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
 use ledger::model::Clues;
+use output::tables;
 use std::path::PathBuf;
-use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::search_events_request::Of;
-use written::values;
 
 /// The journal, for those who audit it.
 #[derive(Clone, Debug, Subcommand)]
@@ -124,10 +126,10 @@ async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, Failure>
             heads.extend(signed);
             (head, holds)
         });
-        records::head(address, judged.map_err(String::as_str))
+        tables::head(address, judged.map_err(String::as_str))
     });
     let rows: Vec<_> = rows.collect();
-    context.records(&records::HEAD, &rows)?;
+    context.records(&tables::HEAD, &rows)?;
     let well = heads.len() == answers.len() && agree(&heads);
     Ok(if well { Exit::Done } else { Exit::Other })
 }
@@ -152,7 +154,7 @@ async fn who_saw(context: &Context, person: Uuid, page: &Page) -> Result<Exit, F
         institution_code: context.session.institution(),
     };
     let found = asked!(context, read, AuditServiceClient::who_saw, request)?;
-    context.rows(&records::SEEN.with(found.events.iter().map(records::seen)))?;
+    context.rows(&tables::SEEN.with(found.events.iter().map(tables::seen)))?;
     Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
 }
 
@@ -171,7 +173,7 @@ async fn search(
         author: context.session.author(),
     };
     let found = asked!(context, read, AuditServiceClient::search_events, request)?;
-    context.rows(&records::EVENT.with(found.events.iter().map(|one| records::event(one, ""))))?;
+    context.rows(&tables::EVENT.with(found.events.iter().map(|one| tables::event(one, ""))))?;
     Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
 }
 
@@ -188,6 +190,6 @@ async fn prove(context: &Context, revision: u64, since: Option<u64>) -> Result<E
     let request = v1::ProveRequest { revision, since_revision: since };
     let proof = asked!(context, read, AuditServiceClient::prove, request)?;
     let holds = holds(&proof, revision, since);
-    context.thing(&records::PROOF, &records::proof(&proof, holds))?;
+    context.thing(&tables::PROOF, &tables::proof(&proof, holds))?;
     Ok(if holds { Exit::Done } else { Exit::Other })
 }

@@ -4,15 +4,17 @@
 use crate::commands::{Context, Failure};
 use bytes::Bytes;
 use clap::Args;
-use client::{call, limits, records};
+use client::{call, limits};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
 use ledger::model::Clues;
-use terminal::{Exit, say};
+use output::tables;
 use tonic::Streaming;
 use uuid::Uuid;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::{Author, TailEventsRequest, TailEventsResponse};
-use written::values;
 
 /// What happened.
 #[derive(Clone, Debug, Args)]
@@ -47,7 +49,7 @@ pub async fn run(context: &Context, wanted: &AuditTail) -> Result<Exit, Failure>
         institution_code: context.session.institution(),
     };
     let mut printer = context.printer();
-    printer.header(&records::EVENT)?;
+    printer.header(&tables::EVENT)?;
     let end = tokio::signal::ctrl_c();
     tokio::pin!(end);
     loop {
@@ -61,7 +63,7 @@ pub async fn run(context: &Context, wanted: &AuditTail) -> Result<Exit, Failure>
             match message {
                 Ok(Some(told)) => {
                     for event in &told.events {
-                        printer.line(&records::EVENT, &records::event(event, ""))?;
+                        printer.line(&tables::EVENT, &tables::event(event, ""))?;
                     }
                     request.first = told.revision + 1;
                 }

@@ -6,16 +6,17 @@ use crate::commands::place::take;
 use crate::commands::place::take::Fenced;
 use crate::commands::{Context, Failure};
 use clap::{Subcommand, ValueEnum};
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
+use input::values;
+use output::tables;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
     CancelBookingRequest, CancelSeriesRequest, CommitmentStatus, ConfirmHoldRequest,
     CorrectBookingRequest, DisputeBookingRequest, ExchangeBookingsRequest, RecordArrivalRequest,
     RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest, ReleaseHoldRequest,
 };
-use written::values;
 
 /// What becomes of a booking; none of it has more to say than that it was done.
 #[derive(Clone, Debug, Subcommand)]
@@ -118,8 +119,8 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Fail
             let (name, fencing, policy_version) = (held(hold), hold.fencing, None);
             let request = ConfirmHoldRequest { name, fencing, policy_version, author, request_id };
             let answer = asked!(context, ask, BookingServiceClient::confirm_hold, request)?;
-            let row = records::confirmed(&request.name, &answer);
-            context.thing(&records::CONFIRMED, &row)?;
+            let row = tables::confirmed(&request.name, &answer);
+            context.thing(&tables::CONFIRMED, &row)?;
             take::tell_in_the_way(context, &answer.in_the_way).await;
             let found = context.commitment(&request.name, Some(answer.revision)).await;
             if let Some(old) = found.as_ref().ok().map(|it| &it.transferred_from)
@@ -190,8 +191,8 @@ async fn cancel_series(context: &Context, name: String) -> Result<Exit, Failure>
     let ((author, request_id), policy_version) = (context.said(), None);
     let request = CancelSeriesRequest { name, policy_version, author, request_id };
     let answer = asked!(context, ask, BookingServiceClient::cancel_series, request)?;
-    let rows: Vec<_> = answer.bookings.iter().map(records::commitment).collect();
-    context.records(&records::COMMITMENT, &rows)?;
+    let rows: Vec<_> = answer.bookings.iter().map(tables::commitment).collect();
+    context.records(&tables::COMMITMENT, &rows)?;
     Ok(Exit::Done)
 }
 
@@ -203,8 +204,8 @@ async fn exchange(context: &Context, both: [u64; 2]) -> Result<Exit, Failure> {
     if answer.exchanged.is_empty() {
         return context.changed(&request.name, answer.revision);
     }
-    let rows: Vec<_> = answer.exchanged.iter().map(records::schedules::exchanged).collect();
-    context.records(&records::schedules::EXCHANGED, &rows)?;
+    let rows: Vec<_> = answer.exchanged.iter().map(tables::schedules::exchanged).collect();
+    context.records(&tables::schedules::EXCHANGED, &rows)?;
     take::tell_in_the_way(context, &answer.in_the_way).await;
     Ok(Exit::Done)
 }

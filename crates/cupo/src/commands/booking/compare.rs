@@ -3,20 +3,22 @@
 //! After a cluster was restored this finds what it had acknowledged and lost.
 
 use crate::commands::{Context, Failure};
-use crate::files;
 use crate::messages::Notice;
 use client::ClientError;
-use client::records;
+use errors::Exit;
+use errors::Explain;
 use i18n::t;
+use i18n::{Language, Texts};
+use input::files;
+use input::table::{self, Column as _, Faults, TableError, Warnings};
+use output::sheet;
+use output::tables;
+use output::{Cell, Row};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
-use terminal::language::{Language, Texts};
-use terminal::output::{Cell, Row};
-use terminal::{Exit, Explain, sheet};
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
-use written::table::{self, Column as _, Faults, TableError, Warnings};
 
 /// Bytes of a list that are read: a million bookings.
 const LIST_BYTES_MAX: usize = 256 << 20;
@@ -58,7 +60,7 @@ enum Known {
 /// # Errors
 /// The file is no such list, or the cluster does not answer.
 pub async fn run(context: &Context, file: &Path) -> Result<Exit, Failure> {
-    let bytes = files::list(file, LIST_BYTES_MAX)?;
+    let bytes = crate::commands::table_files::list(file, LIST_BYTES_MAX)?;
     let listed = context.with_warnings(|warnings| read(&bytes, warnings));
     let listed = listed.map_err(|problem| files::wrong(file, problem))?;
     let mut rows = Vec::new();
@@ -112,7 +114,7 @@ fn differing(listed: &Listed, known: &Known) -> Option<Row<DIFFERENCE>> {
         }
         Known::There(found) => {
             let (stands, at) =
-                (records::words::commitment_status(found.status), Cell::text(&found.place));
+                (tables::words::commitment_status(found.status), Cell::text(&found.place));
             let differs = |own: &str, cell: &Cell| !own.is_empty() && own != cell.field();
             (differs(&listed.status, &stands) || differs(&listed.place, &at)).then_some(())?;
             (status, place) = (stands, at);
@@ -150,7 +152,7 @@ impl Listed {
     fn of<'a>(field: impl Fn(&'static str) -> &'a str) -> Result<Self, Texts<String>> {
         let name = [field("name"), field("id")].into_iter().find(|name| !name.is_empty());
         let number = name.map(|name| {
-            records::code(name)
+            wire::names::code(name)
                 .parse()
                 .map_err(|_| t!("cli-no-booking", name = format!("{name:?}")))
         });
@@ -165,7 +167,7 @@ impl Listed {
 /// The code of a status, in whatever language and capitals it is written.
 fn status(text: &str) -> String {
     let text = text.to_lowercase();
-    let all = (1..=CommitmentStatus::Withdrawn.into()).map(records::words::commitment_status);
+    let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::words::commitment_status);
     let is_it =
         |word: &Cell| [Language::Es, Language::En].iter().any(|one| word.human(*one) == text);
     all.into_iter().find(is_it).map_or_else(|| text.clone(), |word| word.field())
@@ -218,7 +220,7 @@ impl table::Column for Key {
     const NEEDED: &'static [&'static [Self]] = &[&[Self("name"), Self("id"), Self("request_id")]];
 
     fn printed() -> Vec<&'static str> {
-        records::COMMITMENT.columns().iter().map(|column| column.key).collect()
+        tables::COMMITMENT.columns().iter().map(|column| column.key).collect()
     }
 }
 

@@ -2,20 +2,22 @@
 
 use crate::commands::referral::sheet;
 use crate::commands::{Context, Failure, PeopleError};
-use crate::files;
 use crate::messages::Notice;
-use crate::paper::slip;
 use clap::Args;
-use client::records::schedules::{first_number, patients_side, visit_start};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::files;
+use input::values;
 use ledger::model::Clues;
+use output::documents::slip;
+use output::tables;
+use output::tables::schedules::{first_number, patients_side, visit_start};
 use std::path::Path;
-use terminal::{Exit, say};
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
-use written::values;
 
 /// One booking.
 #[derive(Clone, Debug, Args)]
@@ -31,7 +33,7 @@ pub struct Booked {
 pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     let name = format!("bookings/{}", booked.booking);
     let commitment = context.commitment(&name, None).await?;
-    context.thing(&records::COMMITMENT, &records::commitment(&commitment))?;
+    context.thing(&tables::COMMITMENT, &tables::commitment(&commitment))?;
     Ok(Exit::Done)
 }
 
@@ -58,7 +60,7 @@ pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit,
     let facility = booking.service.split_once("/services/").map_or("", |(facility, _)| facility);
     let at = sheet::party(context, facility).await?;
     let at = at.ok_or(ClientError::Incomplete { what: "service" })?;
-    files::write_private(to, &identity::pdf(&slip::pages(&booking, &remote.sides, &at)))?;
+    files::write_private(to, &output::drawing::pdf(&slip::pages(&booking, &remote.sides, &at)))?;
     Ok(Exit::Done)
 }
 

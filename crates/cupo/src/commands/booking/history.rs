@@ -6,10 +6,11 @@ use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
-use client::{limits, records};
+use client::limits;
+use errors::Exit;
 use ledger::model::Clues;
-use terminal::Exit;
-use terminal::output::Row;
+use output::Row;
+use output::tables;
 use uuid::Uuid;
 use wire::time::timestamp;
 use wire::v1::booking_service_client::BookingServiceClient;
@@ -46,7 +47,7 @@ pub async fn of_one(context: &Context, booked: &Booked) -> Result<Exit, Failure>
 pub async fn of_person(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
     let by = By::Person(Bytes::copy_from_slice(person.as_bytes()));
     let found = ask(context, by, page).await?;
-    list(context, &found, records::commitment_among)
+    list(context, &found, tables::commitment_among)
 }
 
 /// Lists the bookings to which something happened on a facility's day, from midnight to midnight
@@ -68,7 +69,7 @@ pub async fn of_day(
         end_time: day.plus_days(1).and_then(midnight).and_then(timestamp),
     });
     let found = ask(context, by, page).await?;
-    list(context, &found, records::commitment)
+    list(context, &found, tables::commitment)
 }
 
 /// A booking that the ledger remembers no longer; an empty one where the history does not either.
@@ -98,8 +99,8 @@ async fn ask(
 
 fn show(context: &Context, found: ListBookingHistoryResponse, zone: &str) -> Result<Exit, Failure> {
     let events = found.histories.iter().flat_map(|history| &history.events);
-    let rows: Vec<_> = events.map(|event| records::event(event, zone)).collect();
-    context.records(&records::EVENT, &rows)?;
+    let rows: Vec<_> = events.map(|event| tables::event(event, zone)).collect();
+    context.records(&tables::EVENT, &rows)?;
     context.ends(rows.len(), found.next_page_token);
     Ok(Exit::Done)
 }
@@ -108,10 +109,10 @@ fn show(context: &Context, found: ListBookingHistoryResponse, zone: &str) -> Res
 fn list(
     context: &Context,
     found: &ListBookingHistoryResponse,
-    row: fn(&Commitment) -> Row<records::COMMITMENT>,
+    row: fn(&Commitment) -> Row<tables::COMMITMENT>,
 ) -> Result<Exit, Failure> {
     let rows: Vec<_> = found.histories.iter().map(|history| row(&as_told(history))).collect();
-    context.records(&records::COMMITMENT, &rows)?;
+    context.records(&tables::COMMITMENT, &rows)?;
     context.ends(rows.len(), found.next_page_token.clone());
     Ok(Exit::Done)
 }

@@ -7,13 +7,15 @@ use crate::commands::{Context, Failure};
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand, ValueEnum};
-use client::records::schedules;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say, tell};
+use input::{shifts, values};
+use output::tables::schedules;
+use output::tell;
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
-use written::{shifts, values};
 
 /// What people do about their appointments.
 #[derive(Debug, Subcommand)]

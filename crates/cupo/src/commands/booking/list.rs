@@ -5,14 +5,15 @@ use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
 use calendar::LocalDate;
 use clap::Args;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::{shifts, values};
 use ledger::model::Clues;
-use terminal::{Exit, say};
+use output::tables;
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
-use written::{shifts, values};
 
 /// Whose bookings.
 #[derive(Clone, Debug, Args)]
@@ -63,8 +64,8 @@ async fn practitioner_day(
         (format!("facilities/{clues}"), crate::commands::schedule::hours::date(day));
     let request = GetPractitionerDayRequest { parent, practitioner, date, consistency: None };
     let found = asked!(context, read, BookingServiceClient::get_practitioner_day, request)?;
-    let rows: Vec<_> = found.bookings.iter().map(records::schedules::practitioner_visit).collect();
-    context.records(&records::schedules::PRACTITIONER_VISIT, &rows)?;
+    let rows: Vec<_> = found.bookings.iter().map(tables::schedules::practitioner_visit).collect();
+    context.records(&tables::schedules::PRACTITIONER_VISIT, &rows)?;
     context.ends(rows.len(), String::new());
     if found.slots == 0 {
         let date = found.date;
@@ -81,8 +82,8 @@ async fn live(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Fail
         consistency: None,
     };
     let page = asked!(context, read, BookingServiceClient::list_bookings, request)?;
-    let rows: Vec<_> = page.commitments.iter().map(records::commitment).collect();
-    context.records(&records::COMMITMENT, &rows)?;
+    let rows: Vec<_> = page.commitments.iter().map(tables::commitment).collect();
+    context.records(&tables::COMMITMENT, &rows)?;
     context.ends(rows.len(), page.next_page_token);
     Ok(Exit::Done)
 }

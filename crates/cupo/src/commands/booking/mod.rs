@@ -16,11 +16,12 @@ use super::place::take;
 use super::place::take::{BookingPlaces, Taking};
 use super::{Context, Failure};
 use clap::Subcommand;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
 use ledger::model::Clues;
 use std::path::PathBuf;
-use terminal::{Exit, say};
-use written::values;
 
 /// Bookings.
 #[derive(Debug, Subcommand)]

@@ -2,12 +2,14 @@
 
 use crate::commands::place::take;
 use crate::commands::{Context, Failure};
-use client::records::schedules::{EXCHANGED, exchanged};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
+use errors::Explain;
 use i18n::t;
 use ledger::model::Clues;
-use terminal::output::Row;
-use terminal::{Exit, Explain};
+use output::Row;
+use output::tables;
+use output::tables::schedules::{EXCHANGED, exchanged};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
@@ -22,8 +24,8 @@ use wire::v1::{
 /// Why there is no list.
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let found = ask(context, &format!("facilities/{clues}")).await?;
-    let rows: Vec<_> = found.bookings.iter().map(records::stranded).collect();
-    context.records(&records::STRANDED, &rows)?;
+    let rows: Vec<_> = found.bookings.iter().map(tables::stranded).collect();
+    context.records(&tables::STRANDED, &rows)?;
     context.ends(rows.len(), String::new());
     if found.total as usize > rows.len() {
         left(context, found.total);

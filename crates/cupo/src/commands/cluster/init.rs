@@ -5,13 +5,15 @@
 use super::upgrade;
 use crate::commands::{Context, Failure, PeopleError, policy};
 use crate::messages::Notice;
-use client::{Asked, ClientError, Purpose, call, records};
+use client::{Asked, ClientError, Purpose, call};
 use configuration::check_addresses;
+use errors::Exit;
+use errors::{Explain, Explanation};
 use i18n::{Texts, t};
-use terminal::{Exit, Explain, Explanation};
+use input::values::MemberValue;
+use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
-use written::values::MemberValue;
 
 /// Founds the cluster and prints who belongs to it; without members named, all servers do.
 ///
@@ -43,8 +45,8 @@ pub async fn run(context: &Context, named: Vec<MemberValue>) -> Result<Exit, Fai
     // The policy is installed even if the raise fails: without one, no right is checked.
     let raised = upgrade::ask(context, false).await;
     let version = policy::begin(context).await?;
-    let rows: Vec<_> = members.iter().map(records::membership).collect();
-    context.records(&records::MEMBERSHIP, &rows)?;
+    let rows: Vec<_> = members.iter().map(tables::membership).collect();
+    context.records(&tables::MEMBERSHIP, &rows)?;
     Notice::Judged { version }.tell(context.language);
     raised.map_or_else(|error| level_not_raised(context, error), |_| Ok(Exit::Done))
 }

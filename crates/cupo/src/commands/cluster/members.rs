@@ -2,11 +2,13 @@
 
 use crate::commands::{Context, Failure};
 use clap::{Args, Subcommand};
-use client::{Asked, Purpose, records};
+use client::{Asked, Purpose};
 use configuration::{ConfigurationError, check_addresses};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use output::tables;
 use std::net::SocketAddr;
-use terminal::{Exit, say};
 use tonic::{Response, Status};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRequest};
@@ -55,8 +57,8 @@ pub struct Replacement {
 pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Failure> {
     check(&change)?;
     let answer = context.session.ask_for(Purpose::Membership, |asked| send(asked, &change)).await?;
-    let rows: Vec<_> = answer.members.iter().map(records::membership).collect();
-    context.records(&records::MEMBERSHIP, &rows)?;
+    let rows: Vec<_> = answer.members.iter().map(tables::membership).collect();
+    context.records(&tables::MEMBERSHIP, &rows)?;
     Ok(Exit::Done)
 }
 

@@ -8,10 +8,11 @@ pub(crate) mod upgrade;
 use super::cluster::members::ClusterChange;
 use super::{Context, Failure};
 use clap::Subcommand;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
-use written::values;
-use written::values::MemberValue;
+use input::values;
+use input::values::MemberValue;
 
 /// The members of the cluster.
 #[derive(Debug, Subcommand)]

@@ -1,10 +1,11 @@
 //! `cupo cluster status`: every member of the cluster, asked or not, and whoever else was asked.
 
 use crate::commands::{Context, Failure};
-use client::records::Standing;
-use client::{Asked, ClientError, Session, records};
+use client::{Asked, ClientError, Session};
+use errors::Exit;
+use output::tables;
+use output::tables::Standing;
 use std::collections::BTreeMap;
-use terminal::Exit;
 use wire::v1::{GetStatusResponse, Member};
 
 type Answer = (String, Result<GetStatusResponse, ClientError>);
@@ -43,9 +44,9 @@ pub async fn run(context: &Context) -> Result<Exit, Failure> {
     }
     let rows: Vec<_> = standings(&members, &answers)
         .into_iter()
-        .map(|(address, standing)| records::member(address, &standing, context.language))
+        .map(|(address, standing)| tables::member(address, &standing, context.language))
         .collect();
-    context.records(&records::MEMBER, &rows)?;
+    context.records(&tables::MEMBER, &rows)?;
     let ready = answers.iter().any(|(_, answer)| answer.as_ref().is_ok_and(|status| status.ready));
     Ok(if ready { Exit::Done } else { Exit::NoQuorum })
 }

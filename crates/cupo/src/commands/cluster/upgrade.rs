@@ -3,8 +3,9 @@
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
-use client::{ClientError, Purpose, records};
-use terminal::Exit;
+use client::{ClientError, Purpose};
+use errors::Exit;
+use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{UpgradeRequest, UpgradeResponse};
 
@@ -17,8 +18,8 @@ pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, Failure> {
     let answer = ask(context, dry_run).await?;
     let newest = answer.newest_level;
     let rows: Vec<_> =
-        answer.members.iter().map(|member| records::member_level(member, newest)).collect();
-    context.records(&records::MEMBER_LEVEL, &rows)?;
+        answer.members.iter().map(|member| tables::member_level(member, newest)).collect();
+    context.records(&tables::MEMBER_LEVEL, &rows)?;
     Notice::Level { level: answer.level }.tell(context.language);
     let ready = answer.members.iter().all(|member| member.known_level >= newest);
     Ok(if ready { Exit::Done } else { Exit::Conflict })

@@ -5,16 +5,19 @@ pub(crate) mod review;
 use super::consent::review::Review;
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
-use crate::files;
 use crate::messages::Notice;
 use clap::{Args, Subcommand};
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
 use identity::limits::CREDENTIAL_TEXT_CHARACTERS_MAX;
+use input::files;
+use input::values::{self, choices, time};
 use ledger::model::Moment;
+use output::tables;
+use output::{Cell, Format};
+use output::{sheet, tell};
 use std::path::PathBuf;
-use terminal::output::{Cell, Format};
-use terminal::{Exit, say, sheet, tell};
 use wire::v1;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::{
@@ -22,7 +25,6 @@ use wire::v1::{
     GetPermissionsRequest, GetPermissionsResponse, GrantConsentRequest, RevokeConsentRequest,
     WithdrawalResponse,
 };
-use written::values::{self, choices, time};
 
 /// What people permit.
 #[derive(Debug, Subcommand)]
@@ -194,17 +196,17 @@ sheet! {
     /// All that a person permits and is asked.
     LISTED listed(answer: &GetPermissionsResponse) {
         "consents" t!("column-listed-consents") =>
-            Cell::Records(records::CONSENT.with(answer.consents.iter().map(records::consent)));
+            Cell::Records(tables::CONSENT.with(answer.consents.iter().map(tables::consent)));
         "requests" t!("column-listed-requests") => {
-            let requests = answer.requests.iter().map(records::consent_request);
-            Cell::Records(records::CONSENT_REQUEST.with(requests))
+            let requests = answer.requests.iter().map(tables::consent_request);
+            Cell::Records(tables::CONSENT_REQUEST.with(requests))
         };
         "undecided" t!("column-listed-undecided") => {
-            let undecided = answer.undecided.iter().map(records::commitment);
-            Cell::Records(records::COMMITMENT.with(undecided))
+            let undecided = answer.undecided.iter().map(tables::commitment);
+            Cell::Records(tables::COMMITMENT.with(undecided))
         };
         "orders" t!("column-listed-orders") =>
-            Cell::Records(records::ORDER.with(answer.orders.iter().map(records::order)));
+            Cell::Records(tables::ORDER.with(answer.orders.iter().map(tables::order)));
     }
 }
 

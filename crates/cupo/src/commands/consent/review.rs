@@ -4,15 +4,16 @@ use super::withdrawn;
 use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
 use clap::{Args, Subcommand};
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
+use input::values::choices;
+use output::tables;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::{
     CloseConsentDisputeRequest, CountersignConsentRequest, DisputeConsentRequest,
     GetConsentRequest, ListConsentDisputesRequest,
 };
-use written::values::choices;
 
 /// Commands that review a consent.
 #[derive(Debug, Subcommand)]
@@ -52,7 +53,7 @@ pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Fail
             let request = GetConsentRequest { id };
             let response = asked!(context, read, ConsentServiceClient::get_consent, request)?;
             let consent = response.consent.unwrap_or_default();
-            context.thing(&records::CONSENT, &records::consent(&consent))?;
+            context.thing(&tables::CONSENT, &tables::consent(&consent))?;
             Ok(Exit::Done)
         }
         Review::Countersign(Numbered { id }) => {
@@ -71,8 +72,8 @@ pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Fail
             let (page_size, page_token) = (page.page_size, page.page_token.clone());
             let request = ListConsentDisputesRequest { page_size, page_token, author };
             let page = asked!(context, read, ConsentServiceClient::list_consent_disputes, request)?;
-            let rows: Vec<_> = page.consents.iter().map(records::consent_dispute).collect();
-            context.records(&records::CONSENT_DISPUTE, &rows)?;
+            let rows: Vec<_> = page.consents.iter().map(tables::consent_dispute).collect();
+            context.records(&tables::CONSENT_DISPUTE, &rows)?;
             context.ends(rows.len(), page.next_page_token);
             Ok(Exit::Done)
         }

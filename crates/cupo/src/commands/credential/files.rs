@@ -2,31 +2,34 @@
 
 use crate::commands::options::named::{Named, reference};
 use crate::commands::{Context, Failure, PeopleError};
-use crate::files;
 use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
 use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Credential, Day, Fresh, Issuer, Midnight, Picture, PictureError, Presented, PublishedKey,
-    PublishedKeys, PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish,
-    Verified, Verifier,
+    Credential, Day, Fresh, Issuer, Midnight, PictureError, Presented, PublishedKey, PublishedKeys,
+    PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish, Verified,
+    Verifier,
 };
+use input::files;
+use input::values;
 use ledger::model::PersonId;
+use output::Cell;
+use output::drawing::Picture;
+use output::sheet;
 use std::io::Write;
 use std::num::NonZeroU128;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use terminal::output::Cell;
-use terminal::{Exit, say, sheet};
 use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{GetPersonRequest, ListVoidCredentialsRequest, VoidCredential};
-use written::values;
 
 /// A credential to verify.
 #[derive(Clone, Debug, Args)]
@@ -218,7 +221,7 @@ pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit
         let bytes = files::bytes(file, REVOCATION_LIST_BYTES_MAX)?;
         verifier.take_list(&bytes).map_err(|error| files::wrong(file, error.texts()))?;
     }
-    let at_seconds = client::records::now().seconds();
+    let at_seconds = output::tables::now().seconds();
     let presented = Presented { day: day_or_today(shown.on)?, at_seconds };
     let held = verifier.verify(&signed(&shown.text)?, presented);
     let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts().into() })?;
@@ -239,15 +242,15 @@ pub(crate) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
     let signed = signed(&wanted.text)?;
     let wrong = |error: PictureError| files::wrong(&wanted.text, error.texts());
     if let Some(file) = &wanted.to.svg {
-        files::write(file, identity::card(&signed).map_err(wrong)?.svg().as_bytes())?;
+        files::write(file, output::drawing::card(&signed).map_err(wrong)?.svg().as_bytes())?;
     }
     if let Some(file) = &wanted.to.png {
         let picture = Picture::of(&signed).map_err(wrong)?;
         files::write(file, &picture.png(MODULE_PIXELS).map_err(wrong)?)?;
     }
     if let Some(file) = &wanted.to.pdf {
-        let sheet = identity::sheet(std::slice::from_ref(&signed)).map_err(wrong)?;
-        files::write(file, &identity::pdf(&[sheet]))?;
+        let sheet = output::drawing::sheet(std::slice::from_ref(&signed)).map_err(wrong)?;
+        files::write(file, &output::drawing::pdf(&[sheet]))?;
     }
     Ok(Exit::Done)
 }
@@ -271,7 +274,7 @@ pub(crate) async fn list(
         }
         request.page_token = page.next_page_token;
     }
-    let now = client::records::now().seconds();
+    let now = output::tables::now().seconds();
     let count = void.len();
     let list = RevocationList::new(now, now + next.as_secs().max(1), void);
     let list = list.map_err(|error| PeopleError::impossible(error.texts()))?;
@@ -307,7 +310,7 @@ fn signed(file: &Path) -> Result<SignedCredential, PeopleError> {
 
 /// The day of central Mexico, by this machine's clock.
 fn today() -> Day {
-    ledger::model::Day::of(client::records::now()).into()
+    ledger::model::Day::of(output::tables::now()).into()
 }
 
 fn day(date: LocalDate) -> Result<Day, PeopleError> {

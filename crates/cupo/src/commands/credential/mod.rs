@@ -8,15 +8,16 @@ use super::credential::files::{
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
 use clap::Subcommand;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
+use output::tables;
 use std::path::PathBuf;
 use std::time::Duration;
-use terminal::{Exit, say};
 use wire::v1::ChangeCredentialRequest;
 use wire::v1::change_credential_request::Change;
 use wire::v1::people_service_client::PeopleServiceClient;
-use written::values;
 
 /// Credentials.
 #[derive(Debug, Subcommand)]
@@ -104,6 +105,6 @@ async fn alter(context: &Context, change: &CredentialChange) -> Result<Exit, Fai
         request_id,
     };
     let answer = asked!(context, ask, PeopleServiceClient::change_credential, request)?;
-    context.thing(&records::CREDENTIAL, &records::credential(&answer))?;
+    context.thing(&tables::CREDENTIAL, &tables::credential(&answer))?;
     Ok(Exit::Done)
 }

@@ -2,11 +2,14 @@
 
 use crate::commands::{Context, Failure};
 use clap::{ArgGroup, Args};
-use client::{ClientError, catalogue, records};
+use client::{ClientError, catalogue};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
-use terminal::{Exit, say};
+use output::tables;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::referral_service_client::ReferralServiceClient;
@@ -15,7 +18,6 @@ use wire::v1::{
     Consistency, GetFacilityRequest, ImportFacilitiesRequest, Intake, MergeFacilityRequest,
     ReopenFacilityRequest, ReopenFacilityServiceRequest, ServiceRecord, SetIntakeRequest,
 };
-use written::values;
 
 /// A facility, or one service of it.
 #[derive(Clone, Debug, Args)]
@@ -97,7 +99,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
     let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
     let answer = asked!(context, ask, CatalogueServiceClient::import_facilities, request)?;
     let outcome = answer.outcomes.first().ok_or(ClientError::Incomplete { what: "outcomes" })?;
-    if let Some(why) = records::refusal(outcome) {
+    if let Some(why) = tables::refusal(outcome) {
         context.tell(why);
         return Ok(wire::reason::row(outcome.reason()).exit);
     }

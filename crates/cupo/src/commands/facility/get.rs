@@ -1,11 +1,13 @@
 //! `cupo facility get`.
 
 use crate::commands::{Context, Failure};
+use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
-use client::{ClientError, records};
+use errors::Exit;
 use ledger::model::{Clues, Moment};
-use terminal::output::Format;
-use terminal::{Exit, tell};
+use output::Format;
+use output::tables;
+use output::tell;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
@@ -18,20 +20,20 @@ use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let facility = context.facility(clues).await?;
     let beds = beds(context, &facility).await?;
-    let now = records::now();
+    let now = tables::now();
     match context.format {
         Format::Table => tables(context, &facility, &beds, now)?,
         Format::Json | Format::Ndjson => {
-            context.thing(&records::WHOLE, &records::whole(&facility, &beds, now))?;
+            context.thing(&tables::WHOLE, &tables::whole(&facility, &beds, now))?;
         }
         Format::Csv => {
             let mut offers: Vec<_> =
-                records::offers(&facility, &beds, now).into_iter().map(Some).collect();
+                tables::offers(&facility, &beds, now).into_iter().map(Some).collect();
             if offers.is_empty() {
                 offers.push(None);
             }
-            let rows = offers.into_iter().map(|offer| records::with_offer(&facility, offer));
-            context.records(&records::WITH_OFFER, &rows.collect::<Vec<_>>())?;
+            let rows = offers.into_iter().map(|offer| tables::with_offer(&facility, offer));
+            context.records(&tables::WITH_OFFER, &rows.collect::<Vec<_>>())?;
         }
     }
     Ok(Exit::Done)
@@ -54,16 +56,16 @@ fn tables(
     beds: &[Capacity],
     now: Moment,
 ) -> Result<(), Failure> {
-    context.thing(&records::FACILITY, &records::facility(facility))?;
+    context.thing(&tables::FACILITY, &tables::facility(facility))?;
     if !facility.services.is_empty() {
         tell(&"");
-        let rows: Vec<_> = facility.services.iter().map(records::service).collect();
-        context.records(&records::SERVICE, &rows)?;
+        let rows: Vec<_> = facility.services.iter().map(tables::service).collect();
+        context.records(&tables::SERVICE, &rows)?;
     }
     if !beds.is_empty() {
         tell(&"");
-        let rows: Vec<_> = beds.iter().map(|beds| records::capacity(beds, now)).collect();
-        context.records(&records::CAPACITY, &rows)?;
+        let rows: Vec<_> = beds.iter().map(|beds| tables::capacity(beds, now)).collect();
+        context.records(&tables::CAPACITY, &rows)?;
     }
     Ok(())
 }

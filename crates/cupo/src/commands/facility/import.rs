@@ -1,20 +1,22 @@
 //! `cupo facility import`.
 
 use crate::commands::{Context, Failure};
-use crate::files;
 use clap::Args;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use ledger::model::Moment;
-use std::collections::BTreeMap;
-use std::path::PathBuf;
-use terminal::language::{Language, Texts};
-use terminal::output::{Cell, Format, Row, progress};
-use terminal::{Exit, say, sheet};
-use wire::v1::ErrorReason;
-use written::import::{
+use i18n::{Language, Texts};
+use input::files;
+use input::import::{
     BATCH_ROWS, Catalogue, Finding, Known, Problem, Refusal, Remark, import_batch, known_profile,
     put_institutions,
 };
+use ledger::model::Moment;
+use output::sheet;
+use output::{Cell, Format, Row, progress};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use wire::v1::ErrorReason;
 
 /// A catalogue to read.
 #[derive(Clone, Debug, Args)]
@@ -72,7 +74,7 @@ const LINES_SHOWN_MAX: usize = 100;
 /// # Errors
 /// When the file cannot be understood, or the cluster does not take it.
 pub async fn run(context: &Context, wanted: &Import, today: Moment) -> Result<Exit, Failure> {
-    let bytes = files::table(&wanted.file)?;
+    let bytes = crate::commands::table_files::table(&wanted.file)?;
     let mut catalogue = Catalogue::read(&bytes, today)?;
     context.warn(&catalogue.warnings);
     if !wanted.dry_run {
@@ -214,7 +216,7 @@ mod tests {
     #[test]
     fn a_repeat_says_that_it_was_there() {
         let mut catalogue = Catalogue { rows: 5, ..Catalogue::default() };
-        let nation = nation::Nation { seed: 1, facilities: 40 };
+        let nation = synthetic::Nation { seed: 1, facilities: 40 };
         let some = nation.establishments().take(3).zip(2..);
         catalogue.facilities = some.map(|(one, line)| (line, one.record)).collect();
         let told = |catalogue: &Catalogue| Counts::of(catalogue).lines(false, 0)[0].clone();

@@ -4,13 +4,14 @@ use crate::commands::context::Page;
 use crate::commands::options::need::Kind;
 use crate::commands::{Context, Failure};
 use clap::Args;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
+use input::values;
+use input::values::ValueError;
+use output::tables;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ListFacilitiesRequest, ServiceFilter};
-use written::values;
-use written::values::ValueError;
 
 /// Which facilities to list.
 #[derive(Clone, Debug, Args)]
@@ -57,8 +58,8 @@ pub async fn run(context: &Context, wanted: &FacilityList) -> Result<Exit, Failu
         ..Default::default()
     };
     let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
-    let rows: Vec<_> = page.facilities.iter().map(records::facility).collect();
-    context.records(&records::FACILITY, &rows)?;
+    let rows: Vec<_> = page.facilities.iter().map(tables::facility).collect();
+    context.records(&tables::FACILITY, &rows)?;
     context.ends(rows.len(), page.next_page_token);
     Ok(Exit::Done)
 }

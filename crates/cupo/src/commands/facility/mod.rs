@@ -10,13 +10,14 @@ use super::facility::import::Import;
 use super::facility::list::FacilityList;
 use super::{Context, Failure, watch};
 use clap::Subcommand;
-use client::records::now;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values::{self, choices};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
-use terminal::{Exit, say};
+use output::tables::now;
 use wire::v1::Intake;
-use written::values::{self, choices};
 
 /// The facilities.
 #[derive(Debug, Subcommand)]

@@ -1,17 +1,17 @@
 //! Somebody, as the command line names them and requests carry them.
 
 use crate::commands::PeopleError;
-use crate::files;
 use bytes::Bytes;
 use clap::Args;
+use i18n::say;
 use i18n::t;
+use input::files;
+use input::values;
+use input::values::{ValueError, wrong};
 use std::path::{Path, PathBuf};
-use terminal::say;
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
 use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
-use written::values;
-use written::values::{ValueError, wrong};
 
 /// Somebody, in one of three ways. A CURP is never an argument: arguments stand in the list of
 /// processes and in the shell's history.

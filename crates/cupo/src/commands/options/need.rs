@@ -1,14 +1,14 @@
 //! What is needed, as `place find` and `referral request` take it.
 
 use clap::{Args, ValueEnum};
+use i18n::say;
 use i18n::t;
+use input::values::Near;
+use input::values::ValueError;
+use input::values::time::Time;
+use input::values::{self, choices, time};
 use ledger::model::Moment;
-use terminal::say;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
-use written::values::Near;
-use written::values::ValueError;
-use written::values::time::Time;
-use written::values::{self, choices, time};
 
 /// What kind of place is wanted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -43,7 +43,7 @@ pub struct Needed {
     #[arg(long, value_name = "general-practice|cardiology|8|…", value_parser = values::specialty,
         help = say(t!("help-need-needed-specialty")))]
     pub specialty: Option<i32>,
-    #[arg(long, value_name = "LAT,LON", value_parser = written::location::near,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::near,
         help = say(t!("help-need-needed-near")), allow_hyphen_values = true)]
     pub near: Option<Near>,
     #[arg(long, value_name = "TIME", value_parser = time::from,

@@ -7,12 +7,15 @@ use crate::commands::{Context, Failure, Referral};
 use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values::{self, choices};
 use ledger::model::Clues;
+use output::tables;
+use output::tell;
+use output::{Format, Printer, Row, Sheet};
 use std::io;
-use terminal::output::{Format, Printer, Row, Sheet};
-use terminal::{Exit, say, tell};
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
@@ -21,7 +24,6 @@ use wire::v1::{
     CandidateView, GetBookingRequest, GetFacilityRequest, Need, ReferralChangeResponse,
     ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
 };
-use written::values::{self, choices};
 
 /// What is needed, and where.
 #[derive(Clone, Debug, Args)]
@@ -79,15 +81,15 @@ pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure>
         slot.latest_time = known.and_then(|known| known.slot_start_time.or(known.grant_time));
     }
     let found = asked!(context, read, BookingServiceClient::search_places, request)?;
-    let now = records::now();
+    let now = tables::now();
     let places = found.candidates.iter().flat_map(|one| [one].into_iter().chain(&one.same_day));
-    let rows: Vec<_> = places.map(|place| records::place(place, now)).collect();
-    context.records(&records::PLACE, &rows)?;
+    let rows: Vec<_> = places.map(|place| tables::place(place, now)).collect();
+    context.records(&tables::PLACE, &rows)?;
     let days = found
         .candidates
         .iter()
-        .flat_map(|place| place.days.iter().map(move |day| records::clinic_day(place, day)));
-    let days = records::CLINIC_DAY.with(days);
+        .flat_map(|place| place.days.iter().map(move |day| tables::clinic_day(place, day)));
+    let days = tables::CLINIC_DAY.with(days);
     if context.format == Format::Table && !days.is_empty() {
         tell(&"");
         context.rows(&days)?;
@@ -96,13 +98,13 @@ pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure>
         Notice::NoPlace { nowhere: is_nowhere(&found) }.tell(context.language);
     }
     if wanted.explain {
-        let rows: Vec<_> = found.candidates.iter().map(records::cost).collect();
-        aside(context, &records::COST, &rows)?;
+        let rows: Vec<_> = found.candidates.iter().map(tables::cost).collect();
+        aside(context, &tables::COST, &rows)?;
     }
-    let rows: Vec<_> = found.exclusions.iter().map(records::exclusion).collect();
-    aside(context, &records::EXCLUSION, &rows)?;
+    let rows: Vec<_> = found.exclusions.iter().map(tables::exclusion).collect();
+    aside(context, &tables::EXCLUSION, &rows)?;
     let remedies = found.remedies.unwrap_or_default();
-    aside(context, &records::REMEDY, &records::remedies(&remedies))?;
+    aside(context, &tables::REMEDY, &tables::remedies(&remedies))?;
     if !remedies.waiting_list.is_empty() {
         let command = format!("cupo booking wait {}", remedies.waiting_list);
         context.tell(t!("cli-wait-place-nearest-clinic", command));
@@ -153,7 +155,7 @@ pub(crate) async fn instead(
 /// stderr's.
 pub(crate) fn tell_instead(context: &Context, remedies: &Remedies) -> Result<(), Failure> {
     Notice::NoPlace { nowhere: remedies.nowhere }.tell(context.language);
-    aside(context, &records::REMEDY, &records::remedies(remedies))
+    aside(context, &tables::REMEDY, &tables::remedies(remedies))
 }
 
 /// What helps people to understand the answer, beside the answer.

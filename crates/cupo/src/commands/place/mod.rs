@@ -11,8 +11,9 @@ use super::place::sheet::PlaceSheet;
 use super::place::slots::PlaceSlots;
 use super::{Context, Failure};
 use clap::Subcommand;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::{Exit, say};
 
 /// Free places.
 #[derive(Debug, Subcommand)]

@@ -3,23 +3,25 @@
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
-use crate::paper::{Regional, Ward};
 use calendar::Zone;
 use clap::Args;
 use client::limits::PAGE_SIZE_MAX;
-use client::records;
+use errors::Exit;
+use errors::{Explain, Explanation};
+use i18n::say;
 use i18n::{Texts, t};
+use input::values;
+use input::values::Near;
 use ledger::model::Moment;
+use output::documents::{Regional, Ward};
+use output::tables;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use terminal::{Exit, Explain, Explanation, say};
 use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use written::values;
-use written::values::Near;
 
 /// A printable list of the beds of a region.
 #[derive(Clone, Debug, Args)]
@@ -28,7 +30,7 @@ pub struct PlaceSheet {
         value_parser = values::state,
         help = say(t!("help-place-sheet-states")))]
     pub states: Vec<String>,
-    #[arg(long, value_name = "LAT,LON", value_parser = written::location::near, allow_hyphen_values = true,
+    #[arg(long, value_name = "LAT,LON", value_parser = input::location::near, allow_hyphen_values = true,
         help = say(t!("help-place-sheet-near")))]
     pub near: Option<Near>,
     #[arg(long, value_name = "FILE.html",
@@ -101,7 +103,7 @@ async fn read(context: &Context, wanted: &PlaceSheet) -> Result<Regional, Failur
         found.facilities(context, state).await?;
         found.capacities(context, state).await?;
     }
-    let now = records::now();
+    let now = tables::now();
     let zone = found.zone().and_then(|name| Zone::parse(name).ok());
     let read = zone.unwrap_or(Zone::CAPITAL).told(now);
     let silent = found.beds.iter().filter(|beds| is_silent(beds)).count();
@@ -119,7 +121,7 @@ async fn read(context: &Context, wanted: &PlaceSheet) -> Result<Regional, Failur
     }
     let areas = areas.into_iter().map(|(area, mut wards)| {
         wards.sort_by(|a, b| (a.kilometres, &a.name).cmp(&(b.kilometres, &b.name)));
-        (records::bed_area(area).human(context.language), wards)
+        (tables::bed_area(area).human(context.language), wards)
     });
     let areas = areas.collect();
     let (states, revision) = (wanted.states.clone(), found.revision);
@@ -165,7 +167,7 @@ impl Found {
             }
         }
         // An empty list would be taken for hospitals without room.
-        let own = |found: &v1::Facility| records::code(&found.name).starts_with(state);
+        let own = |found: &v1::Facility| wire::names::code(&found.name).starts_with(state);
         if self.facilities.values().any(own) {
             return Ok(());
         }
@@ -204,17 +206,17 @@ impl Found {
         kind: &v1::BedType,
     ) -> Option<Ward> {
         let facility = self.facilities.get(beds.name.split("/services/").next()?)?;
-        let human = |cell: terminal::output::Cell| cell.human(context.language);
-        let fit: Vec<String> = records::attributes(kind).into_iter().map(human).collect();
+        let human = |cell: output::Cell| cell.human(context.language);
+        let fit: Vec<String> = tables::attributes(kind).into_iter().map(human).collect();
         let heard = beds.heard_time.as_ref().and_then(|time| wire::time::moment("", time).ok());
         let zone = Zone::parse(&facility.time_zone).ok();
         let position = facility.position.unwrap_or_default();
         Some(Ward {
-            clues: records::code(&facility.name).to_owned(),
+            clues: wire::names::code(&facility.name).to_owned(),
             name: facility.display_name.clone(),
             telephone: facility.telephone.clone(),
-            institution: records::code(&facility.institution).to_owned(),
-            level: human(records::level(facility.level)),
+            institution: wire::names::code(&facility.institution).to_owned(),
+            level: human(tables::level(facility.level)),
             fit: fit.join(", "),
             free: beds.available,
             heard: heard.map_or_else(String::new, |moment| clock(zone, moment)),

@@ -5,15 +5,16 @@ use crate::commands::schedule::holidays;
 use crate::commands::{Context, Failure, PeopleError};
 use calendar::{LocalDate, Zone};
 use clap::Args;
-use client::records;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
+use input::values::hours::{self, Part};
+use input::values::time::Time;
 use ledger::model::Clues;
-use terminal::{Exit, say};
+use output::tables;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{self, ListSlotsRequest};
-use written::values;
-use written::values::hours::{self, Part};
-use written::values::time::Time;
 
 /// Which days and hours suit.
 #[derive(Clone, Debug, Default, Args)]
@@ -80,23 +81,23 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
                 .map_err(|error| Failure::from(PeopleError::impossible(error.texts())))
         };
         // Of today the server knows best what can still be booked.
-        let ahead = midnight(Some(day))?.filter(|begins| *begins > records::now());
+        let ahead = midnight(Some(day))?.filter(|begins| *begins > tables::now());
         request.earliest_time = ahead.and_then(stamp);
         request.latest_time = midnight(day.plus_days(1))?.and_then(stamp);
     }
     let page = asked!(context, read, CapacityServiceClient::list_slots, request)?;
-    let days: Vec<_> = page.days.iter().map(records::free_day).collect();
-    let slots: Vec<_> = page.slots.iter().map(records::slot).collect();
+    let days: Vec<_> = page.days.iter().map(tables::free_day).collect();
+    let slots: Vec<_> = page.slots.iter().map(tables::slot).collect();
     // Servers of the first release know slots alone.
     match wanted.day.is_none() && slots.is_empty() {
-        true => context.records(&records::FREE_DAY, &days)?,
-        false => context.records(&records::SLOT, &slots)?,
+        true => context.records(&tables::FREE_DAY, &days)?,
+        false => context.records(&tables::SLOT, &slots)?,
     }
     context.ends(days.len() + slots.len(), page.next_page_token);
     if let Some(day) =
         wanted.day.filter(|_| slots.is_empty() && request.parent.contains("/services/"))
     {
-        holidays::tell_of_day(context, clues, records::code(&request.parent), day).await;
+        holidays::tell_of_day(context, clues, wire::names::code(&request.parent), day).await;
     }
     if wanted.day.is_some() && slots.is_empty() && request.page_token.is_empty() {
         tell_next_day(context, &request).await?;
@@ -108,7 +109,7 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
 /// the first free date from now on.
 async fn tell_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), Failure> {
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());
-    let from = end.filter(|end| *end > records::now()).and_then(stamp);
+    let from = end.filter(|end| *end > tables::now()).and_then(stamp);
     let texts = if let Some(date) = first_free_date(context, request, from).await? {
         t!("cli-next-date-free-slot", date)
     } else if let Some(date) = first_free_date(context, request, None).await? {

@@ -9,18 +9,20 @@ use crate::messages::Notice;
 use bytes::Bytes;
 use clap::Args;
 use clap::builder::RangedI64ValueParser;
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values::{self, choices};
 use ledger::limits::{ARRIVAL_SECONDS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
-use terminal::output::Cell;
-use terminal::{Exit, say};
+use output::Cell;
+use output::tables;
 use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{
     BookRequest, Commitment, CreateHoldRequest, ExtendHoldRequest, Grant, GrantResponse, Leg,
     Place, TransferBookingRequest, TransferSeriesRequest, place,
 };
-use written::values::{self, choices};
 
 /// Where a place is to be taken, and for whom.
 #[derive(Clone, Debug, Args)]
@@ -158,8 +160,8 @@ pub async fn transfer(context: &Context, to: &BookingPlaces) -> Result<Exit, Fai
         let (place, policy_version) = (places[0].clone(), None);
         let request = TransferSeriesRequest { name, place, policy_version, author, request_id };
         let answer = asked!(context, ask, BookingServiceClient::transfer_series, request)?;
-        let rows: Vec<_> = answer.bookings.iter().map(records::schedules::exchanged).collect();
-        context.records(&records::schedules::EXCHANGED, &rows)?;
+        let rows: Vec<_> = answer.bookings.iter().map(tables::schedules::exchanged).collect();
+        context.records(&tables::schedules::EXCHANGED, &rows)?;
         tell_in_the_way(context, &answer.in_the_way).await;
         return Ok(Exit::Done);
     }
@@ -223,11 +225,11 @@ async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, F
         taken.push(known);
     }
     let zone = taken.first().map(|first| first.time_zone.clone()).unwrap_or_default();
-    let row = |grant| records::grant(grant, &answer, &zone);
+    let row = |grant| tables::grant(grant, &answer, &zone);
     let rows: Vec<_> = answer.grants.iter().map(row).collect();
     match rows.as_slice() {
-        [one] => context.thing(&records::GRANT, one)?,
-        several => context.records(&records::GRANT, several)?,
+        [one] => context.thing(&tables::GRANT, one)?,
+        several => context.records(&tables::GRANT, several)?,
     }
     tell_in_the_way(context, &answer.in_the_way).await;
     if taken.iter().any(|one| one.modality != 0) {
@@ -242,7 +244,7 @@ async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, F
 pub(crate) async fn tell_in_the_way(context: &Context, names: &[String]) {
     for name in names {
         let other = context.commitment(name, None).await.unwrap_or_default();
-        let starts = records::time(other.slot_start_time.as_ref(), &other.time_zone);
+        let starts = tables::time(other.slot_start_time.as_ref(), &other.time_zone);
         let starts = match starts {
             Cell::Time { local, .. } => local,
             _ => String::new(),

@@ -7,24 +7,26 @@ use super::options::need;
 use super::options::need::Needed;
 use super::place::find;
 use super::{Context, Failure, PeopleError};
-use crate::files;
 use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::Zone;
 use clap::{Args, Subcommand};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::files;
+use input::findings;
+use input::values::time::Time;
+use input::values::{self, choices, time};
 use ledger::model::{Clues, Moment};
+use output::Format;
+use output::tables;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use terminal::output::Format;
-use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::referral_service_client::ReferralServiceClient;
-use written::findings;
-use written::values::time::Time;
-use written::values::{self, choices, time};
 
 /// Referrals.
 #[derive(Debug, Subcommand)]
@@ -266,8 +268,8 @@ async fn tell(
     answer: &v1::ReferralChangeResponse,
 ) -> Result<Exit, Failure> {
     let instead = find::instead(context, about, answer).await;
-    let row = records::referral_change(answer, instead.as_ref(), context.language);
-    context.thing(&records::REFERRAL_CHANGE, &row)?;
+    let row = tables::referral_change(answer, instead.as_ref(), context.language);
+    context.thing(&tables::REFERRAL_CHANGE, &row)?;
     reasons(context, answer.suggestion.as_ref())?;
     if !answer.others.is_empty() {
         Notice::ReferredTwice { others: answer.others.join(", ") }.tell(context.language);
@@ -297,17 +299,17 @@ async fn suggest(context: &Context, file: &Path) -> Result<Exit, Failure> {
     if answer.suggestion.is_none() {
         Notice::NothingSuggested.tell(context.language);
     }
-    let row = records::suggested(&answer, context.language);
-    context.thing(&records::SUGGESTED, &row)?;
+    let row = tables::suggested(&answer, context.language);
+    context.thing(&tables::SUGGESTED, &row)?;
     reasons(context, answer.suggestion.as_ref())?;
     Ok(Exit::Done)
 }
 
 /// People read below why a level was suggested; programs find it within the record.
 fn reasons(context: &Context, suggestion: Option<&v1::Suggestion>) -> Result<(), Failure> {
-    let rows = records::triage_rules(suggestion, context.language);
+    let rows = tables::triage_rules(suggestion, context.language);
     if context.format == Format::Table && !rows.is_empty() {
-        context.records(&records::TRIAGE_RULE, &rows)?;
+        context.records(&tables::TRIAGE_RULE, &rows)?;
     }
     Ok(())
 }
@@ -376,15 +378,15 @@ async fn show(context: &Context, id: u64) -> Result<Exit, Failure> {
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
     let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;
     let found = answer.referral.ok_or(ClientError::Incomplete { what: "referral" })?;
-    context.thing(&records::REFERRAL, &records::referral(&found, context.language))?;
+    context.thing(&tables::REFERRAL, &tables::referral(&found, context.language))?;
     reasons(context, found.suggestion.as_ref())?;
     if context.format != Format::Table {
         return Ok(Exit::Done);
     }
-    let offers = records::MADE_OFFER.with(found.offers.iter().map(records::made_offer));
+    let offers = tables::MADE_OFFER.with(found.offers.iter().map(tables::made_offer));
     let why = found.decision.unwrap_or_default();
-    let rows = records::DECISION_ROW.with(why.rows.iter().map(records::decision_row));
-    let left = records::EXCLUSION.with(why.exclusions.iter().map(records::exclusion));
+    let rows = tables::DECISION_ROW.with(why.rows.iter().map(tables::decision_row));
+    let left = tables::EXCLUSION.with(why.exclusions.iter().map(tables::exclusion));
     if why.check == v1::DecisionCheck::Broken as i32 {
         Notice::DecisionBroken.tell(context.language);
     }
@@ -428,8 +430,8 @@ async fn returns(
 }
 
 fn listed(context: &Context, found: &[v1::Referral], token: String) -> Result<Exit, Failure> {
-    let rows: Vec<_> = found.iter().map(|one| records::referral(one, context.language)).collect();
-    context.records(&records::REFERRAL, &rows)?;
+    let rows: Vec<_> = found.iter().map(|one| tables::referral(one, context.language)).collect();
+    context.records(&tables::REFERRAL, &rows)?;
     context.ends(rows.len(), token);
     Ok(Exit::Done)
 }
@@ -442,8 +444,8 @@ async fn offers(context: &Context, clues: Clues, page: &Page) -> Result<Exit, Fa
         consistency: None,
     };
     let page = asked!(context, read, ReferralServiceClient::list_offers, request)?;
-    let rows: Vec<_> = page.offers.iter().map(records::asked_offer).collect();
-    context.records(&records::ASKED_OFFER, &rows)?;
+    let rows: Vec<_> = page.offers.iter().map(tables::asked_offer).collect();
+    context.records(&tables::ASKED_OFFER, &rows)?;
     context.ends(rows.len(), page.next_page_token);
     Ok(Exit::Done)
 }

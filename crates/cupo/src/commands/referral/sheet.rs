@@ -1,15 +1,16 @@
 //! `cupo referral sheet`.
 
 use crate::commands::{Context, Failure};
-use crate::files;
-use crate::paper::note::Note;
-use crate::paper::transfer;
-use crate::paper::transfer::{Party, Transfer};
+use client::ClientError;
 use client::limits::PAGE_SIZE_MAX;
-use client::{ClientError, records};
+use errors::Exit;
+use input::files;
 use ledger::model::Clues;
+use output::documents::note::Note;
+use output::documents::transfer;
+use output::documents::transfer::{Party, Transfer};
+use output::tables;
 use std::path::Path;
-use terminal::Exit;
 use wire::v1;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
@@ -41,9 +42,9 @@ pub async fn run(
     };
     let receiver = service.split_once("/services/").map_or("", |(facility, _)| facility);
     let receiver = party(context, receiver).await?;
-    let printed = wire::time::timestamp(records::now());
+    let printed = wire::time::timestamp(tables::now());
     let sheet = Transfer { referral, sender, receiver, booking, note, printed };
-    files::write_private(to, &identity::pdf(&transfer::pages(&sheet)))?;
+    files::write_private(to, &output::drawing::pdf(&transfer::pages(&sheet)))?;
     Ok(Exit::Done)
 }
 
@@ -68,11 +69,11 @@ fn accepted(referral: &v1::Referral) -> &str {
 
 /// An establishment by its name; none without one.
 pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
-    let Ok(clues) = Clues::parse(records::code(name)) else { return Ok(None) };
+    let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
     let facility = context.facility(clues).await?;
     let request = v1::ListInstitutionsRequest { page_size: PAGE_SIZE_MAX, ..Default::default() };
     let page = asked!(context, read, CatalogueServiceClient::list_institutions, request)?;
-    let code = records::code(&facility.institution);
+    let code = wire::names::code(&facility.institution);
     let known = page.institutions.iter().find(|one| one.name == facility.institution);
     let institution = match known {
         Some(one) => format!("{} ({code})", one.display_name),

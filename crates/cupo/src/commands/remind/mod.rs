@@ -1,43 +1,32 @@
-//! `cupo remind`: reminds patients of their appointments and announces changes, at least once.
-//!
-//! A `round` applies the `journal` to the `outbox`, finds what is due (`timing`), reads those
-//! bookings and groups them (`visit`), compares them with what each patient knows (`plan`), and
-//! passes the `text` to a `channel`.
-//!
-//! Invariant: once a round has delivered everything, the last message about a visit states its
-//! true time, place and modality, even if the receiver drops ids that it has seen.
+//! `cupo remind`: runs reminder rounds against a cluster and a delivery channel.
 
-mod appointment;
-mod backoff;
-mod channel;
-mod journal;
-mod outbox;
-mod plan;
-mod released;
-mod round;
-mod text;
-mod timing;
-mod visit;
+pub(crate) mod destination;
 
 use super::booking::history;
 use super::{Common, Context, Failure, PeopleError};
-use crate::limits::REMINDER_HOURS_MAX;
-use access::Undelivered;
-use channel::{Channel, Destination};
 use clap::Args;
-use client::{ClientError, call, records};
+use client::{ClientError, call};
+use destination::Destination;
+use errors::Exit;
+use errors::Explain;
+use i18n::Texts;
 use i18n::t;
+use i18n::{process, say};
+use input::values;
 use ledger::model::{Clues, Moment};
-use outbox::Outbox;
-use plan::Options;
-use round::{Counts, Environment};
+use notifications::channels::Channel;
+use notifications::channels::Undelivered;
+use notifications::limits::REMINDER_HOURS_MAX;
+use notifications::outbox::Outbox;
+use notifications::plan::Options;
+use notifications::round::{Counts, Environment};
+use notifications::text::Reminder;
+use notifications::timing::Quiet;
+use output::Cell;
+use output::tables;
+use output::{sheet, tell};
 use std::path::PathBuf;
 use std::time::Duration;
-use terminal::language::Texts;
-use terminal::output::Cell;
-use terminal::{Exit, Explain, language, say, sheet, tell};
-use text::Reminder;
-use timing::Quiet;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
@@ -45,7 +34,6 @@ use wire::v1::{
     Consistency, Facility, GetBookingRequest, GetBookingResponse, TailEventsRequest,
     TailEventsResponse,
 };
-use written::values;
 
 /// Whom to remind, when, and by which way.
 #[derive(Clone, Debug, Args)]
@@ -106,7 +94,7 @@ pub fn run(common: &Common, wanted: &Remind) -> Result<Exit, Failure> {
         match done {
             Ok(_) => {}
             Err(Failure::Client(error)) if passes(&error) => {
-                tell(&error.explain().what.into_language(language::spoken()));
+                tell(&error.explain().what.into_language(process::spoken()));
             }
             Err(failure) => return Err(failure),
         }
@@ -127,7 +115,8 @@ async fn run_round(
 ) -> Result<Exit, Failure> {
     let context = &Context::new(common)?;
     let options = Options { before: &wanted.before, quiet: wanted.quiet, cost: wanted.cost };
-    let Counts { sent, unsent } = round::run(&Live { context, channel }, options, outbox).await?;
+    let Counts { sent, unsent } =
+        notifications::round::run(&Live { context, channel }, options, outbox).await?;
     if wanted.every.is_none() || sent + unsent > 0 {
         context.thing(&ROUND, &round_of(sent, unsent, outbox))?;
     }
@@ -142,7 +131,7 @@ struct Live<'a> {
 
 impl Environment for Live<'_> {
     fn now(&self) -> Moment {
-        records::now()
+        tables::now()
     }
 
     async fn journal(
@@ -186,6 +175,3 @@ impl Environment for Live<'_> {
         tell(&warning.into_language(self.context.language));
     }
 }
-
-#[cfg(test)]
-mod tests;

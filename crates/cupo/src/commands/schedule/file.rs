@@ -1,15 +1,16 @@
 //! Reads the timetable of `cupo schedule publish --file`.
 
 use crate::commands::{Context, Failure};
-use crate::files;
-use client::records;
+use errors::Exit;
+use errors::Explain;
 use i18n::t;
+use input::files;
+use input::{service, shifts};
 use ledger::model::Clues;
+use output::tables;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use terminal::{Exit, Explain};
 use wire::v1::Shift;
-use written::{service, shifts};
 
 /// The shifts of a timetable by the names of their services. `facility` applies to the rows that
 /// name none.
@@ -18,7 +19,7 @@ pub(crate) async fn read(
     file: &Path,
     facility: Option<Clues>,
 ) -> Result<BTreeMap<String, Vec<Shift>>, Failure> {
-    let bytes = files::table(file)?;
+    let bytes = crate::commands::table_files::table(file)?;
     let table =
         context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
     let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
@@ -47,7 +48,7 @@ async fn services(context: &Context, facilities: BTreeSet<Clues>) -> Result<Vec<
             Err(error) if error.explain().exit == Exit::NotFound => Vec::new(),
             facility => facility?.services,
         };
-        let codes = services.iter().map(|service| records::code(&service.name));
+        let codes = services.iter().map(|service| wire::names::code(&service.name));
         names.extend(codes.map(|code| format!("facilities/{clues}/services/{code}")));
     }
     Ok(names)

@@ -2,19 +2,20 @@
 
 use super::hours::{self, Care, Services};
 use crate::commands::{Context, Failure};
-use crate::files;
 use calendar::LocalDate;
 use clap::Subcommand;
 use client::limits::PAGE_SIZE_MAX;
-use client::records::schedules;
+use errors::Exit;
+use i18n::say;
 use i18n::{Texts, t};
+use input::files;
+use input::holidays;
+use input::values::{self, choices};
 use ledger::model::Clues;
+use output::tables::schedules;
 use std::path::{Path, PathBuf};
-use terminal::{Exit, say};
 use wire::v1;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
-use written::holidays;
-use written::values::{self, choices};
 
 /// The clocks and holidays by which hours become slots.
 #[derive(Debug, Subcommand)]
@@ -101,7 +102,7 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
 }
 
 fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, Failure> {
-    let bytes = files::table(file)?;
+    let bytes = crate::commands::table_files::table(file)?;
     // Every user can read a holiday's source, so the directory is left out.
     let name = file.file_name().filter(|name| *name != "-").unwrap_or("stdin".as_ref());
     Ok(context
@@ -142,7 +143,7 @@ async fn known(context: &Context, code: &str) -> Result<Option<v1::Institution>,
     let request = v1::ListInstitutionsRequest { page_size, consistency, ..Default::default() };
     let all =
         asked!(context, read, CatalogueServiceClient::list_institutions, request)?.institutions;
-    let codes: Vec<_> = all.iter().map(|one| client::records::code(&one.name)).collect();
+    let codes: Vec<_> = all.iter().map(|one| wire::names::code(&one.name)).collect();
     let found = codes.iter().position(|one| *one == code);
     if found.is_none() {
         let codes = codes.join(", ");
@@ -183,7 +184,7 @@ async fn facilities(context: &Context, institution_code: String) -> Result<Vec<C
     let mut all = Vec::new();
     loop {
         let page = asked!(context, read, CatalogueServiceClient::list_facilities, request)?;
-        let codes = page.facilities.iter().map(|one| client::records::code(&one.name));
+        let codes = page.facilities.iter().map(|one| wire::names::code(&one.name));
         all.extend(codes.filter_map(|code| Clues::parse(code).ok()));
         if page.next_page_token.is_empty() {
             return Ok(all);

@@ -7,16 +7,17 @@ use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, Subcommand};
-use client::records::{self, schedules};
+use errors::Exit;
+use i18n::say;
 use i18n::{Texts, t};
+use input::{shifts, values};
 use ledger::model::Clues;
+use output::tables::{self, schedules};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use terminal::{Exit, say};
 use uuid::Uuid;
 use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
-use written::{shifts, values};
 
 /// The hours from which slots are made.
 #[derive(Debug, Subcommand)]
@@ -323,7 +324,7 @@ impl Services {
         let mut found =
             asked!(context, read, CapacityServiceClient::get_schedules, request)?.schedules;
         found.retain(|one| {
-            self.service.as_ref().is_none_or(|code| code == records::code(&one.service))
+            self.service.as_ref().is_none_or(|code| code == wire::names::code(&one.service))
         });
         Ok(found)
     }

@@ -11,15 +11,17 @@ use super::{Context, Failure};
 use crate::messages::Notice;
 use calendar::{LocalDate, LocalTime, Zone};
 use clap::{Args, Subcommand};
-use client::{ClientError, records};
+use client::ClientError;
+use errors::Exit;
 use holidays::Calendar;
+use i18n::say;
 use i18n::t;
+use input::values::{self, time};
 use ledger::model::{Clues, Moment};
-use terminal::{Exit, say};
+use output::tables;
 use wire::time::timestamp;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
-use written::values::{self, time};
 
 /// The hours of a service with appointments.
 #[derive(Debug, Subcommand)]
@@ -92,11 +94,11 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
         holidays::tell_of_day(context, hours.clues, &hours.service, hours.day).await;
     }
     let answer = answer?;
-    let rows: Vec<_> = answer.stranded.iter().map(records::commitment).collect();
+    let rows: Vec<_> = answer.stranded.iter().map(tables::commitment).collect();
     if !blocked || rows.is_empty() && !preview {
         return context.changed(&request.window.unwrap_or_default().service, answer.revision);
     }
-    context.records(&records::COMMITMENT, &rows)?;
+    context.records(&tables::COMMITMENT, &rows)?;
     if preview {
         context.ends(rows.len(), String::new());
     } else {

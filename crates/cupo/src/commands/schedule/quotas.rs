@@ -1,8 +1,8 @@
 //! The options of `cupo schedule publish` that say for whom slots are kept.
 
 use clap::Args;
+use i18n::say;
 use i18n::t;
-use terminal::say;
 use wire::v1;
 
 /// Slots of each session, in this order from its beginning on.

@@ -3,13 +3,15 @@
 use crate::commands::booking::keep::bytes;
 use crate::commands::{Context, Failure};
 use clap::{Args, Subcommand};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
-use terminal::output::Cell;
-use terminal::{Exit, say, sheet};
+use input::values;
+use output::Cell;
+use output::sheet;
 use uuid::Uuid;
 use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
-use written::values;
 
 /// The address of a calendar.
 #[derive(Debug, Subcommand)]

@@ -9,13 +9,15 @@ use super::{Context, Failure};
 use crate::messages::Notice;
 use audit::Jurisdiction;
 use clap::Subcommand;
-use client::{ClientError, call, records};
+use client::{ClientError, call};
+use errors::Exit;
+use i18n::say;
 use i18n::t;
+use input::values;
+use output::tables;
 use std::path::{Path, PathBuf};
-use terminal::{Exit, say};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySnapshotResponse};
-use written::values;
 
 /// Copies of the state, at every server that `--cluster` names.
 #[derive(Clone, Debug, Subcommand)]
@@ -66,9 +68,9 @@ async fn save(
     let answers = context.session.ask_all(call!(ClusterServiceClient::save_snapshot, save)).await;
     let rows = answers.iter().map(|(address, answer)| {
         let problem = problem(context, answer);
-        records::snapshot(address, answer.as_ref().map_err(|_| problem.as_str()))
+        tables::snapshot(address, answer.as_ref().map_err(|_| problem.as_str()))
     });
-    context.records(&records::SNAPSHOT, &rows.collect::<Vec<_>>())?;
+    context.records(&tables::SNAPSHOT, &rows.collect::<Vec<_>>())?;
     let saved = answers.iter().filter_map(|(at, answer)| Some((at, answer.as_ref().ok()?)));
     let furthest = saved.max_by_key(|(_, saved)| saved.revision);
     if let (Some(destination), Some((address, _))) = (to, furthest) {
@@ -95,16 +97,16 @@ async fn verify(context: &Context) -> Result<bool, Failure> {
     }
     let rows = answers.iter().map(|(address, answer)| {
         let problem = problem(context, answer);
-        records::verified(address, answer.as_ref().map_err(|_| problem.as_str()))
+        tables::verified(address, answer.as_ref().map_err(|_| problem.as_str()))
     });
-    context.records(&records::VERIFIED, &rows.collect::<Vec<_>>())?;
+    context.records(&tables::VERIFIED, &rows.collect::<Vec<_>>())?;
     Ok(answers.iter().all(|(_, answer)| answer.as_ref().is_ok_and(sound)))
 }
 
 fn verify_copy(context: &Context, directory: &Path) -> Result<bool, Failure> {
     let found = copy::look(directory)?;
     let shown = directory.display().to_string();
-    context.records(&records::VERIFIED, &[records::verified(&shown, Ok(&found))])?;
+    context.records(&tables::VERIFIED, &[tables::verified(&shown, Ok(&found))])?;
     Ok(sound(&found))
 }
 

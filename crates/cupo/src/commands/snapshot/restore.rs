@@ -5,14 +5,18 @@ use crate::commands::server::NodeFiles;
 use crate::commands::{Context, Failure, config};
 use crate::messages::Notice;
 use clap::Args;
-use client::{Asked, records};
+use client::Asked;
 use configuration::Configuration;
+use errors::Exit;
+use errors::{Explain, Explanation};
+use i18n::say;
 use i18n::{Texts, t};
 use identity::Curp;
 use node::restore::{self, KeyOptions, Restored};
+use output::Cell;
+use output::sheet;
+use output::tables;
 use std::path::PathBuf;
-use terminal::output::Cell;
-use terminal::{Exit, Explain, Explanation, say, sheet};
 
 /// What a lost cluster is founded anew from, and with which node.
 #[derive(Clone, Debug, Args)]
@@ -128,7 +132,7 @@ async fn nobody_leads(context: &Context, read: &Configuration) -> Result<(), Fai
 }
 
 fn moment(restored: &Restored) -> Cell {
-    records::moment(wire::time::timestamp(restored.found.moment).as_ref(), records::NO_PLACE)
+    tables::moment(wire::time::timestamp(restored.found.moment).as_ref(), tables::NO_PLACE)
 }
 
 impl Explain for RestoreRefusal {

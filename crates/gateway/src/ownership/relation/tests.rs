@@ -4,7 +4,7 @@ use crate::admission::rights::Right;
 use crate::admission::{Proof, Who};
 use crate::ownership::relation::{Care, Touched};
 use crate::ownership::touched;
-use access::Caller;
+use auth::Caller;
 use ledger::model::{
     Added, AgeGroup, Author, BedArea, BedCount, BedType, Clues, CommitmentId, Coverage, Day,
     FacilityId, FeatureLevel, Institution, InstitutionCode, Level, Moment, Need, NeedKind,

@@ -8,7 +8,7 @@ use crate::people::{by_curp, curp};
 use crate::permission::{OPERATOR, later, policy};
 use crate::tokens::{citizen, login};
 use crate::world::{book, leg, reason, request_id, ward};
-use access::Login;
+use auth::Login;
 use ledger::model::{Clues, Role};
 use prost::bytes::Bytes;
 use tonic::{Request, Response, Status};

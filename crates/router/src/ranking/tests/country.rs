@@ -8,9 +8,9 @@ use ledger::model::{
     Moment, PersonId, Position, Routing, ServiceId, ServiceKind, Sex, Specialty, Text,
 };
 use ledger::operations::{BlockSlots, PublishAgenda, PutFacility, PutInstitution, SetIntake};
-use nation::{Chance, Nation, Pattern};
 use std::collections::BTreeSet;
 use std::num::NonZeroU8;
+use synthetic::{Chance, Nation, Pattern};
 
 /// Days for which hours are published.
 pub const DAYS: u16 = 14;

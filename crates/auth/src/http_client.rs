@@ -1,0 +1,192 @@
+//! Questions to issuers: short answers, in time, over a connection that nobody else reads.
+
+use crate::Secret;
+use crate::limits::{ANSWER_BYTES_MAX, ANSWER_PATIENCE};
+use crate::tls::provider;
+use i18n::{Texts, t};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use std::net::IpAddr;
+use std::path::Path;
+use ureq::http::Uri;
+use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
+use ureq::{Agent, Body};
+
+/// Asks one issuer. Its errors are texts for logs and people; they repeat nothing that was sent.
+#[derive(Debug)]
+pub struct Web {
+    agent: Agent,
+    /// Whether it is on this machine, where nobody else reads a plain connection.
+    is_here: bool,
+}
+
+#[derive(Deserialize)]
+struct Named<T> {
+    issuer: String,
+    #[serde(flatten)]
+    offered: T,
+}
+
+impl Web {
+    /// Asks at this address, and where its answers lead. Trusts what these authorities certify (a
+    /// PEM file), or what the system trusts.
+    ///
+    /// # Errors
+    /// What is wrong with the address or the authorities.
+    pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, Texts<String>> {
+        let is_here = is_here(address);
+        check(address, is_here)?;
+        let roots = if address.starts_with("https:") { trusted(authorities)? } else { Vec::new() };
+        let tls = TlsConfig::builder()
+            .root_certs(RootCerts::from(roots))
+            .unversioned_rustls_crypto_provider(provider())
+            .build();
+        let mut config = Agent::config_builder()
+            .tls_config(tls)
+            .timeout_global(Some(ANSWER_PATIENCE))
+            .max_redirects(0)
+            .http_status_as_error(false);
+        if is_here {
+            config = config.proxy(None);
+        }
+        Ok(Self { agent: config.build().new_agent(), is_here })
+    }
+
+    /// What asks, for an address that nobody else reads either.
+    ///
+    /// # Errors
+    /// When it is none.
+    pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
+        check(address, self.is_here).map(|()| &self.agent)
+    }
+
+    /// What the issuer of this name says that it offers (OpenID Connect Discovery).
+    ///
+    /// # Errors
+    /// It does not say so, or calls itself otherwise.
+    pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
+        let path = "/.well-known/openid-configuration";
+        let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
+        let silent = |error: serde_json::Error| t!("auth-publishes-no-addresses", issuer, error);
+        let Named { issuer: name, offered } = serde_json::from_str(&text).map_err(silent)?;
+        if name == issuer { Ok(offered) } else { Err(t!("auth-calls-itself", issuer, name)) }
+    }
+
+    /// What stands at this address.
+    ///
+    /// # Errors
+    /// Why there is no such answer.
+    pub fn get(&self, address: &str) -> Result<String, Texts<String>> {
+        check(address, self.is_here)?;
+        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
+        let answer = self.agent.get(address).call().map_err(said)?;
+        let status = answer.status();
+        let text = read(answer.into_body()).map_err(said)?;
+        if status.is_success() { Ok(text) } else { Err(t!("auth-address-status", address, status)) }
+    }
+
+    /// What is answered to a form, also where it is refused.
+    ///
+    /// # Errors
+    /// Why there is no such answer.
+    pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, Texts<String>> {
+        check(address, self.is_here)?;
+        let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
+        let request = self.agent.post(address).header("accept", "application/json");
+        let answer = request.send_form(form.iter().copied()).map_err(said)?;
+        read(answer.into_body()).map(Secret::from).map_err(said)
+    }
+}
+
+/// Describes a failed request in every language.
+pub fn describe(error: &ureq::Error) -> Texts<String> {
+    match error {
+        ureq::Error::Io(error) => i18n::io_error(error).map(|error| format!("io: {error}")),
+        ureq::Error::Timeout(ureq::Timeout::Global) => t!("auth-timeout-global").into(),
+        other => Texts::same(other),
+    }
+}
+
+fn file_error(path: &Path, error: &std::io::Error) -> Texts<String> {
+    i18n::io_error(error).map(|error| format!("{}: {error}", path.display()))
+}
+
+fn read(mut body: Body) -> Result<String, ureq::Error> {
+    body.with_config().limit(ANSWER_BYTES_MAX as u64).read_to_string()
+}
+
+/// Refuses what others could read or change on its way.
+fn check(address: &str, may_be_plain: bool) -> Result<(), Texts<String>> {
+    let is_safe = address.starts_with("https://") || (may_be_plain && is_here(address));
+    if is_safe { Ok(()) } else { Err(t!("auth-https-address-needed", address)) }
+}
+
+/// Whether this is an address of this machine.
+pub fn is_here(address: &str) -> bool {
+    let uri: Option<Uri> = address.parse().ok();
+    uri.as_ref().and_then(Uri::host).is_some_and(|host| {
+        let bare = host.trim_start_matches('[').trim_end_matches(']');
+        host == "localhost" || bare.parse().is_ok_and(|address: IpAddr| address.is_loopback())
+    })
+}
+
+fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Texts<String>> {
+    let Some(file) = authorities else {
+        let found = rustls_native_certs::load_native_certs().certs;
+        return Ok(found.iter().map(|one| Certificate::from_der(one).to_owned()).collect());
+    };
+    let text = std::fs::read(file).map_err(|error| file_error(file, &error))?;
+    let certificates = parse_pem(&text).filter_map(|item| match item {
+        Ok(PemItem::Certificate(one)) => Some(one),
+        _ => None,
+    });
+    let certificates: Vec<_> = certificates.collect();
+    match certificates.is_empty() {
+        true => Err(t!("auth-no-certificate-pem", file = file.display())),
+        false => Ok(certificates),
+    }
+}
+
+/// The text of a short file.
+///
+/// # Errors
+/// Why it is not to be had.
+pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
+    use std::io::Read;
+    let mut text = String::new();
+    let read = std::fs::File::open(path)
+        .and_then(|file| file.take(ANSWER_BYTES_MAX as u64 + 1).read_to_string(&mut text));
+    match read {
+        Ok(_) if text.len() <= ANSWER_BYTES_MAX => Ok(text),
+        Ok(_) => {
+            Err(t!("auth-more-bytes", path = path.display(), answer_bytes_max = ANSWER_BYTES_MAX))
+        }
+        Err(error) => Err(file_error(path, &error)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Addresses are judged here and never asked.
+    #[test]
+    fn a_plain_address_is_asked_on_this_machine_alone() {
+        for (address, is_safe) in [
+            ("https://login.example/keys", true),
+            ("http://127.0.0.1:8080/keys", true),
+            ("http://[::1]:8080/keys", true),
+            ("http://localhost/keys", true),
+            ("http://login.example/keys", false),
+            ("http://127.0.0.1.login.example/keys", false),
+            ("http://127.0.0.1@login.example/keys", false),
+            ("keys.json", false),
+        ] {
+            assert_eq!(check(address, true).is_ok(), is_safe, "{address}");
+        }
+        assert!(
+            check("http://127.0.0.1:8080/keys", false).is_err(),
+            "a far issuer leads nobody here"
+        );
+    }
+}

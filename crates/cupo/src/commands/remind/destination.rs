@@ -1,0 +1,81 @@
+//! The options that choose a delivery channel.
+
+use crate::commands::{Failure, PeopleError};
+use auth::secret_text;
+use clap::Args;
+use client::ClientError;
+use i18n::say;
+use i18n::{Message, t};
+use notifications::channels::Mail;
+use notifications::channels::Webhook;
+use notifications::channels::{Channel, PERSON};
+use notifications::outbox::hash;
+use std::path::{Path, PathBuf, absolute};
+
+/// A channel as the command line names it.
+#[derive(Clone, Debug, Args)]
+pub struct Destination {
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"], help = say(t!("help-remind-destination-to")))]
+    to: Option<PathBuf>,
+    #[arg(long, value_name = "URL", help = say(t!("help-remind-destination-webhook")))]
+    webhook: Option<String>,
+    #[arg(long, value_name = "FILE", help = say(t!("help-remind-destination-secret")))]
+    secret: Option<PathBuf>,
+    #[arg(long, value_name = "URL", conflicts_with_all = ["to", "webhook"],
+        requires_all = ["mail_from", "mail_to"], help = say(t!("help-remind-destination-smtp")))]
+    smtp: Option<String>,
+    #[arg(long, value_name = "ADDRESS", requires = "smtp",
+        help = say(t!("help-remind-destination-mail-from")))]
+    mail_from: Option<String>,
+    #[arg(long, value_name = "ADDRESS", requires = "smtp", help = say(t!("help-remind-destination-mail-to")))]
+    mail_to: Option<String>,
+}
+
+impl Destination {
+    /// A hash of the options and of the time at which the secret's file was last modified.
+    pub fn settings(&self) -> u64 {
+        let modified = self.secret.as_ref().and_then(|file| file.metadata().ok()?.modified().ok());
+        hash(format!("{self:?} {modified:?}").as_bytes())
+    }
+
+    /// The channel, once what is said of it is checked.
+    pub fn channel(&self, outbox: &Path) -> Result<Channel, Failure> {
+        match self {
+            Self { to: Some(file), .. } if absolute(file).ok() == absolute(outbox).ok() => {
+                let same = t!("cli-outbox-same-file");
+                Err(PeopleError::impossible(same).into())
+            }
+            Self { to: Some(file), .. } => Ok(Channel::File(file.clone())),
+            Self { webhook: Some(address), secret: Some(file), .. } => {
+                let secret = secret_text(file).map_err(ClientError::from)?;
+                let webhook = Webhook::new(address, &secret).map_err(PeopleError::impossible)?;
+                Ok(Channel::Webhook(Box::new(webhook)))
+            }
+            Self { smtp: Some(server), mail_from: Some(from), mail_to: Some(to), .. } => {
+                let login = self.secret.as_deref().map(secret_text).transpose();
+                let login = login.map_err(ClientError::from)?;
+                let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
+                Ok(mail.map_err(|why| PeopleError::impossible(why))?)
+            }
+            _ => {
+                let ways = t!("cli-say-where-go");
+                Err(PeopleError::impossible(ways).into())
+            }
+        }
+    }
+}
+
+pub(crate) fn mail(
+    server: &str,
+    login: Option<&str>,
+    from: &str,
+    to: &str,
+) -> Result<Channel, Message> {
+    if !Mail::is_mailbox(from) {
+        return Err(t!("cli-mail-address-alone-like"));
+    }
+    if !to.contains(PERSON) || !Mail::is_mailbox(&to.replace(PERSON, "0")) {
+        return Err(t!("cli-mail-address-person-like"));
+    }
+    Ok(Channel::Mail(Mail::new(server, login, from)?, to.to_owned()))
+}

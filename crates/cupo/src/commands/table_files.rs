@@ -1,0 +1,53 @@
+//! Reads tables from files and prints their warnings.
+
+use crate::commands::{Context, Failure};
+use i18n::t;
+use input::files::unreadable;
+use input::table::{TableError, Warnings};
+use std::fs;
+use std::io::{self, Read};
+use std::path::Path;
+
+/// The bytes of a table, or of stdin where its name is `-`.
+pub(crate) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
+    table::load(open(file)?)
+}
+
+/// The bytes of JSON, which may be one long line, or else of a table.
+pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, Failure> {
+    let bytes = open(file).and_then(|from| table::load_list(from, json_bytes_max));
+    bytes.map_err(|error| naming(file, error))
+}
+
+pub(crate) fn open(file: &Path) -> Result<Box<dyn Read>, TableError> {
+    match file.to_str() {
+        Some("-") => Ok(Box::new(io::stdin().lock())),
+        _ => Ok(Box::new(fs::File::open(file)?)),
+    }
+}
+
+/// A table's error, with the name of the file if it cannot be read.
+pub(crate) fn naming(file: &Path, error: TableError) -> Failure {
+    match error {
+        TableError::Unreadable(error) => unreadable(file, error).into(),
+        error => error.into(),
+    }
+}
+
+impl Context {
+    /// Prints the warnings about a file to stderr.
+    pub(crate) fn warn(&self, warnings: &Warnings) {
+        for texts in warnings.texts() {
+            self.tell(t!("cli-warning-detail", detail = texts));
+        }
+    }
+
+    /// Runs a reader and prints its warnings, also if it fails: a mistyped heading often explains
+    /// the failure.
+    pub(crate) fn with_warnings<T>(&self, read: impl FnOnce(&mut Warnings) -> T) -> T {
+        let mut warnings = Warnings::default();
+        let result = read(&mut warnings);
+        self.warn(&warnings);
+        result
+    }
+}

@@ -1,0 +1,235 @@
+//! Why a command about people did not get as far as the cluster.
+
+use crate::Exit;
+use crate::explanation::{Explain, Explanation};
+use i18n::Texts;
+use i18n::t;
+use std::io;
+
+/// Why a command about people did not get as far as the cluster. None of these repeats what a file
+/// holds.
+#[derive(Debug, thiserror::Error)]
+pub enum PeopleError {
+    /// A file cannot be read.
+    #[error("{file} cannot be read: {error}")]
+    Unreadable {
+        /// Its name.
+        file: String,
+        /// What the system says.
+        #[source]
+        error: io::Error,
+    },
+    /// A file cannot be written.
+    #[error("{file} cannot be written: {error}")]
+    Unwritable {
+        /// Its name.
+        file: String,
+        /// What the system says.
+        #[source]
+        error: io::Error,
+    },
+    /// A file is longer than it may be.
+    #[error("{file} has more than {bytes_max} bytes")]
+    TooLong {
+        /// Its name.
+        file: String,
+        /// Bytes allowed.
+        bytes_max: usize,
+    },
+    /// A file is not what it is given as.
+    #[error("{file} is not valid: {}", problem.en)]
+    Wrong {
+        /// Its name.
+        file: String,
+        /// What is wrong with it, and what to do.
+        problem: Texts<String>,
+    },
+    /// A credential does not hold.
+    #[error("the credential does not hold: {}", problem.en)]
+    NotGood {
+        /// Why.
+        problem: Texts<String>,
+    },
+    /// Somebody has no credential that could be signed.
+    #[error("there is no credential to sign")]
+    NoCredential,
+    /// There is no key to which envelopes for a facility could be sealed.
+    #[error("{facility} has published no key for envelopes")]
+    NoFacilityKey {
+        /// Its name.
+        facility: String,
+    },
+    /// What is sealed for one person's booking names another: nobody could open it there.
+    #[error("bookings/{booking} is for another person")]
+    OtherPatient {
+        /// Its number.
+        booking: u64,
+    },
+    /// What was asked for cannot be made.
+    #[error("{}", problem.en)]
+    Impossible {
+        /// Why, and what to do.
+        problem: Texts<String>,
+    },
+    /// Nobody answers for the policy that a cluster is founded with.
+    #[error("a cluster is founded with a policy, and an operator answers for it")]
+    NoOperator,
+    /// No context has this name.
+    #[error("there is no context {name:?}")]
+    NoContext {
+        /// The name.
+        name: String,
+        /// Those that there are.
+        known: String,
+    },
+    /// Nobody signed in, and nobody said where.
+    #[error("nobody signed in here yet")]
+    NoProvider,
+    /// Signing in came to nothing.
+    #[error("not signed in: {}", .0.en)]
+    NotSignedIn(Texts<String>),
+    /// The machine has no randomness.
+    #[error("the system gives no random bytes: {0}")]
+    NoRandomness(String),
+}
+
+impl Explain for PeopleError {
+    fn explain(&self) -> Explanation {
+        let (exit, reason) = match self {
+            Self::Unreadable { error, .. } if error.kind() == io::ErrorKind::NotFound => {
+                (Exit::NotFound, "NO_FILE")
+            }
+            Self::Unreadable { .. } => (Exit::Other, "FILE_UNREADABLE"),
+            Self::Unwritable { error, .. } if error.kind() == io::ErrorKind::AlreadyExists => {
+                (Exit::Conflict, "FILE_EXISTS")
+            }
+            Self::Unwritable { .. } => (Exit::Other, "FILE_UNWRITABLE"),
+            Self::TooLong { .. } | Self::Wrong { .. } => (Exit::Usage, "FILE_WRONG"),
+            Self::NotGood { .. } => (Exit::Denied, "CREDENTIAL_NOT_GOOD"),
+            Self::NoCredential => (Exit::NotFound, "NO_CREDENTIAL"),
+            Self::NoFacilityKey { .. } => (Exit::NotFound, "NO_ENVELOPE_KEY"),
+            Self::OtherPatient { .. } => (Exit::Denied, "OTHER_PERSON"),
+            Self::Impossible { .. } => (Exit::Usage, "IMPOSSIBLE"),
+            Self::NoOperator => (Exit::Denied, "ROLE_MISSING"),
+            Self::NoContext { .. } => (Exit::NotFound, "NO_CONTEXT"),
+            Self::NoProvider => (Exit::Usage, "NO_PROVIDER"),
+            Self::NotSignedIn(_) => (Exit::Denied, "NOT_SIGNED_IN"),
+            Self::NoRandomness(_) => (Exit::Other, "NO_RANDOMNESS"),
+        };
+        Explanation::new(exit, reason, self.what(), self.why(), self.remedy())
+    }
+}
+
+impl PeopleError {
+    /// That what was asked for cannot be made, and why, in both languages.
+    pub fn impossible(problem: impl Into<Texts<String>>) -> Self {
+        Self::Impossible { problem: problem.into() }
+    }
+
+    fn what(&self) -> Texts<String> {
+        match self {
+            Self::Unreadable { file, .. } => t!("cli-cannot-read", file),
+            Self::Unwritable { file, .. } => t!("cli-cannot-written", file),
+            Self::TooLong { file, bytes_max } => t!("cli-more-bytes", file, bytes_max),
+            Self::Wrong { file, .. } => t!("cli-not-valid", file),
+            Self::NotGood { .. } => t!("cli-credential-not-hold").into(),
+            Self::NoCredential => t!("cli-no-credential-sign").into(),
+            Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
+            Self::OtherPatient { booking } => t!("cli-booking-another-person", booking),
+            Self::Impossible { .. } => t!("cli-cannot-done").into(),
+            Self::NoOperator => t!("cli-policy-needs-operator").into(),
+            Self::NoContext { name, .. } => t!("cli-no-context", name),
+            Self::NoProvider => t!("cli-nobody-signed-yet").into(),
+            Self::NotSignedIn(_) => t!("cli-not-signed-2").into(),
+            Self::NoRandomness(_) => t!("cli-system-gives-no-random").into(),
+        }
+    }
+
+    fn why(&self) -> Texts<String> {
+        if matches!(self, Self::NoOperator) {
+            return t!("cli-without-policy-nobody").into();
+        }
+        let said = match self {
+            Self::Unreadable { error, .. } | Self::Unwritable { error, .. } => {
+                return i18n::io_error(error);
+            }
+            Self::NotGood { problem }
+            | Self::Impossible { problem }
+            | Self::NotSignedIn(problem)
+            | Self::Wrong { problem, .. } => return problem.clone(),
+            Self::NoContext { known: problem, .. } | Self::NoRandomness(problem) => problem.clone(),
+            Self::TooLong { .. }
+            | Self::NoCredential
+            | Self::NoFacilityKey { .. }
+            | Self::OtherPatient { .. }
+            | Self::NoProvider
+            | Self::NoOperator => String::new(),
+        };
+        Texts::same(said)
+    }
+
+    fn remedy(&self) -> Texts<String> {
+        let remedy = match self {
+            Self::Unreadable { .. } => t!("cli-check-file-name"),
+            Self::Unwritable { error, .. } if error.kind() == io::ErrorKind::AlreadyExists => {
+                t!("cli-existing-key-not")
+            }
+            Self::Unwritable { .. } => t!("cli-check-directory"),
+            Self::TooLong { .. } => {
+                t!("cli-give-file-asked")
+            }
+            Self::Wrong { .. } => t!("cli-correct-file"),
+            Self::NotGood { .. } => {
+                t!("cli-not-take")
+            }
+            Self::NoCredential => {
+                t!("cli-issue-first")
+            }
+            Self::NoFacilityKey { .. } => t!("cli-ask-publish-cupo-envelope"),
+            Self::OtherPatient { .. } => t!("cli-check-booking-number"),
+            Self::Impossible { .. } => t!("cli-correct-said"),
+            Self::NoOperator => t!("cli-say-founds"),
+            Self::NoContext { .. } => t!("cli-give-make"),
+            Self::NoProvider => t!("cli-say-where"),
+            Self::NotSignedIn(_) => t!("cli-repeat-cupo-login"),
+            Self::NoRandomness(_) => t!("cli-repeat"),
+        };
+        remedy.into()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_error_is_told_in_both_languages() {
+        let problem = || "why".to_owned();
+        let file = || "a file".to_owned();
+        let both = |said: String| Texts { es: said.clone(), en: said };
+        let exists = || io::Error::from(io::ErrorKind::AlreadyExists);
+        let gone = || io::Error::from(io::ErrorKind::NotFound);
+        for (error, exit) in [
+            (PeopleError::Unreadable { file: file(), error: gone() }, Exit::NotFound),
+            (PeopleError::Unwritable { file: file(), error: exists() }, Exit::Conflict),
+            (PeopleError::Unwritable { file: file(), error: gone() }, Exit::Other),
+            (PeopleError::TooLong { file: file(), bytes_max: 7 }, Exit::Usage),
+            (PeopleError::Wrong { file: file(), problem: both(problem()) }, Exit::Usage),
+            (PeopleError::NotGood { problem: both(problem()) }, Exit::Denied),
+            (PeopleError::NoCredential, Exit::NotFound),
+            (PeopleError::NoFacilityKey { facility: file() }, Exit::NotFound),
+            (PeopleError::OtherPatient { booking: 31 }, Exit::Denied),
+            (PeopleError::Impossible { problem: both(problem()) }, Exit::Usage),
+            (PeopleError::NoOperator, Exit::Denied),
+            (PeopleError::NoContext { name: file(), known: problem() }, Exit::NotFound),
+            (PeopleError::NoProvider, Exit::Usage),
+            (PeopleError::NotSignedIn(both(problem())), Exit::Denied),
+            (PeopleError::NoRandomness(problem()), Exit::Other),
+        ] {
+            let told = error.explain();
+            assert_eq!(told.exit, exit, "{error}");
+            assert_ne!(told.what.es, told.what.en, "{error}");
+            assert_ne!(told.remedy.es, told.remedy.en, "{error}");
+        }
+    }
+}

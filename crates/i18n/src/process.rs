@@ -1,0 +1,72 @@
+//! In which language the program speaks: Spanish, unless somebody says otherwise.
+
+use crate::Message;
+use std::sync::OnceLock;
+
+use crate::Language;
+
+/// The language that the first of these settings names; Spanish where none does. `C` and `POSIX`
+/// name none.
+fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
+    settings.into_iter().flatten().find_map(Language::of_tag).unwrap_or_default()
+}
+
+static SPOKEN: OnceLock<Language> = OnceLock::new();
+
+/// Settles the language of this process from its arguments and environment, before anything is
+/// said: the help texts are made while the arguments are still being read.
+pub fn settle(arguments: &[String]) -> Language {
+    let after = |flag: &str| {
+        arguments.iter().enumerate().find_map(|(at, argument)| {
+            let rest = argument.strip_prefix(flag)?;
+            match rest.strip_prefix('=') {
+                Some(value) => Some(value.to_owned()),
+                None if rest.is_empty() => arguments.get(at + 1).cloned(),
+                None => None,
+            }
+        })
+    };
+    let variable = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
+    let settings = [
+        after("--lang"),
+        variable("CUPO_LANG"),
+        variable("LC_ALL"),
+        variable("LC_MESSAGES"),
+        variable("LANG"),
+    ];
+    *SPOKEN.get_or_init(|| choose(settings.iter().map(Option::as_deref)))
+}
+
+/// The language that [`settle`] settled; Spanish before.
+#[must_use]
+pub fn spoken() -> Language {
+    SPOKEN.get().copied().unwrap_or_default()
+}
+
+/// Says a text in the language of this process.
+#[must_use]
+pub fn say(message: Message) -> &'static str {
+    message.into_language(spoken())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_setting_that_names_a_language_decides() {
+        #[track_caller]
+        fn check(settings: &[Option<&str>], expected: Language) {
+            assert_eq!(choose(settings.iter().copied()), expected, "{settings:?}");
+        }
+        check(&[], Language::Es);
+        check(&[None, None], Language::Es);
+        check(&[Some("C"), Some("POSIX")], Language::Es);
+        check(&[Some("en")], Language::En);
+        check(&[None, Some("en_US.UTF-8"), Some("es_MX.UTF-8")], Language::En);
+        check(&[Some("es"), Some("en_US.UTF-8")], Language::Es);
+        check(&[Some("C.UTF-8"), Some("en_GB")], Language::En);
+        check(&[Some("fr_FR.UTF-8")], Language::Es);
+        check(&[Some("ñ"), Some("e")], Language::Es);
+    }
+}

@@ -1,0 +1,124 @@
+//! Converts a row of a hospital's own census to cupo's bed counts.
+//!
+//! cupo counts each bed once by its physical state and once by whether it may be used. A census has
+//! a single list of columns, and its free beds may or may not include the blocked ones. Its total
+//! settles that. Without a total, the reading that leaves fewer beds available applies.
+
+use i18n::Texts;
+use i18n::t;
+
+/// The numbers of one row.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Census {
+    /// The columns that cupo itself prints.
+    pub numbers: Numbers,
+    /// Beds out of service, which the free ones may include.
+    pub out_of_service: u32,
+    /// All beds of the ward.
+    pub total: Option<u32>,
+}
+
+impl Census {
+    /// The counts to report, and a warning if they needed an assumption or contradict the total.
+    pub fn reconcile(self) -> (Numbers, Option<Texts<String>>) {
+        let [Some(vacant), Some(occupied), ..] = self.numbers else { return (self.numbers, None) };
+        let sum = |numbers: &[Option<u32>]| {
+            numbers.iter().flatten().fold(0, |sum: u32, n| sum.saturating_add(*n))
+        };
+        let [_, _, dirty, cleaning, broken, open, blocked, surge, closed, available] = self.numbers;
+        let out_of_service = Some(self.out_of_service);
+        let unready = sum(&[dirty, cleaning, broken, out_of_service]);
+        let unusable = sum(&[blocked, surge, closed]);
+        let excluded = unready.saturating_add(unusable);
+        // The beds of the total that are neither vacant nor occupied.
+        let others =
+            self.total.map(|total| i64::from(total) - i64::from(vacant) - i64::from(occupied));
+        let outside = others.map(|others| u32::try_from(others).unwrap_or(0));
+        let (free, usable) = match (available, outside) {
+            (Some(_), None) => (vacant, vacant),
+            (Some(_), Some(outside)) => (
+                vacant.saturating_sub(unready.saturating_sub(outside).min(self.out_of_service)),
+                vacant,
+            ),
+            (None, _) => {
+                let assumed = self.out_of_service.saturating_add(unusable);
+                let inside = outside.map_or(assumed, |outside| excluded.saturating_sub(outside));
+                let usable = vacant.saturating_sub(inside);
+                (usable.saturating_add(unusable), usable)
+            }
+        };
+        let contradicts_total = others.is_some_and(|others| {
+            let inside = i64::from(excluded) - others;
+            let too_many = |available| i64::from(available) > (i64::from(vacant) - inside).max(0);
+            others < 0 || inside < 0 || available.is_some_and(too_many)
+        });
+        let warning = match contradicts_total {
+            true => Some(mismatch()),
+            false => (usable < vacant).then(|| reduced(vacant, usable, self.total.is_some())),
+        };
+        let broken = Some(sum(&[broken, out_of_service]));
+        let (free, available) = (Some(free), available.or(Some(usable)));
+        let numbers = [
+            free,
+            Some(occupied),
+            dirty,
+            cleaning,
+            broken,
+            open,
+            blocked,
+            surge,
+            closed,
+            available,
+        ];
+        (numbers, warning)
+    }
+}
+
+fn mismatch() -> Texts<String> {
+    t!("input-counts-not-add-up").into()
+}
+
+fn reduced(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
+    let texts = match has_total {
+        true => t!("input-total-shows-others"),
+        false => t!("input-unusable-beds-subtracted"),
+    };
+    t!("input-free-beds-offered", usable, vacant, detail = texts)
+}
+
+/// What somebody counted, where they said it: free, occupied, dirty, being cleaned and broken beds;
+/// open, blocked, surge and closed ones; and how many are available.
+pub type Numbers = [Option<u32>; 10];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::counts::count;
+    use proptest::prelude::*;
+
+    proptest! {
+        /// Whichever of its unusable beds a hospital includes in its free ones, only the beds that
+        /// can take a patient become available; with a total, all of those do.
+        #[test]
+        fn unusable_beds_never_become_available(
+            [usable, occupied, blocked, out_of_service] in [0..40_u32, 0..40, 0..9, 0..9],
+            [includes_blocked, includes_out_of_service, has_total] in any::<[bool; 3]>(),
+        ) {
+            let vacant = usable
+                + u32::from(includes_blocked) * blocked
+                + u32::from(includes_out_of_service) * out_of_service;
+            let total = usable + occupied + blocked + out_of_service;
+            let mut numbers = Numbers::default();
+            (numbers[0], numbers[1], numbers[6]) = (Some(vacant), Some(occupied), Some(blocked));
+            let census = Census { numbers, out_of_service, total: has_total.then_some(total) };
+            let ward = count(String::new(), census.reconcile().0).expect("consistent counts");
+            let available = ward.available.expect("it is computed");
+            prop_assert!(available <= usable);
+            if has_total {
+                let beds = ward.beds.expect("they were counted");
+                prop_assert_eq!(available, usable);
+                prop_assert_eq!(beds.free + beds.occupied + beds.out_of_order, total);
+            }
+        }
+    }
+}

@@ -1,0 +1,560 @@
+//! Counts of beds as wards give them, in a command or in a table with one row a ward.
+
+pub(crate) mod census;
+
+use crate::counts::census::Census;
+use crate::plain::plain;
+use crate::table::error::at;
+use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::values;
+use crate::values::date::{self, Order};
+use crate::values::error::{ValueError, wrong};
+use crate::values::time::{self, Time};
+use crate::values::units;
+use calendar::{LocalDate, Zone};
+pub use census::Numbers;
+use i18n::Texts;
+use i18n::t;
+use ledger::Refusal;
+use ledger::model::Clues;
+use output::tables;
+use std::collections::{BTreeMap, BTreeSet};
+use wire::convert::capacity;
+use wire::v1::{BedCount, Capacity, WardCount};
+use wire::{FieldError, Problem, reason};
+
+/// The columns of a table of counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Clues,
+    Service,
+    Free,
+    Occupied,
+    Dirty,
+    Cleaning,
+    OutOfOrder,
+    Open,
+    Blocked,
+    Surge,
+    Closed,
+    Available,
+    OutOfService,
+    Maintenance,
+    Disabled,
+    Total,
+    Counted,
+    CountedDate,
+    LastCounted,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Clues, &["clues"]),
+        (Self::Service, &["service", "servicio", "especialidad", "área", "sala", "ward"]),
+        (Self::Free, &["free", "libres", "desocupadas", "vacías", "vacantes", "total libres"]),
+        (Self::Occupied, &["occupied", "ocupadas", "total ocupadas"]),
+        (Self::Dirty, &["dirty", "sucias", "por limpiar"]),
+        (Self::Cleaning, &["cleaning", "en limpieza"]),
+        (Self::OutOfOrder, &["out_of_order", "descompuestas"]),
+        (Self::Open, &["open", "habilitadas"]),
+        (Self::Blocked, &["blocked", "bloqueadas", "bloqueo", "total bloqueadas"]),
+        (Self::Surge, &["surge", "de contingencia"]),
+        (Self::Closed, &["closed", "cerradas"]),
+        (Self::Available, &["available", "disponibles", "total disponibles"]),
+        (Self::OutOfService, &["out_of_service", "fuera de servicio"]),
+        (Self::Maintenance, &["maintenance", "en mantenimiento", "mantenimiento"]),
+        (Self::Disabled, &["disabled", "inhabilitadas", "deshabilitadas"]),
+        (Self::Total, &["total", "totales", "censables", "total censables", "camas"]),
+        (
+            Self::Counted,
+            &[
+                "counted",
+                "contadas",
+                "hora de corte",
+                "fecha y hora de corte",
+                "fecha y hora",
+                "corte",
+                "hora",
+            ],
+        ),
+        (Self::CountedDate, &["date", "fecha de corte", "fecha"]),
+        (Self::LastCounted, &["last_counted_time", "última cuenta"]),
+    ];
+    const NEEDED: &'static [&'static [Self]] = &[
+        &[Self::Service],
+        &[Self::Free, Self::Available, Self::Total],
+        &[Self::Occupied, Self::Free, Self::Available],
+    ];
+    const FILLERS: &'static [&'static str] = &["CAMAS", "BEDS", "DE", "NUM", "NUMERO"];
+
+    fn printed() -> Vec<&'static str> {
+        tables::WARD.columns().iter().map(|column| column.key).collect()
+    }
+}
+
+/// The columns with numbers, in the order of [`Numbers`].
+const NUMBERS: [Column; 10] = [
+    Column::Free,
+    Column::Occupied,
+    Column::Dirty,
+    Column::Cleaning,
+    Column::OutOfOrder,
+    Column::Open,
+    Column::Blocked,
+    Column::Surge,
+    Column::Closed,
+    Column::Available,
+];
+
+/// The columns with beds out of service, which add up.
+const OUT_OF_SERVICE: [Column; 3] = [Column::OutOfService, Column::Maintenance, Column::Disabled];
+
+type Row<'a> = table::Row<'a, Column>;
+
+/// What was said of one ward.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Count {
+    /// The line on which it stands; 0 in a command.
+    pub line: u64,
+    /// The facility.
+    pub clues: Clues,
+    /// What is said, but for when it was counted.
+    pub said: WardCount,
+    /// When it was counted; none for now.
+    pub counted: Option<Time>,
+    /// Whether its row was saved from cupo's list, with the time of that count.
+    pub is_saved: bool,
+}
+
+/// Whether a text is the word for *all as before*.
+#[must_use]
+pub fn is_as_before(text: &str) -> bool {
+    ["AS BEFORE", "IGUAL"].contains(&plain(text).as_str())
+}
+
+/// What somebody counted in a ward, `facilities/{clues}/services/{code}`.
+///
+/// # Errors
+/// What is missing in it, or contradicts itself.
+pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
+    let [free, occupied, ..] = numbers;
+    if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
+        let problem = wrong(t!("input-missing-where-none"));
+        return Err(at(*column, &problem));
+    }
+    let [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, _] =
+        numbers.map(Option::unwrap_or_default);
+    let beds =
+        BedCount { free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed };
+    let said = WardCount { name, beds: Some(beds), available: numbers[9], ..Default::default() };
+    let counted =
+        capacity::counted(&said).map_err(|FieldError { field, problem }| match problem {
+            Problem::Missing => at(Column::Available, &wrong(t!("input-missing-say-how"))),
+            problem => t!("input-field-problem", field, problem = problem.texts()),
+        })?;
+    let bound = counted.and_then(|(beds, available)| beds.contradiction(available));
+    bound.map_or(Ok(said), |bound| {
+        let refusal = Refusal::Inconsistent { bound };
+        let (row, facts) = (reason::row(reason::of(&refusal)), reason::metadata(&refusal));
+        Err(Texts::each(|language| row.what(&facts, language)))
+    })
+}
+
+/// The rows of a table with the column `service`, two of `free` (or `available`), `occupied` and
+/// `total`, `clues` unless all are of the facility that is given, and any of the others.
+/// `as-before` or `igual` in the place of the numbers says that all is as it was last reported. A
+/// ward without any numbers is skipped with a warning.
+///
+/// # Errors
+/// All lines that are wrong, or that it is no such table.
+pub fn read_counts(
+    bytes: &[u8],
+    facility: Option<Clues>,
+    warnings: &mut Warnings,
+) -> Result<Vec<Count>, TableError> {
+    let (mut counts, mut faults) = (Vec::new(), Faults::default());
+    let mut lines = BTreeMap::new();
+    let skipped = table::read(bytes, |line, row| {
+        let read = row.map_err(|broken: Broken| broken.texts());
+        match read.and_then(|row| one(line.number, &row, facility, warnings)) {
+            Ok(Some(count)) => match lines.insert(count.said.name.clone(), line.number) {
+                Some(before) => faults.add(line.number, twice(before)),
+                None => counts.push(count),
+            },
+            Ok(None) => {
+                let note = wrong(t!("input-no-counts-skipped"));
+                warnings.add_at(line.number, note.texts());
+            }
+            Err(problem) => faults.add(line.number, problem),
+        }
+    })?;
+    warnings.prepend(skipped);
+    faults.unless(counts)
+}
+
+fn twice(line: u64) -> Texts<String> {
+    t!("input-same-service-line", line)
+}
+
+fn one(
+    line: u64,
+    row: &Row<'_>,
+    facility: Option<Clues>,
+    warnings: &mut Warnings,
+) -> Result<Option<Count>, Texts<String>> {
+    let cells = || NUMBERS.iter().chain(&OUT_OF_SERVICE).map(|column| cell(row, *column));
+    if cells().all(str::is_empty) {
+        return Ok(None);
+    }
+    let (clues, name) = service(row, [Column::Clues, Column::Service], facility)?;
+    let counted = counted(row, warnings)?;
+    if cells().any(is_as_before) {
+        if !cells().all(|cell| cell.is_empty() || is_as_before(cell)) {
+            let problem = wrong(t!("input-before-stands-alone"));
+            return Err(problem.texts());
+        }
+        let said = WardCount { name, as_before: true, ..Default::default() };
+        return Ok(Some(Count { line, clues, said, counted, is_saved: false }));
+    }
+    let (numbers, warning) = census(row)?.reconcile();
+    warning.into_iter().for_each(|warning| warnings.add_at(line, warning));
+    let is_saved = !row.of(Column::LastCounted).is_empty();
+    Ok(Some(Count { line, clues, said: count(name, numbers)?, counted, is_saved }))
+}
+
+/// The text of a cell. A dash marks an empty cell.
+fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
+    Some(row.of(column)).filter(|text| !["-", "–", "—"].contains(text)).unwrap_or_default()
+}
+
+fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
+    const NO_NUMBER: ValueError = wrong(t!("input-must-number-beds-before"));
+    const MERGED: ValueError = wrong(t!("input-merged-row-above"));
+    match cell(row, column) {
+        "" => Ok(None),
+        _ if row.is_merged(column) => Err(at(column, &MERGED)),
+        text => units::count(text).map(Some).ok_or_else(|| at(column, &NO_NUMBER)),
+    }
+}
+
+/// The numbers of a row. A table without a column for the free or occupied beds implies it.
+fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
+    let mut numbers = Numbers::default();
+    for (slot, column) in numbers.iter_mut().zip(NUMBERS) {
+        *slot = number(row, column)?;
+    }
+    let mut out_of_service = 0_u32;
+    for column in OUT_OF_SERVICE {
+        out_of_service = out_of_service.saturating_add(number(row, column)?.unwrap_or(0));
+    }
+    let total = number(row, Column::Total)?;
+    let rest = |part: Option<u32>| Some(total?.saturating_sub(part?));
+    let [free, occupied, .., available] = &mut numbers;
+    if !row.has(Column::Free) {
+        // Hospitals use "disponibles" for their vacant beds, which may include blocked ones.
+        *free = if row.has(Column::Available) { available.take() } else { rest(*occupied) };
+    }
+    if !row.has(Column::Occupied) {
+        *occupied = rest(*free);
+    }
+    Ok(Census { numbers, out_of_service, total })
+}
+
+/// When the beds of a row were counted; `None` for now.
+fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts<String>> {
+    let (date, hour) = (cell(row, Column::CountedDate), cell(row, Column::Counted));
+    let (column, text) = match hour {
+        "" if date.contains(':') => (Column::CountedDate, date),
+        "" if date.is_empty() => return Ok(None),
+        "" => {
+            warnings.add(t!("input-table-date-but-no"));
+            return Ok(None);
+        }
+        hour => (Column::Counted, hour),
+    };
+    // A time without minutes, such as `7 hrs`.
+    let clock = |error| {
+        let minute = values::shift_hours::minute(text).map_err(|_| error)?;
+        time::done(&format!("{}:{:02}", minute / 60, minute % 60))
+    };
+    match time::done(text).or_else(clock).map_err(|error| at(column, &error))? {
+        Time::Last(time) if !date.is_empty() => {
+            let day = recent_day(date, Zone::CAPITAL.local(tables::now()).date);
+            Ok(Some(Time::Shown(day.map_err(|error| at(Column::CountedDate, &error))?, time)))
+        }
+        time => Ok(Some(time)),
+    }
+}
+
+/// The date of a census. Of two readings, the one within a week of today applies.
+fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
+    let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
+    let recent = date::readings(text).into_iter().flatten().find(is_recent);
+    recent.map_or_else(|| Order::default().day(text), Ok)
+}
+
+/// The facility and the name of the service that two columns of a row mean.
+pub(crate) fn service<C: table::Column>(
+    row: &table::Row<'_, C>,
+    [of_clues, of_code]: [C; 2],
+    facility: Option<Clues>,
+) -> Result<(Clues, String), Texts<String>> {
+    let clues = match (row.of(of_clues), facility) {
+        ("", Some(facility)) => facility,
+        ("", None) => {
+            let problem = wrong(t!("input-missing-give-column"));
+            return Err(at(of_clues, &problem));
+        }
+        (text, _) => values::clues(text).map_err(|error| at(of_clues, &error))?,
+    };
+    let code = crate::service::code(row.of(of_code)).ok_or_else(|| {
+        let problem = wrong(t!("input-must-service-code-name"));
+        at(of_code, &problem)
+    })?;
+    let name = format!("facilities/{clues}/services/{}", code.as_str());
+    Ok((clues, name))
+}
+
+/// Holds the rows of a table against the wards that there are, by name. A saved row that nobody has
+/// changed is as old as it was: it may come from an export that is stuck.
+///
+/// # Errors
+/// All lines whose ward there is not.
+pub fn known(
+    mut counts: Vec<Count>,
+    wards: &BTreeMap<String, Capacity>,
+    warnings: &mut Warnings,
+) -> Result<Vec<Count>, TableError> {
+    let (mut faults, mut lines) = (Faults::default(), BTreeMap::new());
+    for count in &mut counts {
+        let name = &count.said.name;
+        let ward = wards.get_key_value(name).or_else(|| {
+            wards.get_key_value(crate::service::resolve(name, wards.keys(), warnings)?)
+        });
+        let Some((name, ward)) = ward else {
+            let problem = wrong(t!("input-facility-no-beds"));
+            faults.add(count.line, at(Column::Service, &problem));
+            continue;
+        };
+        if let Some(before) = lines.insert(name, count.line) {
+            faults.add(count.line, twice(before));
+        }
+        count.said.name.clone_from(name);
+        let last =
+            WardCount { beds: ward.beds, available: ward.reported_available, ..Default::default() };
+        if count.is_saved && capacity::counted(&last) == capacity::counted(&count.said) {
+            let then = ward.counted_time.or(ward.heard_time);
+            let then = then.and_then(|then| wire::time::moment("", &then).ok());
+            count.counted = count.counted.or(then.map(Time::Moment));
+        }
+    }
+    faults.unless(counts)
+}
+
+/// The facilities whose clocks say when something was counted.
+#[must_use]
+pub fn clocks(counts: &[Count]) -> BTreeSet<Clues> {
+    let shown = |count: &&Count| matches!(count.counted, Some(Time::Shown(..) | Time::Last(_)));
+    counts.iter().filter(shown).map(|count| count.clues).collect()
+}
+
+/// The counts with the moments at which they were made, by the clocks of their facilities.
+///
+/// # Errors
+/// All lines with a time that clocks skip or show twice there.
+pub fn timed(
+    counts: Vec<Count>,
+    zones: &BTreeMap<Clues, Zone>,
+) -> Result<Vec<WardCount>, TableError> {
+    let (mut said, mut faults) = (Vec::with_capacity(counts.len()), Faults::default());
+    for count in counts {
+        let zone = zones.get(&count.clues).copied().unwrap_or(Zone::UTC);
+        match count.counted.map(|counted| counted.at(zone)).transpose() {
+            Ok(counted) => {
+                let counted_time = counted.and_then(wire::time::timestamp);
+                said.push(WardCount { counted_time, ..count.said });
+            }
+            Err(error) => faults.add(count.line, at(Column::Counted, &error)),
+        }
+    }
+    faults.unless(said)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::table::sheet::tests::{Value, xlsx};
+
+    fn read_counts(bytes: &[u8], facility: Option<Clues>) -> Result<Vec<Count>, TableError> {
+        super::read_counts(bytes, facility, &mut Warnings::default())
+    }
+
+    /// The free, out-of-order, blocked and available beds of a table's first ward; and warnings.
+    fn census(text: &str) -> ([u32; 4], String) {
+        let mut warnings = Warnings::default();
+        let counts = super::read_counts(text.as_bytes(), Clues::parse(WARD).ok(), &mut warnings);
+        let counted = capacity::counted(&counts.expect(text)[0].said);
+        let (beds, available) = counted.ok().flatten().expect("it has counts");
+        ([beds.free, beds.out_of_order, beds.blocked, available], warnings.english())
+    }
+
+    #[test]
+    fn blocked_and_out_of_service_beds_are_not_available() {
+        let heading = "Servicio,Total de camas,Ocupadas,Libres,Camas bloqueadas,Fuera de servicio";
+        let row = |row| census(&format!("{heading}\nCirugía,{row}\n"));
+        let (beds, warnings) = row("24,14,10,3,1");
+        assert_eq!(beds, [9, 1, 3, 6], "the total shows that the free beds include them");
+        assert!(warnings.starts_with("line 2: 6 of 10 free beds are offered"), "{warnings}");
+        assert_eq!(row("24,14,6,3,1"), ([9, 1, 3, 6], String::new()), "here they do not");
+        assert_eq!(row(",14,6,3,1").0, [5, 1, 3, 2], "without a total, the lower reading applies");
+        assert_eq!(row("8,0,0,8,-").0, [8, 0, 8, 0]);
+        assert!(row(",14,6,3,1").1.contains("give the total") && !warnings.contains("give the"));
+        assert!(row("24,20,10,0,0").1.contains("do not add up to the total"));
+    }
+
+    #[test]
+    fn daily_census_is_read_from_two_of_free_occupied_and_total() {
+        let text = "CENSO,,,,\nÁREA,CAMAS CENSABLES,% OCUPADAS,OCUPADAS,DISPONIBLES\n\
+                    Urgencias,12,75%,9 camas,3\nTOTAL GENERAL,12,75%,9,3\n";
+        let unread = r#"the columns ["% OCUPADAS"] are not read; check their names"#;
+        assert_eq!(census(text), ([3, 0, 0, 3], unread.to_owned()));
+        assert_eq!(census("servicio,camas,ocupadas\nicu,12,9").0, [3, 0, 0, 3]);
+        assert_eq!(census("servicio,camas,No. de camas libres\nicu,12,3").0, [3, 0, 0, 3]);
+        assert_eq!(census("service,free,occupied,blocked,available\nicu,5,1,2,4").0, [5, 0, 2, 4]);
+    }
+
+    #[test]
+    fn total_alone_is_no_census_and_checks_the_available_beds() {
+        let error = read_counts(b"servicio,total,ocpadas\nicu,12,9", None).expect_err("a typo");
+        assert!(error.to_string().contains("no column `occupied`"), "{error}");
+        let row = |available| {
+            let heading = "servicio,total,ocupadas,libres,bloqueadas,disponibles";
+            census(&format!("{heading}\nicu,12,7,5,2,{available}")).1
+        };
+        assert_eq!(row(3), "");
+        assert!(row(5).contains("do not add up to the total"), "{}", row(5));
+    }
+
+    #[test]
+    fn informational_columns_of_a_saved_list_cause_no_warning() {
+        let text = "service,free,occupied,bookable,last_counted_time_local\nicu,1,2,1,x";
+        assert_eq!(census(text).1, "");
+    }
+
+    #[test]
+    fn cut_off_time_dates_the_count() {
+        let counted = |columns: &str, cells: &str| {
+            let text = format!("servicio,libres,ocupadas,{columns}\nicu,1,2,{cells}");
+            read_counts(text.as_bytes(), Clues::parse(WARD).ok()).expect(cells)[0].counted
+        };
+        assert_eq!(counted("Hora de corte", "07:00 hrs."), time::done("7:00").ok());
+        assert_eq!(counted("Fecha,Hora", "13/01/2027,7:00"), time::time("2027-01-13 7:00").ok());
+        let (_, warnings) = census("servicio,libres,ocupadas,fecha\nicu,1,2,2027-01-13");
+        assert!(warnings.contains("has a date but no time"), "{warnings}");
+        let today = LocalDate::parse("2027-02-04").expect("a date");
+        assert_eq!(
+            recent_day("03/02/2027", today),
+            LocalDate::parse("2027-02-03").map_err(|_| date::NO_DAY)
+        );
+        assert_eq!(recent_day("2/3/2027", today), recent_day("03/02/2027", today));
+        assert!(recent_day("05/06/2027", today).is_err());
+    }
+
+    #[test]
+    fn count_merged_over_two_wards_is_rejected() {
+        let heading = ["servicio", "libres", "ocupadas"].map(Value::Text);
+        let rows = [["icu", "3", "7"].map(Value::Text), ["er", "", "2"].map(Value::Text)];
+        let book = xlsx(&[&heading, &rows[0], &rows[1]], &["B2:B3"]);
+        let error = read_counts(&book, Clues::parse(WARD).ok()).expect_err("it would count twice");
+        assert!(error.to_string().contains("line 3: free: is merged"), "{error}");
+    }
+
+    #[test]
+    fn two_names_of_one_ward_are_rejected() {
+        let name = format!("facilities/{WARD}/services/icu");
+        let wards = BTreeMap::from([(name.clone(), Capacity::default())]);
+        let read = |rows: &str| {
+            let text = format!("servicio,libres,ocupadas\n{rows}");
+            let counts = read_counts(text.as_bytes(), Clues::parse(WARD).ok())?;
+            known(counts, &wards, &mut Warnings::default())
+        };
+        assert_eq!(read("Terapia Intensiva,1,2").expect("it is the ICU")[0].said.name, name);
+        let error = read("Terapia Intensiva,1,2\nUCI,3,4").expect_err("it is there twice");
+        assert!(error.to_string().contains("line 3: the same service is on line 2"), "{error}");
+    }
+
+    #[test]
+    fn a_saved_row_that_nobody_changed_is_as_old_as_it_was_and_an_unknown_ward_is_named() {
+        let name = "facilities/OCIMB000011/services/icu".to_owned();
+        let counted_time = "2027-01-05T10:45:00Z".parse().ok();
+        let beds = Some(BedCount { free: 3, occupied: 7, open: 10, ..Default::default() });
+        let ward =
+            Capacity { beds, reported_available: Some(3), counted_time, ..Default::default() };
+        let wards = BTreeMap::from([(name, ward)]);
+        let is_old = |row: &str| {
+            let text = format!("service,free,occupied,last_counted_time\n{row}\n");
+            let counts = read_counts(text.as_bytes(), Clues::parse("OCIMB000011").ok())?;
+            known(counts, &wards, &mut Warnings::default())
+                .map(|counts| counts[0].counted.is_some())
+        };
+        let rows = ["icu,3,7,10:45", "icu,2,8,10:45", "icu,igual,,10:45", "icu,3,7,"];
+        assert_eq!(rows.map(|row| is_old(row).ok()), [true, false, false, false].map(Some));
+        let told = is_old("icu,3,7,\nicy,1,1,").expect_err("it is mistyped").to_string();
+        assert!(told.contains("line 3: service: that facility has no such beds"), "{told}");
+    }
+
+    const WARD: &str = "OCIMS000894";
+
+    fn names(counts: &[Count]) -> Vec<&str> {
+        counts.iter().filter_map(|count| count.said.name.rsplit('/').next()).collect()
+    }
+
+    #[test]
+    fn a_hospital_is_read_as_its_spreadsheet_saves_it() {
+        let text = format!(
+            "Censo de camas;;;\r\nCLUES;Servicio;Libres;Ocupadas;Disponibles;Contadas\r\n\
+             {WARD};icu;3;17.0;2;2027-01-13 8:00\r\n{WARD};er;igual;;;\r\n{WARD};ward;;;;\r\n"
+        );
+        let counts = read_counts(text.as_bytes(), None).expect("it is a table of counts");
+        assert_eq!(names(&counts), ["icu", "er"]);
+        let beds = counts[0].said.beds.expect("they were counted");
+        assert_eq!((beds.free, beds.occupied, counts[0].said.available), (3, 17, Some(2)));
+        assert!(counts[1].said.as_before && counts[1].said.beds.is_none());
+        let clues = Clues::parse(WARD).expect("it is one");
+        assert_eq!(clocks(&counts), BTreeSet::from([clues]));
+        let zone = Zone::parse("America/Mexico_City").expect("it is one");
+        let said = timed(counts, &BTreeMap::from([(clues, zone)])).expect("clocks show it once");
+        let seconds = said.iter().map(|one| one.counted_time.as_ref().map(|time| time.seconds));
+        assert_eq!(seconds.collect::<Vec<_>>(), [Some(1_799_848_800), None]);
+        // The facility may be said once for all.
+        let clues = Some(clues);
+        let counts = read_counts(b"service,free,occupied\nicu,1,2\n", clues).expect("it is one");
+        assert_eq!(counts[0].said.name, format!("facilities/{WARD}/services/icu"));
+    }
+
+    #[test]
+    fn all_wrong_lines_are_told_at_once() {
+        let rows = [
+            ("icu,3,,,", "occupied: is missing"),
+            ("icu,three,1,,", "free: must be a number of beds"),
+            ("icu,igual,1,,", "stands alone"),
+            ("icu,-1,1,,", "free: must be a number of beds"),
+            ("¿?,1,1,,", "service: must be a service's code"),
+            ("icu,3,1,#REF!,", "blocked has the formula error #REF!"),
+            ("icu,3,1,,4", "no more places available than beds free"),
+            ("icu,3,1,,soon", "available: must be a number"),
+            ("er,1,1,,", ""),
+            ("er,2,1,,", "the same service is on line 10"),
+        ];
+        let text: String = rows.iter().map(|(row, _)| format!("{WARD},{row}\n")).collect();
+        let text = format!("clues,service,free,occupied,blocked,available\n{text}");
+        let told =
+            read_counts(text.as_bytes(), None).expect_err("nearly all are wrong").to_string();
+        for ((_, problem), line) in rows.iter().zip(2..) {
+            let told = told.lines().find(|told| told.contains(&format!("line {line}: ")));
+            assert_eq!(told.is_some(), !problem.is_empty(), "{line}");
+            assert!(told.unwrap_or_default().contains(problem), "{told:?}");
+        }
+        assert!(read_counts(b"service,free\nicu,1\n", None).is_err(), "of which facility?");
+    }
+}

@@ -1,0 +1,160 @@
+//! Files: read within a bound, written for whom they are meant.
+
+use crate::table;
+use errors::PeopleError;
+use i18n::Texts;
+use i18n::t;
+use std::fs;
+use std::fs::OpenOptions;
+use std::io::{self, BufRead, Read, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::Path;
+
+/// The bytes of a file, or of stdin where its name is `-`.
+pub fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
+    if file == Path::new("-") {
+        return within(io::stdin().lock(), file, bytes_max);
+    }
+    within(fs::File::open(file).map_err(|error| unreadable(file, error))?, file, bytes_max)
+}
+
+fn within(from: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
+    let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
+    let mut bytes = Vec::new();
+    from.take(limit).read_to_end(&mut bytes).map_err(|error| unreadable(file, error))?;
+    if bytes.len() > bytes_max {
+        return Err(PeopleError::TooLong { file: name(file), bytes_max });
+    }
+    Ok(bytes)
+}
+
+/// The text of a file, or of stdin where its name is `-`, in whatever encoding an editor saves.
+pub fn text(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
+    let text = match String::from_utf8(bytes(file, bytes_max)?) {
+        Ok(text) if !text.starts_with('\u{feff}') => text,
+        Ok(text) => table::encoding::text(text.as_bytes()).into_owned(),
+        Err(other) => table::encoding::text(other.as_bytes()).into_owned(),
+    };
+    match text.contains(char::REPLACEMENT_CHARACTER) {
+        true => Err(ill(file, t!("cli-damaged-letters").into())),
+        false => Ok(table::encoding::composed(text)),
+    }
+}
+
+/// The text of a file; of stdin one line, which whoever types it ends with Enter.
+pub fn line(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
+    if file != Path::new("-") {
+        return text(file, bytes_max);
+    }
+    let mut line = String::new();
+    let limit = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
+    let mut from = io::stdin().lock().take(limit);
+    from.read_line(&mut line).map_err(|error| unreadable(file, error))?;
+    match line.len() > bytes_max {
+        true => Err(PeopleError::TooLong { file: name(file), bytes_max }),
+        false => Ok(line),
+    }
+}
+
+/// Writes a file that anybody may read.
+pub fn write(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
+    fs::write(file, bytes).map_err(|error| PeopleError::Unwritable { file: name(file), error })
+}
+
+/// Writes a file for its owner alone, over what was there under the name.
+pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
+    let written = || {
+        let mut open = OpenOptions::new();
+        open.write(true).create(true).truncate(true).mode(0o600).open(file)?.write_all(bytes)
+    };
+    written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
+}
+
+/// Replaces a file by one for its owner alone, at once or not at all.
+///
+/// # Errors
+/// The system's.
+pub fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut unfinished = file.as_os_str().to_owned();
+    unfinished.push(".tmp");
+    let mut open = OpenOptions::new();
+    let mut open = open.write(true).create(true).truncate(true).mode(0o600).open(&unfinished)?;
+    open.write_all(bytes)?;
+    open.sync_all()?;
+    fs::rename(&unfinished, file)
+}
+
+/// Writes a new file for its owner alone: a secret is never written over another one.
+pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
+    let written = || {
+        let mut open = OpenOptions::new().write(true).create_new(true).mode(0o600).open(file)?;
+        open.write_all(bytes)?;
+        open.sync_all()
+    };
+    written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
+}
+
+/// That a file is not what it is given as, in Spanish and in English.
+pub fn wrong(file: &Path, problem: Texts<String>) -> PeopleError {
+    ill(file, problem.into())
+}
+
+/// The same, of texts that name their languages.
+pub fn ill(file: &Path, problem: Texts<String>) -> PeopleError {
+    PeopleError::Wrong { file: name(file), problem }
+}
+
+/// That a file cannot be read.
+pub fn unreadable(file: &Path, error: io::Error) -> PeopleError {
+    PeopleError::Unreadable { file: name(file), error }
+}
+
+fn name(file: &Path) -> String {
+    // Whoever gives a CURP for the name of its file is not told it back.
+    if file == Path::new("-") { "stdin".to_owned() } else { unrepeated(file.display().to_string()) }
+}
+
+/// A value as it may be repeated: what may be somebody's CURP is not, wherever it was written.
+#[must_use]
+pub fn unrepeated(value: String) -> String {
+    let is_curp = |part: &str| {
+        part.len() == identity::limits::CURP_CHARACTERS
+            && part.chars().take(4).all(|letter| letter.is_ascii_alphabetic())
+            && part.chars().skip(4).take(6).all(|digit| digit.is_ascii_digit())
+    };
+    let mut parts = value.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let joined: String = value.chars().filter(char::is_ascii_alphanumeric).collect();
+    if parts.any(is_curp) || is_curp(&joined) { "…".to_owned() } else { value }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::os::unix::fs::PermissionsExt;
+
+    #[test]
+    fn a_secret_is_its_owners_and_is_not_written_over() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let file = directory.path().join("key");
+        write_secret(&file, b"one").expect("it is new");
+        let mode = fs::metadata(&file).expect("it is there").permissions().mode();
+        assert_eq!(mode & 0o777, 0o600);
+        assert!(matches!(write_secret(&file, b"two"), Err(PeopleError::Unwritable { .. })));
+        let sheet = directory.path().join("sheet");
+        for text in [b"three".as_slice(), b"one"] {
+            write_private(&sheet, text).expect("it is written, and over");
+            assert_eq!(bytes(&sheet, 5).expect("it fits"), text);
+        }
+        let mode = fs::metadata(&sheet).expect("it is there").permissions().mode();
+        assert_eq!(mode & 0o777, 0o600);
+        assert_eq!(bytes(&file, 3).expect("it fits"), b"one");
+        assert!(matches!(bytes(&file, 2), Err(PeopleError::TooLong { .. })));
+    }
+
+    #[test]
+    fn a_curp_in_the_place_of_a_file_is_not_repeated() {
+        let told = text(Path::new("XEXA400413MOCXXXA5"), 256).expect_err("there is no such file");
+        assert!(!format!("{told} {told:?}").contains("XEXA"), "{told:?}");
+        assert_eq!(name(Path::new("keys/curp.txt")), "keys/curp.txt");
+    }
+}

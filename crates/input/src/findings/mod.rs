@@ -1,0 +1,165 @@
+//! What was found at triage, as a file says it.
+//!
+//! Enter at [`read`]; [`SAMPLE`] is a file with everything in it.
+
+use errors::problem;
+use i18n::Texts;
+use serde::Deserialize;
+use wire::v1;
+
+/// A file with everything that can be said.
+pub const SAMPLE: &str = include_str!("sample.toml");
+
+/// Bytes of such a file: many times what all answers take, with every comment of the sample.
+pub const BYTES_MAX: usize = 16 * 1_024;
+
+/// Characters of a wrong line that are shown.
+const SHOWN_MAX: usize = 80;
+
+/// Why a text says nothing of what was found.
+#[derive(Debug, thiserror::Error)]
+pub enum FindingsError {
+    /// It is no such TOML.
+    #[error("line {line}, {text:?}: {said}; cupo referral findings-sample prints one")]
+    Malformed {
+        /// Where, from 1.
+        line: usize,
+        /// What stands there.
+        text: String,
+        /// What is wrong with it, in the words of who reads TOML.
+        said: String,
+    },
+    /// A word is none.
+    #[error("{key} = {given:?} is none of its words; cupo referral findings-sample lists them")]
+    Word {
+        /// Of which key.
+        key: &'static str,
+        /// What is said.
+        given: String,
+    },
+}
+
+impl FindingsError {
+    /// It in both languages.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Malformed { line, text, said } => {
+                let line = line.to_string();
+                problem("findings.line", &[("line", &line), ("text", text), ("said", said)])
+            }
+            Self::Word { key, given } => {
+                problem("findings.word", &[("key", key), ("given", given)])
+            }
+        }
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    age_months: Option<u32>,
+    respiratory_rate: Option<u32>,
+    oxygen_saturation: Option<u32>,
+    supplemental_oxygen: Option<bool>,
+    #[serde(default)]
+    hypercapnia: bool,
+    systolic: Option<u32>,
+    diastolic: Option<u32>,
+    heart_rate: Option<u32>,
+    consciousness: Option<String>,
+    temperature_tenths: Option<u32>,
+    pain: Option<u32>,
+    pregnancy: Option<String>,
+    #[serde(default)]
+    signs: Vec<String>,
+}
+
+/// What a file says was found. Whether the numbers are within their bounds is the cluster's to say.
+///
+/// # Errors
+/// When it is no such file, or a word is none.
+pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
+    let file: File = toml::from_str(text).map_err(|error| {
+        let from = error.span().map_or(0, |span| span.start);
+        let before = text.bytes().take(from).filter(|byte| *byte == b'\n').count();
+        let there = text.lines().nth(before).unwrap_or_default().trim();
+        let there = there.chars().take(SHOWN_MAX).collect();
+        let said = error.message().to_owned();
+        FindingsError::Malformed { line: before + 1, text: there, said }
+    })?;
+    let consciousness = file.consciousness.map(|given| {
+        let known = v1::Consciousness::from_str_name(&published("CONSCIOUSNESS", &given));
+        word("consciousness", given, known.map(i32::from))
+    });
+    let pregnancy = file.pregnancy.map(|given| {
+        let known = v1::Pregnancy::from_str_name(&published("PREGNANCY", &given));
+        word("pregnancy", given, known.map(i32::from))
+    });
+    let signs = file.signs.into_iter().map(|given| {
+        let known = v1::Sign::from_str_name(&published("SIGN", &given));
+        word("signs", given, known.map(i32::from))
+    });
+    Ok(v1::Findings {
+        age_months: file.age_months,
+        respiratory_rate: file.respiratory_rate,
+        oxygen_saturation: file.oxygen_saturation,
+        supplemental_oxygen: file.supplemental_oxygen,
+        hypercapnia: file.hypercapnia,
+        systolic: file.systolic,
+        diastolic: file.diastolic,
+        heart_rate: file.heart_rate,
+        consciousness: consciousness.transpose()?.unwrap_or_default(),
+        temperature_tenths: file.temperature_tenths,
+        pain: file.pain,
+        pregnancy: pregnancy.transpose()?.unwrap_or_default(),
+        signs: signs.collect::<Result<_, _>>()?,
+    })
+}
+
+/// The published name of a word: `chest-pain` is `SIGN_CHEST_PAIN`.
+fn published(list: &str, word: &str) -> String {
+    format!("{list}_{}", word.to_uppercase().replace('-', "_"))
+}
+
+/// A word's number; the one for nothing is said by leaving it out.
+fn word(key: &'static str, given: String, known: Option<i32>) -> Result<i32, FindingsError> {
+    known.filter(|number| *number != 0).ok_or(FindingsError::Word { key, given })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sample_says_everything_and_names_every_sign() {
+        let found = read(SAMPLE).expect("the sample is one");
+        assert_eq!(found.signs, [v1::Sign::ChestPain as i32]);
+        assert_eq!((found.age_months, found.temperature_tenths), (Some(480), Some(384)));
+        assert_eq!(found.consciousness(), v1::Consciousness::Alert);
+        assert_eq!(found.pregnancy(), v1::Pregnancy::No);
+        for number in 1..=255 {
+            let Ok(sign) = v1::Sign::try_from(number) else { continue };
+            let name = sign.as_str_name().trim_start_matches("SIGN_").to_lowercase();
+            let name = name.replace('_', "-");
+            let line = format!("\n#   {name} ");
+            assert!(SAMPLE.contains(&line), "the sample does not name {name}");
+            let only = read(&format!("signs = [{name:?}]")).expect("it is a sign");
+            assert_eq!(only.signs, [number]);
+        }
+    }
+
+    #[test]
+    fn what_is_no_finding_is_told_by_its_key() {
+        let check = |text: &str, told: &str| {
+            let error = read(text).expect_err("it is wrong").to_string();
+            assert!(error.contains(told), "{error}");
+        };
+        check("signs = [\"bad-luck\"]", "signs = \"bad-luck\"");
+        check("consciousness = \"unspecified\"", "consciousness = \"unspecified\"");
+        check("pregnancy = \"perhaps\"", "pregnancy = \"perhaps\"");
+        check("age_months = -1", "age_months");
+        check("diagnosis = \"x\"", "diagnosis");
+        assert_eq!(read("").expect("nothing is well said"), v1::Findings::default());
+    }
+}

@@ -1,0 +1,216 @@
+//! An institution's own days of rest, in a table with one row a day.
+
+use crate::table::error::at;
+use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::values::date::Order;
+use crate::values::date_list;
+use crate::values::error::{ValueError, wrong};
+use calendar::LocalDate;
+use i18n::Texts;
+use i18n::t;
+use ledger::limits::{HOLIDAYS_MAX, NAME_BYTES_MAX};
+use std::iter::successors;
+use wire::FieldError;
+use wire::v1::Holiday;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Date,
+    /// The last day of a period that starts on `Date`.
+    Last,
+    Name,
+    Source,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (
+            Self::Date,
+            &[
+                "date",
+                "fecha",
+                "fechas",
+                "día inhábil",
+                "días inhábiles",
+                "día de descanso",
+                "fecha de inicio",
+                "desde",
+                "day",
+                "día",
+                "días",
+                "periodo",
+            ],
+        ),
+        (Self::Last, &["last_date", "hasta", "fecha de fin", "fecha de término"]),
+        (
+            Self::Name,
+            &[
+                "name",
+                "nombre",
+                "motivo",
+                "descripción",
+                "conmemoración",
+                "festividad",
+                "celebración",
+                "concepto",
+                "description",
+            ],
+        ),
+        (Self::Source, &["source", "fuente", "fundamento", "fundamento legal"]),
+    ];
+    const NEEDED: &'static [&'static [Self]] = &[&[Self::Date], &[Self::Name]];
+    const FILLERS: &'static [&'static str] = &["DE"];
+}
+
+type Row<'a> = table::Row<'a, Column>;
+
+/// The days of a table, at least one. A cell may hold a period or a list of days. In a table
+/// without a `source` column, the source is the table's title, or else `file_name`.
+///
+/// # Errors
+/// All lines that are wrong, or that it is no such table.
+pub fn read(
+    bytes: &[u8],
+    file_name: &str,
+    warnings: &mut Warnings,
+) -> Result<Vec<Holiday>, TableError> {
+    let (mut days, mut faults, mut order) = (Vec::new(), Faults::default(), Order::default());
+    warnings.prepend(table::read(bytes, |_, row| {
+        row.iter().for_each(|row| date_list::learn(&mut order, &dates(row), year(row.title())));
+    })?);
+    let _repeated = table::read(bytes, |line, row| {
+        let added = row.map_err(|broken: Broken| broken.texts()).and_then(|row| {
+            let source = source(&row, file_name, warnings);
+            add(&row, order, source, &mut days)
+        });
+        added.unwrap_or_else(|problem| faults.add(line.number, problem));
+    })?;
+    match faults.unless(days)? {
+        days if days.is_empty() => Err(TableError::NoHolidays),
+        days => Ok(days),
+    }
+}
+
+/// The dates of a row as one text.
+fn dates(row: &Row<'_>) -> String {
+    match row.of(Column::Last) {
+        "" => row.of(Column::Date).to_owned(),
+        last => format!("{} to {last}", row.of(Column::Date)),
+    }
+}
+
+/// The year that a title names, if it names exactly one.
+fn year(title: &str) -> Option<&str> {
+    let numbers = title.split(|letter: char| !letter.is_ascii_digit());
+    let mut years = numbers.filter(|number| number.len() == 4 && number.starts_with("20"));
+    years.next().filter(|first| years.all(|year| year == *first))
+}
+
+fn source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warnings) -> &'a str {
+    if row.has(Column::Source) {
+        return row.of(Column::Source);
+    }
+    let source = if row.title().is_empty() { file_name } else { row.title() };
+    let source = &source[..source.floor_char_boundary(NAME_BYTES_MAX)];
+    warnings.add(t!("input-no-column-source", source = format!("{source:?}")));
+    source
+}
+
+/// Adds the days of a row.
+fn add(
+    row: &Row<'_>,
+    order: Order,
+    source: &str,
+    days: &mut Vec<Holiday>,
+) -> Result<(), Texts<String>> {
+    let ranges = date_list::ranges(&dates(row), order, year(row.title()));
+    let expand = |[first, last]: [LocalDate; 2]| {
+        successors(Some(first), |day| day.plus_days(1)).take_while(move |day| *day <= last)
+    };
+    for date in ranges.map_err(|error| at(Column::Date, &error))?.into_iter().flat_map(expand) {
+        let columns = [Column::Date, Column::Name, Column::Source];
+        let holiday = day([&date.to_string(), row.of(Column::Name), source]);
+        let holiday = holiday.map_err(|(place, error)| at(columns[place], &error))?;
+        if days.iter().any(|known| known.date == holiday.date) {
+            let twice = wrong(t!("input-day-another-line-too"));
+            return Err(at(Column::Date, &twice));
+        }
+        if days.len() == HOLIDAYS_MAX {
+            let texts = t!("input-room-days", holidays_max = HOLIDAYS_MAX);
+            return Err(texts);
+        }
+        days.push(holiday);
+    }
+    Ok(())
+}
+
+/// A day from its date, name and source.
+///
+/// # Errors
+/// Which of the three is wrong, from 0, and why.
+pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
+    let date = Order::default().day(date).map_err(|error| (0, error))?.to_string();
+    let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };
+    wire::convert::schedule::holiday(&holiday).map_err(|FieldError { field, problem }| {
+        let place = match field.as_ref() {
+            "date" => 0,
+            "source" => 2,
+            _ => 1,
+        };
+        (place, ValueError::Formatted(problem.texts()))
+    })?;
+    Ok(holiday)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(bytes: &[u8]) -> Result<Vec<Holiday>, TableError> {
+        super::read(bytes, "descansos.csv", &mut Warnings::default())
+    }
+
+    #[test]
+    fn circular_gives_periods_and_its_title_gives_source_and_year() {
+        let text = "Días inhábiles 2028,,\nMes,Conmemoración,Día inhábil\n\
+                    Abril,Semana Santa,Jueves 13/04/2028 al Viernes 14/04/2028\n\
+                    Noviembre,Muertos,1° y 2 de noviembre\n";
+        let mut warnings = Warnings::default();
+        let days = super::read(text.as_bytes(), "x.csv", &mut warnings).expect("a valid table");
+        let dates: Vec<_> = days.iter().map(|day| day.date.as_str()).collect();
+        assert_eq!(dates, ["2028-04-13", "2028-04-14", "2028-11-01", "2028-11-02"]);
+        assert!(days.iter().all(|day| day.source == "Días inhábiles 2028"));
+        let warnings = warnings.english();
+        assert!(warnings.contains(r#"["Mes"] are not read"#), "{warnings}");
+        assert!(warnings.contains("is recorded as the source"), "{warnings}");
+    }
+
+    #[test]
+    fn period_may_have_two_columns_and_is_limited() {
+        let table = |last| format!("Día,Desde,Hasta,Motivo\nlunes,2027-12-20,{last},Vacaciones\n");
+        let days = read(table("2027-12-22").as_bytes()).expect("a valid table");
+        assert_eq!((days.len(), days[0].source.as_str()), (3, "descansos.csv"));
+        let error = read(table("9999-12-31").as_bytes()).expect_err("it is endless").to_string();
+        assert!(error.contains("line 2: there is room for 128 days"), "{error}");
+    }
+
+    #[test]
+    fn table_without_days_is_rejected() {
+        assert!(matches!(read(b"date,name,source\n,,\n"), Err(TableError::NoHolidays)));
+        assert!(matches!(read(b""), Err(TableError::Empty)));
+    }
+
+    #[test]
+    fn days_are_read_alike_and_each_needs_its_source() {
+        let text =
+            "Fecha;Motivo;Fundamento\n10/05/2027;Madres;cláusula 1\n25/03/2027;Jueves;c. 1\n";
+        let days = read(text.as_bytes()).expect("it is a table of days");
+        let dates: Vec<_> = days.iter().map(|one| one.date.as_str()).collect();
+        assert_eq!(dates, ["2027-05-10", "2027-03-25"]);
+        let told = read(format!("{text}26/03/2027;Viernes;\nmayo;x;y\n").as_bytes());
+        let told = told.expect_err("two lines are wrong").to_string();
+        assert!(told.contains("line 4: source: is missing") && told.contains("line 5"), "{told}");
+        let told = read(format!("{text}25/03/2027;Otra vez;c. 2\n").as_bytes());
+        assert!(told.expect_err("it is there twice").to_string().contains("another line"));
+    }
+}

@@ -1,0 +1,310 @@
+//! An institution's affiliations as a table: who, whether it answers for them, from and until when.
+
+use crate::table::error::at;
+use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::values::date::{self, readings};
+use crate::values::error::wrong;
+use crate::values::{self, choices};
+use calendar::LocalDate;
+use i18n::Texts;
+use i18n::t;
+use ledger::model::Day;
+use wire::v1::{AffiliationLine, PersonReference, person_reference};
+
+/// The columns of a feed. A line has a CURP or a number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Curp,
+    Number,
+    Coverage,
+    From,
+    Until,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Curp, &["curp"]),
+        (Self::Number, &["number", "número"]),
+        (Self::Coverage, &["coverage", "cobertura", "estatus", "situación", "status"]),
+        (
+            Self::From,
+            &[
+                "from",
+                "desde",
+                "from_date",
+                "inicio",
+                "fecha de inicio",
+                "inicio de vigencia",
+                "vigente desde",
+                "vigencia desde",
+                "fecha de alta",
+            ],
+        ),
+        (
+            Self::Until,
+            &[
+                "until",
+                "hasta",
+                "until_date",
+                "fin",
+                "fecha de fin",
+                "fin de vigencia",
+                "vigente hasta",
+                "vigencia hasta",
+                "fecha de término",
+                "fecha de baja",
+            ],
+        ),
+    ];
+    const NEEDED: &'static [&'static [Self]] =
+        &[&[Self::Curp, Self::Number], &[Self::Coverage], &[Self::From]];
+    const FILLERS: &'static [&'static str] = &["DE"];
+}
+
+type Row<'a> = table::Row<'a, Column>;
+
+/// The lines of a table with the columns `curp` or `number` (or both: a line has one of them),
+/// `coverage` (active or suspended), `from` and `until` (days; no `until`, or `9999-12-31`, for no
+/// end). A day before 2000, the first that cupo stores, is read as 2000-01-01.
+///
+/// A day like `05/01/2027` is read as the file's other days can only be: with the day first, or
+/// with the month first.
+///
+/// # Errors
+/// All lines that are wrong, or that it is no such table. None repeats whom a line is about.
+pub fn read_feed(
+    bytes: &[u8],
+    warnings: &mut Warnings,
+) -> Result<Vec<AffiliationLine>, TableError> {
+    let mut feed = Feed::default();
+    let skipped = table::read(bytes, |line, row| {
+        let row = row.map_err(|broken| unnamed(&broken));
+        match row.and_then(|row| feed.line(&row)) {
+            Ok(read) => feed.lines.push((line.number, read)),
+            Err(problem) => feed.faults.add(line.number, problem),
+        }
+    })?;
+    warnings.prepend(skipped);
+    feed.settle()
+}
+
+/// A feed while it is read.
+#[derive(Default)]
+struct Feed {
+    /// Each with its line in the file.
+    lines: Vec<(u64, AffiliationLine)>,
+    faults: Faults,
+    /// Days with two readings: of which of the lines, and in which column.
+    open: Vec<(usize, Column, [LocalDate; 2])>,
+    order: date::Order,
+}
+
+impl Feed {
+    fn line(&mut self, row: &Row<'_>) -> Result<AffiliationLine, Texts<String>> {
+        let person = Some(person(row)?);
+        let coverage = choices::coverage(row.of(Column::Coverage));
+        let coverage = coverage.map_err(|error| at(Column::Coverage, &error))?;
+        let from = self.day(row, Column::From)?;
+        let until = match date::is_no_end(row.of(Column::Until)) {
+            true => None,
+            false => Some(self.day(row, Column::Until)?),
+        };
+        for (column, days) in [(Column::From, Some(from)), (Column::Until, until)] {
+            match days {
+                Some([day, other]) if day != other => {
+                    self.open.push((self.lines.len(), column, [day, other]));
+                }
+                _ => {}
+            }
+        }
+        let until_date = until.map_or(String::new(), |[day, _]| day.to_string());
+        Ok(AffiliationLine { person, coverage, from_date: from[0].to_string(), until_date })
+    }
+
+    /// The two readings of a day; the same twice where there is one.
+    fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
+        let text = row.of(column);
+        let readings = readings(text);
+        let [day_first, month_first] = readings;
+        self.order.learn(readings);
+        let day = day_first.or(month_first).ok_or_else(|| at(column, &date::no_day(text)))?;
+        if day.day() == Day::MAX {
+            let problem = wrong(t!("import-too-far-ahead"));
+            return Err(at(column, &problem));
+        }
+        Ok(readings.map(|reading| LocalDate::of(reading.unwrap_or(day).day())))
+    }
+
+    /// Settles the days that are open, and looks whether each line ends after it begins.
+    fn settle(mut self) -> Result<Vec<AffiliationLine>, TableError> {
+        for (index, column, days) in self.open {
+            let (number, line) = &mut self.lines[index];
+            match self.order.settle(days) {
+                Ok(day) if column == Column::From => line.from_date = day.to_string(),
+                Ok(day) => line.until_date = day.to_string(),
+                Err(error) => self.faults.add(*number, at(column, &error)),
+            }
+        }
+        for (number, line) in &self.lines {
+            if !line.until_date.is_empty() && line.until_date < line.from_date {
+                let problem = wrong(t!("import-before"));
+                self.faults.add(*number, at(Column::Until, &problem));
+            }
+        }
+        self.faults.unless(self.lines.into_iter().map(|(_, line)| line).collect())
+    }
+}
+
+/// What is wrong with a line, without what can be read of it.
+fn unnamed(broken: &Broken) -> Texts<String> {
+    match broken {
+        Broken::Damaged { column, .. } => t!("import-damaged-letters-write", column),
+        _ => broken.texts(),
+    }
+}
+
+fn person(row: &Row<'_>) -> Result<PersonReference, Texts<String>> {
+    let person = match (row.of(Column::Curp), row.of(Column::Number)) {
+        ("", "") => {
+            let problem = wrong(t!("import-neither-curp-nor-number"));
+            return Err(problem.texts());
+        }
+        (curp, "") => {
+            let curp = values::curp(curp).map_err(|error| at(Column::Curp, &error))?;
+            person_reference::Person::Curp(curp)
+        }
+        ("", number) => {
+            let number = values::person(number).map_err(|error| at(Column::Number, &error))?;
+            person_reference::Person::Number(number.as_bytes().to_vec().into())
+        }
+        _ => {
+            let problem = wrong(t!("import-gives-both-curp-number"));
+            return Err(problem.texts());
+        }
+    };
+    Ok(PersonReference { person: Some(person), ..Default::default() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use wire::v1::Coverage;
+
+    const CURP: &str = "HEGG560427MVZRRL04";
+    const NUMBER: &str = "0b7e5c1e-6f5e-4a39-8d1c-2f0e6b1a9c11";
+
+    fn read_feed(bytes: &[u8]) -> Result<Vec<AffiliationLine>, TableError> {
+        super::read_feed(bytes, &mut Warnings::default())
+    }
+
+    #[test]
+    fn placeholder_end_dates_mean_no_end() {
+        for until in ["9999-12-31", "31/12/9999", "9999-12-31 23:59:59", "2999-01-01", "Indefinido"]
+        {
+            let text = format!("curp,coverage,from,until\n{CURP},active,2026-01-01,{until}\n");
+            assert_eq!(read_feed(text.as_bytes()).expect(until)[0].until_date, "", "{until}");
+        }
+    }
+
+    #[test]
+    fn dates_that_the_server_would_reject_are_handled_by_line() {
+        let read = |from| read_feed(format!("curp,coverage,from\n{CURP},active,{from}").as_bytes());
+        assert_eq!(read("05/03/1994").expect("it is in force")[0].from_date, "2000-01-01");
+        let error = read("9999-12-31").expect_err("it never starts").to_string();
+        assert!(error.contains("line 2: from: is too far ahead"), "{error}");
+    }
+
+    #[test]
+    fn spanish_headings_are_read_and_a_mistyped_one_is_named() {
+        let text = format!(
+            "CURP,Estatus,Fecha de alta,Hasat\n{CURP},Vigente,1 DE MARZO DE 2026,2027-01-01\n"
+        );
+        let mut warnings = Warnings::default();
+        let lines = super::read_feed(text.as_bytes(), &mut warnings).expect("a valid feed");
+        assert_eq!((lines[0].coverage(), &*lines[0].from_date), (Coverage::Active, "2026-03-01"));
+        assert_eq!(warnings.english(), r#"the columns ["Hasat"] are not read; check their names"#);
+    }
+
+    #[test]
+    fn lines_name_somebody_in_one_of_two_ways() {
+        let text = format!(
+            "\u{feff}CURP;número;cobertura;desde;hasta\r\n{CURP};;activa;2026-01-01;\r\n;{NUMBER}; \
+             suspended ;2026-01-01 00:00:00;2027-01-01\r\n;;;;\r\n"
+        );
+        let lines = read_feed(text.as_bytes()).expect("both lines are good");
+        assert_eq!(lines.len(), 2);
+        assert_eq!(
+            (lines[0].coverage(), lines[1].coverage()),
+            (Coverage::Active, Coverage::Suspended)
+        );
+        assert_eq!(
+            (lines[0].until_date.as_str(), lines[1].until_date.as_str()),
+            ("", "2027-01-01")
+        );
+        assert_eq!(lines[1].from_date, "2026-01-01");
+    }
+
+    #[test]
+    fn all_wrong_lines_are_told_by_their_numbers_and_nobody_is_named() {
+        #[track_caller]
+        fn check(text: &str, problems: &[&str]) {
+            let error = read_feed(text.as_bytes()).expect_err(text);
+            let told = error.to_string();
+            for problem in problems {
+                assert!(told.contains(problem), "{told}");
+            }
+            assert!(!told.contains("HEGG"), "{told}");
+        }
+        check("name,coverage,from\n", &["no column `curp`"]);
+        check(&format!("{CURP},active,2026-01-01\n"), &["no column `curp`"]);
+        check("curp,from\n", &["no column `coverage`"]);
+        check("curp,coverage\n", &["no column `from`"]);
+        let good = format!("curp,coverage,from,until\r\n{CURP},active,2026-01-01,\r\n");
+        let lines = [
+            format!("{CURP},active,2026-02-30,"),
+            format!("{CURP},active,2026-01-01,soon"),
+            format!("{CURP},gone,2026-01-01,"),
+            "HEGG560427MVZRRL05,active,2026-01-01,".to_owned(),
+            ",active,2026-01-01,".to_owned(),
+            format!("{CURP},active"),
+            format!("{CURP},active,2026-05-01,2026-01-01"),
+        ];
+        let expected = [
+            "line 3: from: ",
+            "line 4: until: ",
+            "line 5: coverage: ",
+            "line 6: curp: the last character",
+            "line 7: it has neither a CURP nor a number",
+            "line 8: it has 2 fields and the heading 4",
+            "line 9: until: is before from",
+        ];
+        check(&format!("{good}{}\r\n", lines.join("\r\n")), &expected);
+        check("number,coverage,from\n7,active,2026-01-01\n", &["line 2: number: "]);
+        let both = format!("curp,number,coverage,from\n{CURP},{NUMBER},active,2026-01-01\n");
+        check(&both, &["line 2: it gives both"]);
+        let many = format!("{CURP},gone,2026-01-01,\r\n").repeat(500);
+        check(&format!("{good}{many}"), &["line 3: ", "and 480 more"]);
+    }
+
+    #[test]
+    fn a_day_with_two_readings_is_read_like_the_others_or_asked_about() {
+        let feed = |days: &[&str]| {
+            let lines: String = days.iter().map(|day| format!("{CURP},active,{day}\n")).collect();
+            let lines = read_feed(format!("curp,coverage,from\n{lines}").as_bytes())?;
+            Ok(lines.into_iter().map(|line| line.from_date).collect::<Vec<_>>())
+        };
+        let told = |read: Result<_, TableError>| read.expect_err("nobody can tell").to_string();
+        assert_eq!(
+            feed(&["05/01/2026", "31/01/2026"]).ok(),
+            Some(vec!["2026-01-05".into(), "2026-01-31".into()])
+        );
+        assert_eq!(
+            feed(&["05/01/2026", "1/31/2026"]).ok(),
+            Some(vec!["2026-05-01".into(), "2026-01-31".into()])
+        );
+        let open = told(feed(&["07/07/2026", "05/01/2026"]));
+        assert!(open.contains("line 3: from: ") && open.contains("2026-01-05"), "{open}");
+        assert!(open.contains("2026-05-01"), "{open}");
+        assert!(told(feed(&["05/01/2026", "31/01/2026", "1/31/2026"])).contains("line 2: "));
+    }
+}

@@ -1,0 +1,76 @@
+//! Sends facilities to a cluster, in batches.
+
+use super::institutions::institution_name;
+use client::{ClientError, Session, call};
+use ledger::model::InstitutionCode;
+use ledger::operations::PutFacility;
+use std::collections::BTreeSet;
+use uuid::Uuid;
+use wire::convert::catalogue::facility_record;
+use wire::v1::catalogue_service_client::CatalogueServiceClient;
+use wire::v1::{ImportFacilitiesRequest, Institution, Outcome, PutInstitutionRequest};
+
+/// Rows of one request: as many as the service takes.
+pub const BATCH_ROWS: usize = 500;
+
+/// Registers institutions by code, under the names people know.
+///
+/// # Errors
+/// What a server refused, or that nobody answered in time.
+pub async fn put_institutions(
+    session: &Session,
+    codes: &BTreeSet<InstitutionCode>,
+) -> Result<(), ClientError> {
+    for code in codes {
+        let institution = Institution {
+            name: wire::names::institution_name(*code),
+            display_name: institution_name(code.as_str()).to_owned(),
+            holidays: None,
+        };
+        let request = PutInstitutionRequest {
+            institution: Some(institution),
+            request_id: Uuid::now_v7().to_string(),
+            ..Default::default()
+        };
+        session.ask(call!(CatalogueServiceClient::put_institution, request)).await?;
+    }
+    Ok(())
+}
+
+/// Registers one batch of at most [`BATCH_ROWS`] facilities; one outcome per row, in their order.
+///
+/// # Errors
+/// What a server refused as a whole, or that nobody answered in time.
+pub async fn import_batch(
+    session: &Session,
+    batch: &[&PutFacility],
+    validate_only: bool,
+) -> Result<Vec<Outcome>, ClientError> {
+    let request = ImportFacilitiesRequest {
+        facilities: batch.iter().map(|row| facility_record(row)).collect(),
+        validate_only,
+        request_id: Uuid::now_v7().to_string(),
+        ..Default::default()
+    };
+    let answer = session.ask(call!(CatalogueServiceClient::import_facilities, request)).await?;
+    if answer.outcomes.len() != batch.len() {
+        return Err(ClientError::Incomplete { what: "outcomes" });
+    }
+    Ok(answer.outcomes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use synthetic::Nation;
+
+    #[test]
+    fn a_row_arrives_as_it_was_sent() {
+        let nation = Nation { seed: 3, facilities: 500 };
+        for establishment in nation.establishments() {
+            let read =
+                wire::convert::catalogue::put_facility(&facility_record(&establishment.record));
+            assert_eq!(read.as_ref(), Ok(&establishment.record));
+        }
+    }
+}

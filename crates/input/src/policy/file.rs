@@ -1,0 +1,434 @@
+//! What a policy's file says, and what is wrong with it.
+
+use super::referral::{self, Referral};
+use crate::values;
+use crate::values::choices;
+use crate::values::error::ValueError;
+use crate::values::time;
+use errors::Exit;
+use errors::{Explain, Explanation};
+use i18n::{Texts, t};
+use ledger::model::Moment;
+use prost_types::{Duration, Timestamp};
+use serde::{Deserialize, Serialize};
+use wire::v1;
+
+/// Why a text is no policy.
+#[derive(Debug, thiserror::Error)]
+pub enum PolicyFileError {
+    /// It is no such TOML.
+    #[error("{}", .0.en)]
+    Malformed(Texts<String>),
+    /// A value is none.
+    #[error("{key} = {given:?}: {problem}")]
+    Value {
+        /// Of which key.
+        key: &'static str,
+        /// What is said.
+        given: String,
+        /// What may be said.
+        problem: String,
+    },
+}
+
+impl Explain for PolicyFileError {
+    fn explain(&self) -> Explanation {
+        Explanation::new(
+            Exit::Usage,
+            "POLICY_WRONG",
+            t!("input-file-no-policy"),
+            match self {
+                Self::Malformed(problem) => problem.clone(),
+                Self::Value { .. } => Texts::same(self),
+            },
+            t!("input-compare-prints"),
+        )
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    source: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    unaffiliated_institution: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    person_required: String,
+    emergency_triage: String,
+    answer_within: String,
+    decide_within: String,
+    undecided: String,
+    justify_within: String,
+    order_roles: Vec<String>,
+    credential_days: u32,
+    #[serde(default)]
+    journal_days: u32,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    overdue_within: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    affiliation_feeders: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    evidence: Option<Evidence>,
+    #[serde(default)]
+    rules: Vec<Rule>,
+    #[serde(default)]
+    cohorts: Vec<Cohort>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    routing: Option<Routing>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    referral: Option<Referral>,
+}
+
+/// The purposes for which a staff statement suffices: see `EvidenceRules` in the API.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Evidence {
+    staff_statement: Vec<String>,
+    countersigned: Vec<String>,
+}
+
+/// What a way and a wait are worth: see the fields of the same names in `policy_service.proto`.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Routing {
+    detour_permille: u32,
+    town_kmh: u32,
+    country_kmh: u32,
+    highway_kmh: u32,
+    night_permille: u32,
+    wait_permille: u32,
+    load_seconds: u32,
+    age_permille: u32,
+    refusal_seconds: u32,
+    divergence_seconds: u32,
+    crossing_seconds: u32,
+    newcomer_seconds: u32,
+    #[serde(default)]
+    detours: Vec<Detour>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Detour {
+    state: u32,
+    permille: u32,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Rule {
+    basis: String,
+    deeds: Vec<String>,
+    purposes: Vec<String>,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    from: String,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    until: String,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Cohort {
+    born_from: u32,
+    born_through: u32,
+    opens: String,
+}
+
+/// The policy that a text says. What no policy may say, such as too many rules, the cluster
+/// refuses.
+///
+/// # Errors
+/// When it is no such TOML, or a word, a time or a length in it is none.
+pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
+    let file: File = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
+    let institution = match file.unaffiliated_institution.as_str() {
+        "" => String::new(),
+        code => value("unaffiliated_institution", code, choices::institution)?,
+    };
+    Ok(v1::Policy {
+        source: file.source,
+        rules: file.rules.iter().map(rule).collect::<Result<_, _>>()?,
+        unaffiliated_institution_code: institution,
+        person_required_time: moment("person_required", &file.person_required)?,
+        emergency_triage: value("emergency_triage", &file.emergency_triage, choices::triage)?,
+        answer_within: length("answer_within", &file.answer_within)?,
+        decide_within: length("decide_within", &file.decide_within)?,
+        undecided: value("undecided", &file.undecided, choices::disposal)?,
+        justify_within: length("justify_within", &file.justify_within)?,
+        order_roles: words("order_roles", &file.order_roles, choices::role)?,
+        credential_days: file.credential_days,
+        journal_days: file.journal_days,
+        overdue_within: match file.overdue_within.as_str() {
+            "" => None,
+            given => length("overdue_within", given)?,
+        },
+        affiliation_feeders: words(
+            "affiliation_feeders",
+            &file.affiliation_feeders,
+            values::author,
+        )?,
+        evidence: file.evidence.as_ref().map(evidence).transpose()?,
+        cohorts: file.cohorts.iter().map(cohort).collect::<Result<_, _>>()?,
+        routing: file.routing.map(routing),
+        referral: file.referral.as_ref().map(referral::read).transpose()?,
+    })
+}
+
+fn evidence(file: &Evidence) -> Result<v1::EvidenceRules, PolicyFileError> {
+    Ok(v1::EvidenceRules {
+        staff_statement: words("staff_statement", &file.staff_statement, choices::purpose)?,
+        countersigned: words("countersigned", &file.countersigned, choices::purpose)?,
+    })
+}
+
+fn routing(file: Routing) -> v1::Routing {
+    let detours = file.detours.into_iter();
+    v1::Routing {
+        detour_permille: file.detour_permille,
+        detours: detours.map(|Detour { state, permille }| v1::Detour { state, permille }).collect(),
+        town_kmh: file.town_kmh,
+        country_kmh: file.country_kmh,
+        highway_kmh: file.highway_kmh,
+        night_permille: file.night_permille,
+        wait_permille: file.wait_permille,
+        load_seconds: file.load_seconds,
+        age_permille: file.age_permille,
+        refusal_seconds: file.refusal_seconds,
+        divergence_seconds: file.divergence_seconds,
+        crossing_seconds: file.crossing_seconds,
+        newcomer_seconds: file.newcomer_seconds,
+    }
+}
+
+fn rule(rule: &Rule) -> Result<v1::Rule, PolicyFileError> {
+    Ok(v1::Rule {
+        basis: value("basis", &rule.basis, choices::basis)?,
+        deeds: words("deeds", &rule.deeds, choices::deed)?,
+        purposes: words("purposes", &rule.purposes, choices::purpose)?,
+        from_time: moment("from", &rule.from)?,
+        until_time: moment("until", &rule.until)?,
+    })
+}
+
+fn cohort(cohort: &Cohort) -> Result<v1::Cohort, PolicyFileError> {
+    let Cohort { born_from, born_through, .. } = *cohort;
+    Ok(v1::Cohort { born_from, born_through, open_time: moment("opens", &cohort.opens)? })
+}
+
+pub(super) fn value<T>(
+    key: &'static str,
+    given: &str,
+    reader: fn(&str) -> Result<T, ValueError>,
+) -> Result<T, PolicyFileError> {
+    let wrong = |problem: String| PolicyFileError::Value { key, given: given.to_owned(), problem };
+    reader(given).map_err(|error| wrong(error.to_string()))
+}
+
+fn words<T>(
+    key: &'static str,
+    given: &[String],
+    reader: fn(&str) -> Result<T, ValueError>,
+) -> Result<Vec<T>, PolicyFileError> {
+    given.iter().map(|word| value(key, word, reader)).collect()
+}
+
+/// A time, or none where nothing is said.
+fn moment(key: &'static str, given: &str) -> Result<Option<Timestamp>, PolicyFileError> {
+    if given.is_empty() {
+        return Ok(None);
+    }
+    Ok(wire::time::timestamp(value(key, given, time::moment)?))
+}
+
+/// `15m`, `72h`, `30d`.
+fn length(key: &'static str, given: &str) -> Result<Option<Duration>, PolicyFileError> {
+    Ok(Some(Duration { seconds: seconds(key, given)?.into(), nanos: 0 }))
+}
+
+/// The seconds of `15m`, `72h`, `30d`.
+pub(super) fn seconds(key: &'static str, given: &str) -> Result<u32, PolicyFileError> {
+    let wrong = || PolicyFileError::Value {
+        key,
+        given: given.to_owned(),
+        problem: "90s, 15m, 72h, 30d".to_owned(),
+    };
+    let units = [("s", 1), ("m", 60), ("h", 3_600), ("d", 86_400)];
+    let parsed = units.into_iter().find_map(|(unit, factor)| {
+        let number: u32 = given.strip_suffix(unit)?.parse().ok()?;
+        number.checked_mul(factor)
+    });
+    parsed.ok_or_else(wrong)
+}
+
+/// A policy as its file; what [`read`] reads is the same policy.
+///
+/// # Errors
+/// When the policy, of a newer server, cannot be written.
+pub fn text(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
+    toml::to_string(&File {
+        source: policy.source.clone(),
+        unaffiliated_institution: policy.unaffiliated_institution_code.clone(),
+        person_required: stamp(policy.person_required_time.as_ref()),
+        emergency_triage: word(policy.emergency_triage().as_str_name(), "TRIAGE_"),
+        answer_within: written(policy.answer_within.as_ref()),
+        decide_within: written(policy.decide_within.as_ref()),
+        undecided: word(policy.undecided().as_str_name(), "DISPOSAL_"),
+        justify_within: written(policy.justify_within.as_ref()),
+        order_roles: policy.order_roles().map(|role| word(role.as_str_name(), "ROLE_")).collect(),
+        credential_days: policy.credential_days,
+        journal_days: policy.journal_days,
+        overdue_within: policy
+            .overdue_within
+            .map_or_else(String::new, |length| written(Some(&length))),
+        affiliation_feeders: policy
+            .affiliation_feeders
+            .iter()
+            .map(wire::convert::request::author_text)
+            .collect(),
+        evidence: policy.evidence.as_ref().map(|rules| Evidence {
+            staff_statement: rules.staff_statement().map(purpose_word).collect(),
+            countersigned: rules.countersigned().map(purpose_word).collect(),
+        }),
+        rules: policy.rules.iter().map(rule_of).collect(),
+        cohorts: policy.cohorts.iter().map(cohort_of).collect(),
+        routing: policy.routing.as_ref().map(routing_of),
+        referral: policy.referral.as_ref().map(referral::text),
+    })
+}
+
+fn routing_of(routing: &v1::Routing) -> Routing {
+    let detours = routing.detours.iter();
+    Routing {
+        detour_permille: routing.detour_permille,
+        town_kmh: routing.town_kmh,
+        country_kmh: routing.country_kmh,
+        highway_kmh: routing.highway_kmh,
+        night_permille: routing.night_permille,
+        wait_permille: routing.wait_permille,
+        load_seconds: routing.load_seconds,
+        age_permille: routing.age_permille,
+        refusal_seconds: routing.refusal_seconds,
+        divergence_seconds: routing.divergence_seconds,
+        crossing_seconds: routing.crossing_seconds,
+        newcomer_seconds: routing.newcomer_seconds,
+        detours: detours.map(|d| Detour { state: d.state, permille: d.permille }).collect(),
+    }
+}
+
+fn rule_of(rule: &v1::Rule) -> Rule {
+    Rule {
+        basis: word(rule.basis().as_str_name(), "BASIS_KIND_"),
+        deeds: rule.deeds().map(|deed| word(deed.as_str_name(), "DEED_")).collect(),
+        purposes: rule.purposes().map(purpose_word).collect(),
+        from: stamp(rule.from_time.as_ref()),
+        until: stamp(rule.until_time.as_ref()),
+    }
+}
+
+fn cohort_of(cohort: &v1::Cohort) -> Cohort {
+    Cohort {
+        born_from: cohort.born_from,
+        born_through: cohort.born_through,
+        opens: stamp(cohort.open_time.as_ref()),
+    }
+}
+
+fn purpose_word(purpose: v1::Purpose) -> String {
+    word(purpose.as_str_name(), "PURPOSE_")
+}
+
+fn word(name: &str, prefix: &str) -> String {
+    name.trim_start_matches(prefix).to_ascii_lowercase().replace('_', "-")
+}
+
+fn stamp(time: Option<&Timestamp>) -> String {
+    let moment: Option<Moment> = time.and_then(|time| wire::time::moment("", time).ok());
+    moment.map_or_else(String::new, calendar::rfc3339::format)
+}
+
+pub(super) fn written(length: Option<&Duration>) -> String {
+    let seconds = length.map_or(0, |length| length.seconds);
+    let units = [("d", 86_400), ("h", 3_600), ("m", 60)];
+    let whole = units.into_iter().find(|(_, factor)| seconds > 0 && seconds % factor == 0);
+    whole.map_or_else(
+        || format!("{seconds}s"),
+        |(unit, factor)| format!("{}{unit}", seconds / factor),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::policy::{SHIPPED, shipped};
+
+    #[test]
+    fn the_shipped_policy_is_one_and_is_written_as_it_is_read() {
+        let policy = shipped();
+        let known = wire::convert::policy::read(Some(&policy)).expect("the cluster takes it");
+        assert_eq!(wire::convert::policy::message(&known), policy, "nothing is lost on the way");
+        let again = read(&text(&policy).expect("it can be written")).expect("it can be read");
+        assert_eq!(again, policy);
+    }
+
+    /// An emergency is a reason for care, never for being shown records.
+    #[test]
+    fn no_rule_lets_an_emergency_show_anything() {
+        let mut policy = shipped();
+        let rules = &mut policy.rules;
+        let at = rules.iter().position(|rule| rule.basis() == v1::BasisKind::Emergency);
+        let at = at.expect("it has one for emergencies");
+        rules[at].deeds.push(v1::Deed::Disclose.into());
+        let refused =
+            wire::convert::policy::read(Some(&policy)).expect_err("the cluster does not take it");
+        assert_eq!(refused.field, format!("policy.rules[{at}].deeds"));
+    }
+
+    /// A place that is taken for nobody in particular is not judged by where its person belongs.
+    #[test]
+    fn nothing_is_taken_for_nobody_once_services_are_exchanged() {
+        let policy = shipped();
+        let begins = policy.rules.iter().filter_map(|rule| rule.from_time.as_ref());
+        let exchange = begins.map(|from| from.seconds).min();
+        assert_eq!(policy.person_required_time.map(|from| from.seconds), exchange);
+        assert!(exchange.is_some());
+    }
+
+    #[test]
+    fn every_year_of_birth_belongs_to_one_cohort_and_the_oldest_come_first() {
+        let cohorts = shipped().cohorts;
+        let opens = |cohort: &v1::Cohort| cohort.open_time.as_ref().expect("a date").seconds;
+        assert_eq!(
+            calendar::rfc3339::format(Moment::from_seconds(
+                u64::try_from(opens(&cohorts[0])).expect("it is after 1970"),
+            )),
+            "2026-04-13T06:00:00Z",
+            "midnight in central Mexico"
+        );
+        assert_eq!(cohorts[0].born_through, 1941, "85 years and more in 2026");
+        for pair in cohorts.windows(2) {
+            assert_eq!(pair[0].born_through + 1, pair[1].born_from);
+            assert_eq!(opens(&pair[1]) - opens(&pair[0]), 14 * 86_400);
+        }
+        assert!(cohorts.last().is_some_and(|last| last.born_through >= 2_100));
+    }
+
+    #[test]
+    fn what_is_wrong_is_told_with_what_may_be_said() {
+        #[track_caller]
+        fn check(from: &str, to: &str, problem: &str) {
+            assert!(SHIPPED.contains(from), "{from}");
+            let error = read(&SHIPPED.replace(from, to)).expect_err(to);
+            assert!(error.to_string().contains(problem), "{error}");
+            assert_eq!(error.explain().exit, Exit::Usage);
+        }
+        check("\"15m\"", "\"15\"", "72h");
+        check("\"orange\"", "\"pink\"", "emergency_triage");
+        check("\"IMB\"", "\"IMSS\"", "unaffiliated_institution");
+        check("basis = \"emergency\"", "basis = \"whim\"", "basis");
+        check("from = \"2028-01-01T00:00:00-06:00\"", "from = \"2028\"", "from");
+        check("required = \"2027-01-01T00:00:00-06:00\"", "required = \"2027\"", "person_required");
+        check("credential_days", "credential_weeks", "credential_weeks");
+        check("\"2h\", \"3h\"]", "\"2h\"]", "5");
+        check("triage = \"5m\"", "triage = \"99999d\"", "triage");
+    }
+}

@@ -1,0 +1,463 @@
+//! A clinic's hours as it writes them: in a command, a form, or a table with one row a shift.
+
+use crate::counts::service;
+use crate::plain::plain;
+use crate::table::error::at;
+use crate::table::{self, Broken, Faults, TableError, Warnings};
+use crate::values::date::{Order, is_no_end, readings};
+use crate::values::error::{ValueError, wrong};
+use crate::values::{shift_hours, units};
+use i18n::Texts;
+use i18n::t;
+use ledger::model::Clues;
+use output::tables;
+use std::collections::BTreeMap;
+use wire::FieldError;
+use wire::v1::{Quotas, ScheduleException, Shift};
+
+pub use crate::values::shift_hours::{Hour, hour, minute, span};
+pub use crate::values::weekdays::{Days, days};
+
+/// The columns of a table of shifts, and the fields of a form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "each is named like its heading")]
+pub enum Column {
+    Clues,
+    Service,
+    Days,
+    From,
+    To,
+    /// Both times in one cell: `8:00 a 14:00`.
+    Hours,
+    Minutes,
+    Buffer,
+    Capacity,
+    EveryWeeks,
+    MonthWeeks,
+    First,
+    Last,
+    Holidays,
+    WalkIn,
+    Desk,
+    App,
+    FirstVisit,
+    FollowUp,
+    Practitioner,
+}
+
+impl table::Column for Column {
+    const HEADINGS: &'static [(Self, &'static [&'static str])] = &[
+        (Self::Clues, &["clues"]),
+        (Self::Service, &["service", "servicio", "especialidad", "specialty"]),
+        (
+            Self::Days,
+            &[
+                "days",
+                "días",
+                "día",
+                "weekdays",
+                "días de atención",
+                "días de consulta",
+                "días de la semana",
+                "día de la semana",
+                "días laborales",
+            ],
+        ),
+        (
+            Self::From,
+            &[
+                "from",
+                "desde",
+                "entrada",
+                "inicio",
+                "hora de inicio",
+                "hora de entrada",
+                "start",
+                "start_time",
+            ],
+        ),
+        (
+            Self::To,
+            &[
+                "to",
+                "hasta",
+                "salida",
+                "fin",
+                "hora de fin",
+                "hora de salida",
+                "hora de término",
+                "término",
+                "end",
+                "end_time",
+            ],
+        ),
+        (Self::Hours, &["hours", "horario", "horario de atención", "horario de consulta"]),
+        (
+            Self::Minutes,
+            &[
+                "minutes",
+                "minutos",
+                "duración",
+                "slot_minutes",
+                "min",
+                "duración (minutos)",
+                "duración de la cita",
+                "duración de la consulta",
+                "minutos por cita",
+                "minutos por consulta",
+                "minutos por paciente",
+                "tiempo de consulta",
+                "duration",
+            ],
+        ),
+        (Self::Buffer, &["buffer", "pausa", "buffer_minutes", "minutos entre citas"]),
+        (
+            Self::Capacity,
+            &["capacity", "cupo", "capacidad", "pacientes por cita", "personas por cita"],
+        ),
+        (Self::EveryWeeks, &["every_weeks", "cada cuántas semanas"]),
+        (Self::MonthWeeks, &["month_weeks", "semanas del mes"]),
+        (Self::First, &["first_date", "primer día", "fecha de inicio", "vigente desde"]),
+        (
+            Self::Last,
+            &["last_date", "último día", "fecha de fin", "fecha de término", "vigente hasta"],
+        ),
+        (Self::Holidays, &["on_holidays", "en festivos", "festivos", "días festivos"]),
+        (Self::WalkIn, &["walk_in", "fichas"]),
+        (Self::Desk, &["desk", "mesa"]),
+        (Self::App, &["app"]),
+        (Self::FirstVisit, &["first_visit", "primera vez"]),
+        (Self::FollowUp, &["follow_up", "subsecuentes"]),
+        (Self::Practitioner, &["practitioner", "matrícula"]),
+    ];
+    const NEEDED: &'static [&'static [Self]] = &[
+        &[Self::Service],
+        &[Self::Days],
+        &[Self::From, Self::Hours],
+        &[Self::To, Self::Hours],
+        &[Self::Minutes],
+    ];
+    const FILLERS: &'static [&'static str] = &["DE", "LA", "POR", "MIN"];
+
+    fn printed() -> Vec<&'static str> {
+        tables::schedules::SHIFT.columns().iter().map(|column| column.key).collect()
+    }
+}
+
+/// Which of a month's Mondays, Tuesdays and so on, from 1; 5 for the last.
+pub type Weeks = Vec<u32>;
+
+/// Weeks of a month, like `1, 3` or `last`.
+///
+/// # Errors
+/// When one is none.
+pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
+    const NONE: ValueError = wrong(t!("input-weeks-month-1-2"));
+    let week = |word: &str| match word {
+        "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
+        number => number.parse().ok().filter(|week| (1..=4).contains(week)).ok_or(NONE),
+    };
+    let text = plain(&text.replace(['-', '–'], " a "));
+    text.split_whitespace().filter(|word| !["Y", "AND"].contains(word)).map(week).collect()
+}
+
+/// The shifts of a table by their services, `facilities/{clues}/services/{code}`. It needs no
+/// column `clues` where all are of the facility that is given.
+///
+/// # Errors
+/// All lines that are wrong, or that it is no such table.
+pub fn read_shifts(
+    bytes: &[u8],
+    facility: Option<Clues>,
+    warnings: &mut Warnings,
+) -> Result<BTreeMap<String, Vec<Shift>>, TableError> {
+    let (mut shifts, mut faults) = (BTreeMap::<_, Vec<_>>::new(), Faults::default());
+    let mut order = Order::default();
+    warnings.prepend(table::read(bytes, |_, row| {
+        let days = row.iter().flat_map(|row| [row.of(Column::First), row.of(Column::Last)]);
+        days.for_each(|text| order.learn(readings(text)));
+    })?);
+    let _repeated = table::read(bytes, |line, row| {
+        let row = row.map_err(|broken: Broken| broken.texts());
+        let named = [Column::Clues, Column::Service];
+        match row.and_then(|row| Ok((service(&row, named, facility)?.1, one(&row, order)?))) {
+            Ok((name, shift)) => shifts.entry(name).or_default().push(shift),
+            Err(problem) => faults.add(line.number, problem),
+        }
+    })?;
+    if shifts.is_empty() && faults.texts().en.is_empty() {
+        let none = wrong(t!("input-no-shift"));
+        faults.add(1, none.texts());
+    }
+    faults.unless(shifts)
+}
+
+fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String>> {
+    let shift = Cells { of: &|column| row.of(column), order }.shift();
+    let shift = shift.map_err(|(column, error)| at(column, &error))?;
+    wire::convert::schedule::shift(&shift).map_err(|FieldError { field, problem }| {
+        t!("input-field-problem-2", field, problem = problem.texts())
+    })?;
+    Ok(shift)
+}
+
+/// What is written in each column of a row, or each field of a form.
+pub struct Cells<'a> {
+    of: &'a dyn Fn(Column) -> &'a str,
+    order: Order,
+}
+
+impl<'a> Cells<'a> {
+    /// Those of a form.
+    pub fn new(of: &'a dyn Fn(Column) -> &'a str) -> Self {
+        Self { of, order: Order::default() }
+    }
+
+    /// The shift that they say.
+    ///
+    /// # Errors
+    /// The first that cannot be read, and why.
+    pub fn shift(&self) -> Result<Shift, (Column, ValueError)> {
+        let (weekdays, [from_minute, until_minute]) =
+            (self.read(Column::Days, days)?, self.hours()?);
+        Ok(Shift {
+            weekdays,
+            from_minute,
+            until_minute,
+            slot_minutes: self.read(Column::Minutes, minutes::<1>)?,
+            buffer_minutes: self.read(Column::Buffer, minutes::<0>)?,
+            capacity: self.read(Column::Capacity, number::<1>)?,
+            every_weeks: self.read(Column::EveryWeeks, number::<1>)?,
+            month_weeks: self.read(Column::MonthWeeks, weeks)?,
+            first_date: self.date(Column::First)?,
+            last_date: match is_no_end((self.of)(Column::Last)) {
+                true => String::new(),
+                false => self.date(Column::Last)?,
+            },
+            on_holidays: self.read(Column::Holidays, yes)?,
+            practitioner: self.read(Column::Practitioner, number::<1>)?,
+            quotas: Some(Quotas {
+                walk_in: self.read(Column::WalkIn, number::<0>)?,
+                desk: self.read(Column::Desk, number::<0>)?,
+                app: self.read(Column::App, number::<0>)?,
+                first_visit: self.read(Column::FirstVisit, number::<0>)?,
+                follow_up: self.read(Column::FollowUp, number::<0>)?,
+            }),
+        })
+    }
+
+    /// The closure that they say, or with minutes the extra session. Without hours it lasts all
+    /// day.
+    ///
+    /// # Errors
+    /// The first that cannot be read, and why.
+    pub fn exception(&self) -> Result<ScheduleException, (Column, ValueError)> {
+        let hour = |text: &str| if text.is_empty() { Ok(0) } else { minute(text) };
+        let [from_minute, until_minute] = match [Column::From, Column::To].map(self.of) {
+            ["", _] | [_, ""] => [self.read(Column::From, hour)?, self.read(Column::To, hour)?],
+            _ => self.hours()?,
+        };
+        Ok(ScheduleException {
+            first_date: self.date(Column::First)?,
+            last_date: self.date(Column::Last)?,
+            from_minute,
+            until_minute,
+            slot_minutes: self.read(Column::Minutes, minutes::<1>)?,
+            capacity: self.read(Column::Capacity, number::<1>)?,
+            practitioner: self.read(Column::Practitioner, number::<1>)?,
+        })
+    }
+
+    /// The start and end, from their own columns or else from the column with both.
+    fn hours(&self) -> Result<[u32; 2], (Column, ValueError)> {
+        let range = |text: &str| span(shift_hours::range(text)?).map_err(|(_, error)| error);
+        let ends = [Column::From, Column::To];
+        if ends.map(self.of) == ["", ""] && !(self.of)(Column::Hours).is_empty() {
+            return self.read(Column::Hours, range);
+        }
+        let [from, to] = ends.map(|column| self.read(column, hour));
+        let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
+        // Beside them, the column may hold a label such as "matutino".
+        if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
+            let differs = wrong(t!("input-differs-columns"));
+            return Err((Column::Hours, differs));
+        }
+        Ok(span)
+    }
+
+    fn date(&self, column: Column) -> Result<String, (Column, ValueError)> {
+        self.read(column, |text| match text {
+            "" => Ok(String::new()),
+            text => self.order.day(text).map(|day| day.to_string()),
+        })
+    }
+
+    fn read<T>(
+        &self,
+        column: Column,
+        read: impl Fn(&str) -> Result<T, ValueError>,
+    ) -> Result<T, (Column, ValueError)> {
+        // A dash marks an empty cell.
+        let text = Some((self.of)(column)).filter(|text| !["-", "–", "—"].contains(text));
+        read(text.unwrap_or_default()).map_err(|error| (column, error))
+    }
+}
+
+/// A whole number; 0, as messages have it, where none is written.
+///
+/// # Errors
+/// When it is none, or less than `MIN`.
+pub fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
+    match units::count(text) {
+        _ if text.is_empty() => Ok(0),
+        Some(number) if number >= MIN => Ok(number),
+        _ => Err(ValueError::Formatted(t!("input-must-whole-number-more", min = MIN))),
+    }
+}
+
+/// A duration in minutes, with or without a unit; 0 if the text is empty.
+fn minutes<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
+    units::minutes(text).filter(|minutes| *minutes >= MIN).map_or_else(|| number::<MIN>(text), Ok)
+}
+
+fn yes(text: &str) -> Result<bool, ValueError> {
+    match plain(text).as_str() {
+        "SI" | "S" | "YES" | "Y" | "X" | "1" | "TRUE" | "VERDADERO" => Ok(true),
+        "NO" | "N" | "0" | "FALSE" | "FALSO" => Ok(false),
+        _ if text.is_empty() => Ok(false),
+        _ => Err(wrong(t!("input-must-yes-no"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_heading_that_is_not_read_is_named() {
+        let text =
+            "Servicio,días,from,to,minutes,capcity,,time_zone,to\nroom,lun,8,9,30,3,,UTC,10\n";
+        let mut warnings = Warnings::default();
+        read_shifts(text.as_bytes(), Clues::parse("BCSSA000015").ok(), &mut warnings)
+            .expect("a valid table");
+        assert!(warnings.english().contains(r#"["capcity", "to"]"#), "{warnings:?}");
+    }
+
+    fn read(text: &str) -> Result<Vec<Shift>, TableError> {
+        let shifts = read_shifts(
+            text.as_bytes(),
+            Clues::parse("BCSSA000015").ok(),
+            &mut Warnings::default(),
+        )?;
+        Ok(shifts.into_values().flatten().collect())
+    }
+
+    #[test]
+    fn weeks_of_a_month_are_a_list() {
+        assert_eq!(weeks("1 y última"), Ok(vec![1, 5]));
+        assert!(weeks("1-3").is_err() && weeks("5").is_err());
+    }
+
+    #[test]
+    fn posted_timetable_is_read_with_names_ranges_and_units() {
+        let text = "CLÍNICA DE EJEMPLO\n\
+                    Especialidad;Días de consulta;Horario;Duración (min);Cupo;Vigente hasta\n\
+                    Medicina Interna;Lun-Mié-Vie;De 8 a 13:30 hrs.;20 min;2 pacientes;9999-12-31\n\
+                    Nutrición;S y D;3 p.m. - 7 p.m.;1 hora;-;31 DE ENERO DE 2028\n";
+        let (clues, mut warnings) = (Clues::parse("BCSSA000015").ok(), Warnings::default());
+        let shifts = read_shifts(text.as_bytes(), clues, &mut warnings).expect("a valid table");
+        let summary = |(name, shifts): (&String, &Vec<Shift>)| {
+            let Shift { weekdays, from_minute, until_minute, slot_minutes, .. } = &shifts[0];
+            let (code, Shift { capacity, last_date, .. }) = (wire::names::code(name), &shifts[0]);
+            format!(
+                "{code} {weekdays:?} {from_minute}-{until_minute} {slot_minutes} {capacity} \
+                 {last_date}"
+            )
+        };
+        let expected = [
+            "medicina-interna [1, 3, 5] 480-810 20 2 ",
+            "nutricion [6, 7] 900-1140 60 0 2028-01-31",
+        ];
+        assert_eq!(shifts.iter().map(summary).collect::<Vec<_>>(), expected);
+        assert_eq!(warnings, Warnings::default());
+    }
+
+    #[test]
+    fn range_column_must_agree_with_from_and_to() {
+        let row = |hours| {
+            read(&format!("service,days,from,to,horario,minutes\nroom,lun,8,14,{hours},20"))
+        };
+        assert!(row("matutino").is_ok() && row("8:00-14:00").is_ok());
+        let error = row("8:00-15:00").expect_err("they differ").to_string();
+        assert!(error.contains("line 2: hours: differs"), "{error}");
+    }
+
+    #[test]
+    fn time_cells_are_as_ambiguous_as_their_text() {
+        use crate::table::sheet::tests::{Value, xlsx};
+        let read = |from: f64, to: f64| {
+            let heading = ["servicio", "días", "desde", "hasta", "minutos"].map(Value::Text);
+            let [from, to, length] = [from, to, 0.5].map(|hours| Value::Time(hours / 24.0));
+            let row = [Value::Text("dental"), Value::Text("lunes"), from, to, length];
+            let (book, clues) = (xlsx(&[&heading, &row], &[]), Clues::parse("BCSSA000015").ok());
+            let shifts = read_shifts(&book, clues, &mut Warnings::default())?;
+            let shift = shifts.into_values().flatten().next().expect("one shift");
+            Ok::<_, TableError>([shift.from_minute, shift.until_minute, shift.slot_minutes])
+        };
+        assert_eq!(read(8.0, 14.0).ok(), Some([480, 840, 30]));
+        assert_eq!(read(20.0, 2.0).ok(), Some([1_200, 120, 30]));
+        assert_eq!(read(16.0, 24.0).ok(), Some([960, 0, 30]));
+        let error = read(8.0, 2.0).expect_err("it may end at 14:00").to_string();
+        assert!(error.contains("line 2: to: may be in the afternoon or at night"), "{error}");
+    }
+
+    #[test]
+    fn a_clinic_is_read_as_its_spreadsheet_saves_it() {
+        let text = "Horarios;;;\r\nServicio;Días;Entrada;Salida;Duración;Cupo;Festivos\r\n\
+                    dental;L-V;8:00;14:00;20.0;;\r\ndental;sáb;20:00;8:00;30;2;Sí\r\n";
+        let shifts = read(text).expect("it is a table of shifts");
+        let told = |one: &Shift| {
+            (one.from_minute, one.until_minute, one.slot_minutes, one.capacity, one.on_holidays)
+        };
+        let expected = [(480, 840, 20, 0, false), (1_200, 480, 30, 2, true)];
+        assert_eq!(shifts.iter().map(told).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn quotas_are_read_and_fit_into_their_shift() {
+        let heading = "servicio,días,desde,hasta,minutos,fichas,mesa,app,primera vez,subsecuentes";
+        let shift = |quotas| read(&format!("{heading}\ndental,L-V,8,13,30,{quotas}\n"));
+        let kept = Quotas { walk_in: 4, desk: 3, app: 0, first_visit: 2, follow_up: 1 };
+        assert_eq!(shift("4,3,,2,1").expect("there are ten slots")[0].quotas, Some(kept));
+        let told = shift("4,3,1,2,1").expect_err("one too many").to_string();
+        assert!(told.contains("quotas: add up to 11 slots and the shift has 10"), "{told}");
+    }
+
+    #[test]
+    fn a_day_is_read_like_the_others_and_a_code_whatever_its_capitals() {
+        let text = "service,days,from,to,minutes,first_date\nDental,mon,8,9,20,03/02/2027\n";
+        assert!(read(text).is_err(), "it may be in February or in March");
+        for (other, expected) in [("15/01/2027", "2027-02-03"), ("1/15/2027", "2027-03-02")] {
+            let shifts = read(&format!("{text}DENTAL,tue,8,9,20,{other}")).expect("it is clear");
+            assert_eq!(shifts[0].first_date, expected);
+        }
+    }
+
+    #[test]
+    fn all_wrong_lines_are_told_at_once() {
+        let rows = [
+            ("M,8,9,20,,", "days: days are written"),
+            ("mon,8,,20,,", "to: "),
+            ("mon,8,9,61,,", "slot_minutes: is 61; give 1 to 60"),
+            ("mon,8,9,20,0,", "capacity: must be a whole number, 1 or more"),
+            ("mon,8,9,20,,2", "first_date: is missing"),
+        ];
+        let heading = "service,days,from,to,minutes,capacity,every_weeks\n";
+        let text: String = rows.iter().map(|(row, _)| format!("dental,{row}\n")).collect();
+        let told = read(&format!("{heading}{text}")).expect_err("all are wrong").to_string();
+        for ((_, problem), line) in rows.iter().zip(2..) {
+            assert!(told.contains(&format!("line {line}: {problem}")), "{told}");
+        }
+        assert!(read(heading).is_err(), "nothing would be published");
+    }
+}

@@ -1,0 +1,131 @@
+//! What a cell says, without what spreadsheets and databases add to it.
+
+use identity::limits::CURP_CHARACTERS;
+use output::unguarded;
+use std::borrow::Cow;
+use unicode_normalization::UnicodeNormalization;
+
+/// What programs write where nothing is known.
+const NOTHING: [&str; 6] = ["NULL", "None", "NaN", "<NA>", "N/A", "\\N"];
+
+/// Characters of a cell that a message quotes.
+const EXCERPT_CHARACTERS_MAX: usize = 80;
+
+/// Whether a cell holds the result of a failed formula, such as `#REF!`, `#¡VALOR!` or `#N/A`, or
+/// the `####` of a column that was too narrow.
+pub(super) fn is_formula_error(cell: &str) -> bool {
+    let Some(name) = cell.trim().strip_prefix('#') else { return false };
+    let is_code = name.ends_with(['!', '?']) && !name.contains(char::is_lowercase);
+    is_code || ["N/A", "N/D"].contains(&name) || name.starts_with("##")
+}
+
+/// The start of a cell, to quote in a message. A CURP is masked: in a file without a heading, the
+/// first person's row takes its place.
+pub(super) fn excerpt(cell: &str) -> String {
+    let text: String = cell.trim().chars().take(EXCERPT_CHARACTERS_MAX).collect();
+    let is_curp = |word: &str| {
+        word.len() == CURP_CHARACTERS && word.as_bytes()[4..10].iter().all(u8::is_ascii_digit)
+    };
+    let mut words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+    if words.any(is_curp) { "…".to_owned() } else { text }
+}
+
+/// What a cell says, without blanks around it: a line break within is a space, accents are part of
+/// their letters, `7.0` is 7, `="07"` is 07, and `NULL` nothing.
+pub(super) fn said(cell: &str) -> Cow<'_, str> {
+    let is_blank = |letter: char| {
+        letter.is_whitespace() || matches!(letter, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}')
+    };
+    let bare = cell.trim_matches(is_blank);
+    // So that a spreadsheet keeps the zeros.
+    let quoted = bare.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+    let bare = quoted.unwrap_or_else(|| unguarded(bare));
+    if NOTHING.iter().any(|nothing| bare.eq_ignore_ascii_case(nothing)) {
+        return Cow::Borrowed("");
+    }
+    let is_break = |letter: char| letter != ' ' && letter.is_whitespace();
+    if bare.is_ascii() && !bare.contains(is_break) {
+        return number(bare);
+    }
+    let composed: String = bare.nfc().collect();
+    let parts = composed.split(is_break).map(str::trim).filter(|part| !part.is_empty());
+    Cow::Owned(parts.collect::<Vec<_>>().join(" "))
+}
+
+/// A whole number without the decimals that a program gave it, `9.515153181E9` written out; any
+/// other text as it is. Where an exponent hides digits it stays: nobody knows them any more.
+fn number(text: &str) -> Cow<'_, str> {
+    let digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    let Some((whole, decimals)) = text.split_once('.') else { return Cow::Borrowed(text) };
+    if !digits(whole.strip_prefix('-').unwrap_or(whole)) {
+        return Cow::Borrowed(text);
+    }
+    if digits(decimals) && decimals.bytes().all(|byte| byte == b'0') {
+        return Cow::Borrowed(whole);
+    }
+    let written_out = || {
+        let (decimals, exponent) = decimals.split_once(['E', 'e'])?;
+        let exponent: i32 = exponent.parse().ok()?;
+        let is_whole = digits(decimals) && usize::try_from(exponent).unwrap_or(0) <= decimals.len();
+        is_whole.then(|| text.parse().ok().map(decimal))?
+    };
+    written_out().map_or(Cow::Borrowed(text), Cow::Owned)
+}
+
+/// A number as spreadsheets show it: of its digits the first fifteen, never with an exponent.
+pub(super) fn decimal(number: f64) -> String {
+    format!("{number:.14e}").parse().unwrap_or(number).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cell_says_what_people_wrote_into_it() {
+        #[track_caller]
+        fn check(cell: &str, expected: &str) {
+            assert_eq!(said(cell), expected, "{cell:?}");
+        }
+        check(" \u{feff}HOSPITAL  GENERAL\u{a0}\0", "HOSPITAL  GENERAL");
+        check("HOSPITAL GENERAL \r\nYAJALÓN", "HOSPITAL GENERAL YAJALÓN");
+        check("Clínica\u{a0}Uno", "Clínica Uno");
+        check("Cli\u{301}nica", "Clínica");
+        check("=\"07\"", "07");
+        check("'=1+1", "=1+1");
+        check("'20 de Noviembre'", "'20 de Noviembre'");
+        for nothing in ["null", "NaN", "n/a", " \t"] {
+            check(nothing, "");
+        }
+    }
+
+    #[test]
+    fn formula_errors_are_recognised_in_both_languages() {
+        for cell in ["#REF!", "#¡REF!", "#DIV/0!", "#¿NOMBRE?", "#N/A", " #N/D ", "#####"] {
+            assert!(is_formula_error(cell), "{cell}");
+        }
+        for cell in ["", "#", "#12", "Calle 5 #3", "#hola!"] {
+            assert!(!is_formula_error(cell), "{cell}");
+        }
+    }
+
+    #[test]
+    fn numbers_are_as_short_as_they_can_be() {
+        #[track_caller]
+        fn check(cell: &str, expected: &str) {
+            assert_eq!(said(cell), expected, "{cell:?}");
+        }
+        check("7.0", "7");
+        check("-7.00", "-7");
+        check("9196740224.0", "9196740224");
+        check("9.196740224E+09", "9196740224");
+        check("1.7061234e1", "17.061234");
+        // Its last digits are lost.
+        check("9.19674E+09", "9.19674E+09");
+        for text in ["07", "1.20", "1.0.0", ".0", "UNIDAD 2.0", "1e5", "-", "."] {
+            check(text, text);
+        }
+        assert_eq!(decimal(-92.1 + 1e-14), "-92.1");
+        assert_eq!(decimal(9_196_740_224.0), "9196740224");
+    }
+}

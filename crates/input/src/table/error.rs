@@ -1,0 +1,230 @@
+//! Why a table is not taken.
+
+use super::limits::EXPANSION_MAX;
+use crate::table;
+use crate::values::error::ValueError;
+use errors::Exit;
+use errors::{Explain, Explanation};
+use i18n::Texts;
+use i18n::t;
+use std::{fmt, io};
+
+/// Why a table is not taken. Nothing was done with any part of it.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.texts().en)]
+pub enum TableError {
+    /// It cannot be read.
+    Unreadable(#[from] io::Error),
+    /// It holds nothing.
+    Empty,
+    /// It is larger than is read.
+    TooLarge {
+        /// Bytes allowed.
+        bytes_max: usize,
+    },
+    /// A line is longer than any table's.
+    LineTooLong {
+        /// Which, from 1.
+        line: usize,
+        /// Bytes allowed.
+        bytes_max: usize,
+    },
+    /// A gzip file or a workbook decompresses to more than its limit.
+    ExpandsTooFar {
+        /// Bytes allowed.
+        bytes_max: usize,
+    },
+    /// A cell of a workbook is larger than a whole line may be.
+    CellTooLarge {
+        /// Bytes allowed.
+        bytes_max: usize,
+    },
+    /// The sheets of a workbook that is loaded whole span too many cells.
+    TooManyCells {
+        /// Cells allowed.
+        cells_max: usize,
+    },
+    /// A gzip file is truncated or corrupt.
+    CorruptGzip,
+    /// Only a hidden sheet has the table.
+    HiddenSheet {
+        /// The sheet's name.
+        sheet: String,
+    },
+    /// It is compressed.
+    Packed {
+        /// What unpacks it.
+        with: &'static str,
+    },
+    /// It is a workbook that cannot be opened.
+    Workbook {
+        /// Why.
+        problem: String,
+    },
+    /// A column is missing without which no row means anything.
+    ColumnMissing {
+        /// Its heading.
+        column: &'static str,
+        /// The headings there are.
+        seen: String,
+    },
+    /// A table of holidays has no rows, so it would erase the list.
+    NoHolidays,
+    /// Some lines are wrong.
+    Lines(Faults),
+}
+
+impl TableError {
+    /// The error for a workbook that cannot be decoded.
+    pub(super) fn workbook(problem: impl fmt::Display) -> Self {
+        Self::Workbook { problem: problem.to_string() }
+    }
+
+    fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Unreadable(error) => {
+                let error = i18n::io_error(error);
+                t!("import-file-cannot-read", error)
+            }
+            Self::Empty => t!("import-file-empty").into(),
+            Self::TooLarge { bytes_max } => t!("import-file-more-bytes", bytes_max),
+            Self::LineTooLong { line, bytes_max } => t!("import-line-more-bytes", line, bytes_max),
+            Self::ExpandsTooFar { bytes_max } => t!("import-file-decompresses-more", bytes_max),
+            Self::CellTooLarge { bytes_max } => t!("import-cell-workbook-more-bytes", bytes_max),
+            Self::TooManyCells { cells_max } => t!("import-sheets-workbook-span-more", cells_max),
+            Self::CorruptGzip => t!("import-gzip-file-truncated").into(),
+            Self::HiddenSheet { sheet } => {
+                t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
+            }
+            Self::Packed { .. } => t!("import-file-compressed").into(),
+            Self::Workbook { problem } => t!("import-workbook-cannot-opened", problem),
+            Self::ColumnMissing { column, seen } => t!("import-no-column", column, seen),
+            Self::NoHolidays => t!("import-table-no-days-erase").into(),
+            Self::Lines(faults) => faults.texts(),
+        }
+    }
+
+    /// What the user can do, in Spanish and English.
+    fn remedy(&self) -> Texts<String> {
+        match self {
+            Self::ExpandsTooFar { .. } => {
+                t!("import-file-expand-times-size", expansion_max = EXPANSION_MAX)
+            }
+            Self::CellTooLarge { .. } | Self::TooManyCells { .. } => {
+                t!("import-delete-whatever-not-part").into()
+            }
+            Self::CorruptGzip => t!("import-copy-compress-again").into(),
+            Self::NoHolidays => t!("import-write-day-each-row").into(),
+            Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
+            Self::Packed { with } => {
+                t!("import-unpack-first", with)
+            }
+            Self::Lines(_) => t!("import-correct-lines-run-command").into(),
+            _ => t!("import-give-whole-table-headings").into(),
+        }
+    }
+}
+
+impl Explain for TableError {
+    fn explain(&self) -> Explanation {
+        let (reason, what) = match self {
+            Self::Lines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
+            _ => ("IMPORT", t!("import-file-cannot-imported")),
+        };
+        Explanation::new(Exit::Usage, reason, what, self.texts(), self.remedy())
+    }
+}
+
+/// What is wrong with a line, whatever its cells mean.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Broken {
+    /// It has more or fewer cells than the heading.
+    FieldCount {
+        /// Cells of the heading.
+        expected: usize,
+        /// Cells of the line.
+        found: usize,
+    },
+    /// A quotation mark that nobody closed has drawn it into one row with others.
+    OpenQuote {
+        /// The line on which it stands.
+        line: u64,
+    },
+    /// A cell holds bytes that are no letters.
+    Damaged {
+        /// The heading of its column.
+        column: &'static str,
+        /// What can be read of it.
+        text: String,
+    },
+    /// A cell holds the result of a failed formula.
+    Formula {
+        /// The heading of its column.
+        column: &'static str,
+        /// The error value, such as `#REF!`.
+        text: String,
+    },
+}
+
+impl Broken {
+    /// Its text.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
+        let texts = match self {
+            Self::FieldCount { expected, found } => t!("import-fields-heading", found, expected),
+            Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
+            Self::Damaged { column, text } => t!("import-damaged-letters", column, text),
+            Self::Formula { column, text } => t!("import-formula-error", column, text),
+        };
+        texts
+    }
+}
+
+/// Wrong lines that are told; the others are counted.
+const TOLD_MAX: usize = 20;
+
+/// What is wrong with single lines.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Faults {
+    told: Vec<(u64, Texts<String>)>,
+    count: u64,
+}
+
+impl Faults {
+    /// Adds what is wrong with a line.
+    pub fn add(&mut self, line: u64, problem: Texts<String>) {
+        if self.told.len() < TOLD_MAX {
+            self.told.push((line, problem));
+        }
+        self.count += 1;
+    }
+
+    /// What came of a table: this, unless a line is wrong.
+    ///
+    /// # Errors
+    /// [`TableError::Lines`] with all that were added.
+    pub fn unless<T>(self, read: T) -> Result<T, TableError> {
+        if self.count == 0 { Ok(read) } else { Err(TableError::Lines(self)) }
+    }
+
+    /// What is wrong, a line for each line, by their order.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
+        let mut told: Vec<_> = self.told.iter().collect();
+        told.sort_by_key(|(line, _)| *line);
+        let line =
+            |(line, problem): &(u64, Texts<String>)| t!("import-line-problem", line, problem);
+        let mut lines: Vec<_> = told.into_iter().map(line).collect();
+        let others = self.count - self.told.len() as u64;
+        if others > 0 {
+            lines.push(t!("import-others-more", others));
+        }
+        Texts::each(|language| lines.iter().flat_map(|line| ["\n  ", line.get(language)]).collect())
+    }
+}
+
+/// What is wrong in which column.
+pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
+    let (column, texts) = (column.heading(), problem.texts());
+    t!("input-column-detail", column, detail = texts)
+}

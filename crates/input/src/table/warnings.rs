@@ -1,0 +1,87 @@
+//! What a reader skipped or assumed in a file that it accepts.
+
+use super::cell::excerpt;
+use i18n::Texts;
+use i18n::t;
+
+/// Warnings that are shown for one file; the others are counted.
+const SHOWN_MAX: usize = 50;
+
+/// Names that one warning lists; the others are counted.
+const NAMES_MAX: usize = 16;
+
+/// The warnings about one file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[must_use = "the user must see what was not read"]
+pub struct Warnings {
+    shown: Vec<Texts<String>>,
+    omitted: usize,
+}
+
+impl Warnings {
+    /// Adds a warning, unless it is already there.
+    pub fn add(&mut self, warning: impl Into<Texts<String>>) {
+        let warning = warning.into();
+        if self.shown.contains(&warning) {
+            return;
+        }
+        match self.shown.len() < SHOWN_MAX {
+            true => self.shown.push(warning),
+            false => self.omitted += 1,
+        }
+    }
+
+    /// Adds a warning about one line.
+    pub fn add_at(&mut self, line: u64, texts: Texts<String>) {
+        self.add(t!("import-line-detail", line, detail = texts));
+    }
+
+    /// Puts the warnings about a whole table before those about its lines.
+    pub fn prepend(&mut self, first: Self) {
+        self.shown.splice(..0, first.shown);
+        self.omitted += first.omitted;
+    }
+
+    /// Warns of the columns that are not read, if there are any.
+    pub fn unread_columns(&mut self, headings: &[String]) {
+        if let Some(texts) = listed(headings) {
+            self.add(t!("import-columns-not-read", columns = texts));
+        }
+    }
+
+    /// Warns of the sheets that have the same columns as the one that was read, if there are any.
+    pub(super) fn skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
+        if let Some(texts) = listed(skipped) {
+            let chosen = excerpt(chosen);
+            self.add(t!(
+                "import-only-first-visible-sheet",
+                chosen = format!("{chosen:?}"),
+                others = texts
+            ));
+        }
+    }
+
+    /// The text of each warning, without a prefix.
+    #[must_use]
+    pub fn texts(&self) -> Vec<Texts<String>> {
+        let omitted = self.omitted;
+        let more = t!("import-omitted-more", omitted);
+        self.shown.iter().cloned().chain((omitted > 0).then_some(more)).collect()
+    }
+
+    /// The English warnings, one on each line.
+    #[cfg(test)]
+    pub(crate) fn english(&self) -> String {
+        self.texts().into_iter().map(|text| text.en).collect::<Vec<_>>().join("\n")
+    }
+}
+
+/// Quoted names, with control characters escaped; `None` if there are none.
+fn listed(names: &[String]) -> Option<Texts<String>> {
+    let shown: Vec<_> = names.iter().take(NAMES_MAX).map(|name| excerpt(name)).collect();
+    match names.len() - shown.len() {
+        _ if names.is_empty() => None,
+        0 => Some(Texts::each(|_| format!("{shown:?}"))),
+        more => Some(t!("import-shown-more", shown = format!("{shown:?}"), more)),
+    }
+}

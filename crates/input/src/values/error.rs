@@ -1,0 +1,39 @@
+//! The error for a value that cannot be parsed.
+
+use i18n::Message;
+use i18n::Texts;
+use i18n::process;
+use std::fmt;
+
+/// What is wrong with a value, in both languages.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ValueError {
+    /// A message without variables.
+    Fixed(Message),
+    /// A text that names the value.
+    Formatted(Texts<String>),
+}
+
+impl ValueError {
+    /// It in both languages, whichever is spoken.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Fixed(message) => (*message).into(),
+            Self::Formatted(texts) => texts.clone(),
+        }
+    }
+}
+
+impl fmt::Display for ValueError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.texts().into_language(process::spoken()))
+    }
+}
+
+impl std::error::Error for ValueError {}
+
+/// A value that does not do, and what would.
+pub const fn wrong(message: Message) -> ValueError {
+    ValueError::Fixed(message)
+}

@@ -1,0 +1,80 @@
+//! Days of the week and parts of a day, as people write them.
+
+use crate::plain::plain;
+use crate::values::choices::shown;
+use crate::values::error::{ValueError, wrong};
+use calendar::{DAY_MINUTES, LocalTime};
+use i18n::t;
+use output::tables;
+
+/// A part of a day, in minutes since midnight.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Part {
+    /// From this one on.
+    pub from_minute: u32,
+    /// Before this one; 0 for the end of the day.
+    pub until_minute: u32,
+}
+
+/// What is said of a text that is no part of a day.
+const NO_PART: ValueError = wrong(t!("input-part-day-morning-until"));
+
+/// A day of the week, in Spanish or English.
+///
+/// # Errors
+/// When it is none.
+pub fn weekday(text: &str) -> Result<i32, ValueError> {
+    let none = wrong(t!("input-weekday-monday-tuesday"));
+    shown(text, &[tables::weekday], none)
+}
+
+/// A part of the day by its name, or as hours.
+///
+/// # Errors
+/// When it is none, or ends before it begins.
+pub fn part(text: &str) -> Result<Part, ValueError> {
+    let hours = |from: u32, until: u32| Part { from_minute: 60 * from, until_minute: 60 * until };
+    match plain(text).as_str() {
+        "MANANA" | "MATUTINO" | "MORNING" => return Ok(hours(0, 12)),
+        "TARDE" | "VESPERTINO" | "AFTERNOON" => return Ok(hours(12, 19)),
+        "NOCHE" | "NOCTURNO" | "EVENING" | "NIGHT" => return Ok(hours(19, 0)),
+        _ => {}
+    }
+    let (from, until) = text.split_once(['-', '–']).ok_or(NO_PART)?;
+    let (from_minute, until_minute) = (minute(from)?, minute(until)?);
+    let ends = if until_minute == 0 { u32::from(DAY_MINUTES) } else { until_minute };
+    (from_minute < ends).then_some(Part { from_minute, until_minute }).ok_or(NO_PART)
+}
+
+/// `8`, `8:30` or `08:30` in minutes since midnight; `24:00` is the next one.
+pub(crate) fn minute(text: &str) -> Result<u32, ValueError> {
+    let text = text.trim();
+    let (hour, minute) = text.split_once(':').unwrap_or((text, "00"));
+    let time = LocalTime::parse(&format!("{hour:0>2}:{minute}"));
+    match (hour, minute) {
+        ("24", "00") => Ok(0),
+        _ => time.map(|time| time.second_of_day() / 60).map_err(|_| NO_PART),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn days_and_hours_are_read_as_people_write_them() {
+        for text in ["jueves", "Jueves", "thursday", "THURSDAY"] {
+            assert_eq!(weekday(text), Ok(4), "{text}");
+        }
+        assert_eq!(weekday("miercoles"), Ok(3));
+        assert!(weekday("mañana").is_err());
+        let told = |text| part(text).map(|part| [part.from_minute, part.until_minute]);
+        assert_eq!(told("mañana"), Ok([0, 720]));
+        assert_eq!(told("Evening"), Ok([1_140, 0]));
+        assert_eq!(told("8-12:30"), Ok([480, 750]));
+        assert_eq!(told("08:00 - 24:00"), Ok([480, 0]));
+        for text in ["", "8", "12-8", "8-8", "8:60-9", "25-26"] {
+            assert_eq!(told(text), Err(NO_PART), "{text}");
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! What a patient needs, as a clerk says it: `UCI adulto con ventilador, rojo`.
+
+use crate::plain::plain;
+use crate::values;
+use crate::values::choices;
+use crate::values::error::{ValueError, wrong};
+use i18n::Texts;
+use i18n::t;
+use wire::v1::need::Kind;
+use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
+
+/// Characters of a need.
+pub const CHARACTERS_MAX: usize = 120;
+
+/// What the words of a need have said so far.
+#[derive(Default)]
+struct Said<'a> {
+    bed: BedNeed,
+    is_bed: bool,
+    is_visit: bool,
+    is_remote: bool,
+    sex: i32,
+    triage: i32,
+    /// The words that name an area or a specialty.
+    name: Vec<&'a str>,
+    /// The same with those for an age, which some specialties have in their name.
+    aged_name: Vec<&'a str>,
+}
+
+/// A need, and its triage level (0 where none is said), in Spanish or English, in any order.
+///
+/// # Errors
+/// A word that is not understood, or that contradicts another, is never passed over.
+pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
+    if text.chars().count() > CHARACTERS_MAX {
+        return Err(wrong(t!("input-say-120-characters-fewer")));
+    }
+    let (text, mut said) = (plain(text), Said::default());
+    let mut words = text.split_whitespace();
+    while let Some(word) = words.next() {
+        match word {
+            "SIN" | "WITHOUT" | "NO" => match words.next() {
+                Some("VENTILADOR" | "VENTILATOR" | "AISLAMIENTO" | "ISOLATION") => {}
+                _ => return Err(unknown(word)),
+            },
+            word => said.hear(word)?,
+        }
+    }
+    Ok((Need { kind: Some(said.kind()?), sex: said.sex, ..Need::default() }, said.triage))
+}
+
+impl<'a> Said<'a> {
+    fn hear(&mut self, word: &'a str) -> Result<(), ValueError> {
+        match word {
+            "CON" | "DE" | "EN" | "PARA" | "Y" | "UN" | "UNA" | "TRIAGE" | "PACIENTE" | "WITH"
+            | "FOR" | "AND" | "A" | "AN" | "IN" | "PATIENT" => {}
+            "URGENTE" | "URGENT" => {
+                return Err(wrong(t!("input-say-how-urgent-colour")));
+            }
+            "CAMA" | "BED" => self.is_bed = true,
+            "CITA" | "CONSULTA" | "APPOINTMENT" | "VISIT" => self.is_visit = true,
+            "TELECONSULTA" | "TELECONSULTATION" => self.is_remote = true,
+            "VENTILADOR" | "VENTILATOR" | "INTUBADO" | "INTUBADA" => self.bed.ventilator = true,
+            "AISLAMIENTO" | "AISLADO" | "AISLADA" | "ISOLATION" => self.bed.isolation = true,
+            "MUJER" | "WOMAN" | "FEMALE" => once(&mut self.sex, Sex::Female.into())?,
+            "HOMBRE" | "MAN" | "MALE" => once(&mut self.sex, Sex::Male.into())?,
+            "ADULTO" | "ADULTA" | "ADULTOS" | "ADULT" => {
+                once(&mut self.bed.age_group, AgeGroup::Adult.into())?;
+            }
+            "NINO" | "NINA" | "CHILD" | "PEDIATRICO" | "PEDIATRICA" | "PEDIATRICOS"
+            | "PAEDIATRIC" | "PEDIATRIC" => {
+                once(&mut self.bed.age_group, AgeGroup::Paediatric.into())?;
+                self.aged_name.push(if word.ends_with(['C', 'D']) {
+                    "PAEDIATRIC"
+                } else {
+                    "PEDIATRICA"
+                });
+            }
+            word => match choices::triage(word) {
+                Ok(triage) => once(&mut self.triage, triage)?,
+                Err(_) => {
+                    let word = match word {
+                        "ICU" => "UCI",
+                        "PARTO" => "LABOR",
+                        "TRAUMA" => "TRAUMATOLOGIA",
+                        "NEONATO" | "NEONATALES" => "NEONATAL",
+                        word => word,
+                    };
+                    self.name.push(word);
+                    self.aged_name.push(word);
+                }
+            },
+        }
+        Ok(())
+    }
+
+    fn kind(&self) -> Result<Kind, ValueError> {
+        let name = self.name.join(" ");
+        let is_bed = self.is_bed || self.bed.ventilator || self.bed.isolation;
+        let area = match name.as_str() {
+            "" if is_bed => Some(BedArea::General.into()),
+            "UCI NEONATAL" | "NEONATAL UCI" | "NICU" => Some(BedArea::NeonatalIntensive.into()),
+            name => values::area(name).ok(),
+        };
+        match area.filter(|_| !self.is_visit && !self.is_remote) {
+            Some(area) => return Ok(Kind::Bed(BedNeed { area, ..self.bed })),
+            // A bare number may be an age.
+            None if is_bed || name.parse::<u32>().is_ok() => return Err(unknown(&name)),
+            None => {}
+        }
+        let aged = values::specialty(&self.aged_name.join(" "));
+        let specialty = aged.or_else(|_| values::specialty(&name)).map_err(|error| {
+            // A text made for these words names their several readings.
+            if matches!(error, ValueError::Formatted(_)) { error } else { unknown(&name) }
+        })?;
+        if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {
+            return Err(wrong(t!("input-red-orange-wait-no")));
+        }
+        let slot = SlotNeed { specialty, ..SlotNeed::default() };
+        Ok(if self.is_remote { Kind::Teleconsultation(slot) } else { Kind::Outpatient(slot) })
+    }
+}
+
+fn once(known: &mut i32, said: i32) -> Result<(), ValueError> {
+    match std::mem::replace(known, said) {
+        before if before == 0 || before == said => Ok(()),
+        _ => Err(wrong(t!("input-say-triage-colour-age"))),
+    }
+}
+
+fn unknown(words: &str) -> ValueError {
+    let prefix = match words.to_lowercase() {
+        words if words.is_empty() => Texts::default(),
+        words => t!("input-not-understood", words),
+    };
+    ValueError::Formatted(t!("input-name-kind-bed-icu", prefix))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use wire::v1::Specialty;
+
+    #[test]
+    fn a_need_is_understood_as_clerks_say_it() {
+        let bed = |area: BedArea, age: AgeGroup, isolation, ventilator| {
+            Kind::Bed(BedNeed { area: area.into(), age_group: age.into(), isolation, ventilator })
+        };
+        let slot = |of: Specialty| SlotNeed { specialty: of.into(), ..SlotNeed::default() };
+        let (any, adult, child) = (AgeGroup::Unspecified, AgeGroup::Adult, AgeGroup::Paediatric);
+        let (icu, none) = (BedArea::Intensive, Triage::Unspecified);
+        for (text, kind, triage) in [
+            ("UCI adulto con ventilador, rojo", bed(icu, adult, false, true), Triage::Red),
+            ("naranja: niña, terapia intensiva", bed(icu, child, false, false), Triage::Orange),
+            ("ICU bed without ventilator", bed(icu, any, false, false), none),
+            ("UCI neonatal", bed(BedArea::NeonatalIntensive, any, false, false), none),
+            ("cama con aislamiento", bed(BedArea::General, any, true, false), none),
+            ("cardiologia verde", Kind::Outpatient(slot(Specialty::Cardiology)), Triage::Green),
+            ("cardiología niño", Kind::Outpatient(slot(Specialty::PaediatricCardiology)), none),
+            ("cita de medicina general", Kind::Outpatient(slot(Specialty::GeneralPractice)), none),
+            ("teleconsulta urología", Kind::Teleconsultation(slot(Specialty::Urology)), none),
+        ] {
+            let (need, level) = read(text).expect(text);
+            assert_eq!((need.kind, level), (Some(kind), triage.into()), "{text}");
+        }
+    }
+
+    #[test]
+    fn no_word_is_passed_over() {
+        let long = "cama ".repeat(25);
+        for (text, told) in [
+            ("", "di un tipo de cama"),
+            ("rojo", "di un tipo de cama"),
+            ("uci ventilaodr", "ventilaodr"),
+            ("uci urgente", "con su color"),
+            ("uci rojo verde", "un solo color"),
+            ("uci no rojo", "«no»"),
+            ("cardiología rojo", "pide una cama"),
+            ("niño 8", "«8»"),
+            ("cardiología con ventilador", "cardiologia"),
+            ("cirugía", "cirugía general o"),
+            (&long, "120"),
+        ] {
+            let said = read(text).expect_err(text).texts().es;
+            assert!(said.contains(told), "{text}: {said}");
+        }
+    }
+}

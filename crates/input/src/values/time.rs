@@ -1,0 +1,282 @@
+//! Times as people write them: with their distance from UTC, or as the clocks of a place show them.
+
+use crate::values::Near;
+use crate::values::error::{ValueError, wrong};
+use calendar::{LocalDate, LocalTime, LocalTimeError, Zone, rfc3339, zone_of_municipality};
+use geography::STATES;
+use i18n::t;
+use ledger::limits::COUNTED_SKEW_SECONDS;
+use ledger::model::Moment;
+use output::tables::now;
+
+/// What is said of a text that is no time.
+const WRONG: ValueError = wrong(t!("input-time-written-2026-11"));
+
+/// What is said of a text that is no hour.
+const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00-14"));
+
+/// How far ahead an hour alone is meant at most: one that has just passed is not tomorrow's.
+const NEXT_SECONDS: u64 = 22 * 3_600;
+
+/// A time as it was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Time {
+    /// A moment, wherever somebody is.
+    Moment(Moment),
+    /// What the clocks of a place show.
+    Shown(LocalDate, LocalTime),
+    /// The beginning of a day at a place.
+    Day(LocalDate),
+    /// When the clocks of a place last showed this.
+    Last(LocalTime),
+    /// When they next show it.
+    Next(LocalTime),
+}
+
+impl Time {
+    /// The moment at which the clocks of this place show it.
+    ///
+    /// # Errors
+    /// As [`Time::at`]; and where no place is known, when it is no moment already.
+    pub fn near(self, place: Option<Near>) -> Result<Moment, ValueError> {
+        match (self, place) {
+            (Self::Moment(moment), _) => Ok(moment),
+            (shown, Some(place)) => shown.at(zone_near(place)),
+            // Midnight of one zone is night in all others, too.
+            (day @ Self::Day(_), None) => day.at(Zone::CAPITAL),
+            (shown, None) => {
+                let here = rfc3339::format_local(shown.at(Zone::CAPITAL)?, Zone::CAPITAL);
+                Err(ValueError::Formatted(t!("input-zone-mexico-city", here)))
+            }
+        }
+    }
+
+    /// The moment at which the clocks of this zone show it.
+    ///
+    /// # Errors
+    /// When they skip it or show it twice: then what they show instead, or both moments, are named.
+    pub fn at(self, zone: Zone) -> Result<Moment, ValueError> {
+        let (day, time) = match self {
+            Self::Moment(moment) => return Ok(moment),
+            Self::Shown(day, time) => (day, time),
+            Self::Last(time) => (last(time, zone, now()), time),
+            Self::Next(time) => (last(time, zone, now().plus_seconds(NEXT_SECONDS)), time),
+            Self::Day(day) => {
+                let midnight = LocalTime::new(0, 0, 0).map_err(|_| WRONG)?;
+                return zone.moment_or_next(day, midnight).map_err(|_| WRONG);
+            }
+        };
+        let shown = |moment| rfc3339::format_local(moment, zone);
+        let said = |texts| Err(ValueError::Formatted(texts));
+        match zone.moment(day, time) {
+            Ok(moment) => Ok(moment),
+            Err(LocalTimeError::Gap { resumes }) => {
+                said(t!("input-clocks-skip-hour-day", time = shown(resumes)))
+            }
+            Err(LocalTimeError::Fold { earlier, later }) => {
+                said(t!("input-hour-twice", earlier = shown(earlier), later = shown(later)))
+            }
+            Err(LocalTimeError::OutOfRange) => Err(WRONG),
+        }
+    }
+}
+
+/// A time: RFC 3339, or a day and what the clocks show on it, `05-ene-2027 9:00` or `9:00 p.m.`
+///
+/// # Errors
+/// When it is none, or its day can be read in two ways: then both are named.
+pub fn time(text: &str) -> Result<Time, ValueError> {
+    let text = text.trim();
+    if let Ok(moment) = rfc3339::parse(text) {
+        return Ok(Time::Moment(moment));
+    }
+    let colon = text.find(':').ok_or(WRONG)?;
+    let begins = text[..colon].rfind([' ', 'T', 't', ',']).ok_or(WRONG)?;
+    let (day, clock) = (&text[..begins], text[begins + 1..].trim());
+    let day = crate::values::day(day)?;
+    let ends = clock.find(|one: char| !one.is_ascii_digit() && one != ':').unwrap_or(clock.len());
+    let (clock, half) = clock.split_at(ends);
+    let padded = if clock.find(':') == Some(1) { format!("0{clock}") } else { clock.to_owned() };
+    let time = LocalTime::parse(&padded).map_err(|_| WRONG)?;
+    let hour = time.second_of_day() / 3_600;
+    let hour = match (crate::plain::plain(half).replace(' ', "").as_str(), hour) {
+        ("" | "H" | "HRS" | "HORAS", hour) => hour,
+        ("AM", 12) => 0,
+        ("AM", hour @ 1..12) | ("PM", hour @ 12) => hour,
+        ("PM", hour @ 1..12) => hour + 12,
+        _ => return Err(WRONG),
+    };
+    let (minute, second) = (time.second_of_day() / 60 % 60, time.second_of_day() % 60);
+    LocalTime::new(hour, minute, second).map(|time| Time::Shown(day, time)).map_err(|_| WRONG)
+}
+
+/// An hour of some day, as clocks show it: `9:00`, `2:30 p.m.`
+///
+/// # Errors
+/// When it is none.
+pub fn clock(text: &str) -> Result<LocalTime, ValueError> {
+    match time(&format!("2027-01-01 {}", text.trim())) {
+        Ok(Time::Shown(_, time)) => Ok(time),
+        _ => Err(NO_HOUR),
+    }
+}
+
+/// When something was done: a time, or an hour alone for when clocks last showed it.
+///
+/// # Errors
+/// As [`time`].
+pub fn done(text: &str) -> Result<Time, ValueError> {
+    time(text).or_else(|wrong| clock(text).map(Time::Last).map_err(|_| wrong))
+}
+
+/// The day on which the clocks of a zone last showed this time; clocks may differ by some minutes.
+fn last(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
+    let ahead = zone.local(now.plus_seconds(COUNTED_SKEW_SECONDS));
+    if time.second_of_day() <= ahead.time.second_of_day() {
+        return ahead.date;
+    }
+    let yesterday = Moment::from_seconds(now.seconds().saturating_sub(86_400));
+    zone.local(yesterday).date
+}
+
+/// A time from which something is wanted: a day alone is meant from its beginning.
+///
+/// # Errors
+/// As [`time`].
+pub fn from(text: &str) -> Result<Time, ValueError> {
+    if text.contains(':') { time(text) } else { crate::values::day(text).map(Time::Day) }
+}
+
+/// A time until which something is wanted: a day alone is meant to its end.
+///
+/// # Errors
+/// As [`time`].
+pub fn until(text: &str) -> Result<Time, ValueError> {
+    match from(text)? {
+        Time::Day(day) => day.plus_days(1).map(Time::Day).ok_or(WRONG),
+        time => Ok(time),
+    }
+}
+
+/// A moment from which something holds where no place is known: by the clocks of Mexico City, which
+/// is how cupo shows it.
+///
+/// # Errors
+/// As [`from`].
+pub fn from_anywhere(text: &str) -> Result<Moment, ValueError> {
+    from(text)?.at(Zone::CAPITAL)
+}
+
+/// The same for a moment until which it holds.
+///
+/// # Errors
+/// As [`until`].
+pub fn until_anywhere(text: &str) -> Result<Moment, ValueError> {
+    until(text)?.at(Zone::CAPITAL)
+}
+
+/// When something is expected: a time, or an hour alone for when clocks next show it.
+///
+/// # Errors
+/// As [`time`].
+pub fn expected(text: &str) -> Result<Time, ValueError> {
+    time(text).or_else(|wrong| clock(text).map(Time::Next).map_err(|_| wrong))
+}
+
+/// A moment where no place is known whose clocks could be meant.
+///
+/// # Errors
+/// When it is none; for what clocks show, the moment at which those of Mexico City do is named.
+pub fn moment(text: &str) -> Result<Moment, ValueError> {
+    time(text)?.near(None)
+}
+
+/// The zone of a position: that of the nearest main town.
+fn zone_near(near: Near) -> Zone {
+    let towns =
+        (1..).zip(&STATES).flat_map(|(state, about)| about.towns.iter().map(move |t| (state, t)));
+    let away = |north_e2: i32, west_e2: i32| {
+        let north = near.latitude - f64::from(north_e2) / 100.0;
+        let east = (near.longitude + f64::from(west_e2) / 100.0) * near.latitude.to_radians().cos();
+        (north.powi(2) + east.powi(2)).sqrt()
+    };
+    let nearest = towns.min_by(|(_, one), (_, other)| {
+        away(one.north_e2, one.west_e2).total_cmp(&away(other.north_e2, other.west_e2))
+    });
+    let code = nearest.map_or(9_015, |(state, town): (u16, _)| state * 1_000 + town.municipality);
+    zone_of_municipality(code).unwrap_or(Zone::UTC)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CAPITAL: Near = Near { latitude: 19.43, longitude: -99.13 };
+    const TIJUANA: Near = Near { latitude: 32.5, longitude: -117.0 };
+
+    #[test]
+    fn a_time_is_what_the_clocks_of_a_place_show() {
+        #[track_caller]
+        fn check(text: &str, near: Near, expected: &str) {
+            let found = time(text).and_then(|time| time.near(Some(near)));
+            assert_eq!(found.map(rfc3339::format).as_deref(), Ok(expected), "{text}");
+        }
+        for text in [
+            "2027-01-13T09:00:00-06:00",
+            "13/01/2027 9:00",
+            "13/01/2027, 09:00 hrs",
+            "2027-01-13T09:00",
+            "13 de enero de 2027 9:00 a. m.",
+        ] {
+            check(text, CAPITAL, "2027-01-13T15:00:00Z");
+        }
+        check("13/01/2027 9:00", TIJUANA, "2027-01-13T17:00:00Z");
+        check("2027-01-13 9:30 pm", CAPITAL, "2027-01-14T03:30:00Z");
+        check("2027-01-13 12:05 AM", CAPITAL, "2027-01-13T06:05:00Z");
+    }
+
+    #[test]
+    fn an_hour_alone_is_when_clocks_last_showed_it() {
+        let now = rfc3339::parse("2027-01-13T18:20:00Z").expect("a moment");
+        let day = |text| last(clock(text).expect("an hour"), Zone::CAPITAL, now).to_string();
+        assert_eq!(
+            [day("12:19"), day("12:23"), day("12:40")],
+            ["2027-01-13", "2027-01-13", "2027-01-12"]
+        );
+        assert!(matches!(done("12:23"), Ok(Time::Last(_))));
+        assert_eq!(done("2027-01-13 9:00"), time("2027-01-13 9:00"));
+        assert_eq!(done("soon"), Err(WRONG));
+    }
+
+    #[test]
+    fn a_day_alone_is_meant_whole() {
+        let told = |time: Result<Time, ValueError>, place| {
+            time.and_then(|time| time.near(place)).map(rfc3339::format)
+        };
+        let day = "2027-01-05";
+        assert_eq!(told(from(day), Some(TIJUANA)).as_deref(), Ok("2027-01-05T08:00:00Z"));
+        assert_eq!(told(until(day), Some(TIJUANA)).as_deref(), Ok("2027-01-06T08:00:00Z"));
+        assert_eq!(told(from("5 de enero de 2027"), None).as_deref(), Ok("2027-01-05T06:00:00Z"));
+        assert_eq!(until("2027-01-05 9:00"), time("2027-01-05 9:00"));
+        assert!(from("05/01/2027").is_err(), "it has two readings");
+    }
+
+    #[test]
+    fn a_time_with_two_readings_is_refused_with_both() {
+        #[track_caller]
+        fn check(said: Result<Moment, ValueError>, expected: [&str; 2]) {
+            let told = said.expect_err("it has two readings").texts().es;
+            assert!(expected.iter().all(|reading| told.contains(reading)), "{told}");
+        }
+        let both = ["2027-01-05", "2027-05-01"];
+        check(time("05/01/2027 9:00").and_then(|time| time.at(Zone::UTC)), both);
+        let twice = time("2027-11-07 1:30").and_then(|time| time.at(zone_near(TIJUANA)));
+        check(twice, ["2027-11-07T01:30:00-07:00", "2027-11-07T01:30:00-08:00"]);
+        let skipped = time("2027-03-14 2:30").and_then(|time| time.at(zone_near(TIJUANA)));
+        check(skipped, ["2027-03-14T03:00:00-07:00", ""]);
+        check(moment("2027-01-13 9:00"), ["2027-01-13T09:00:00-06:00", "zona"]);
+        for text in ["", "9:00", "soon", "2027-01-13", "2027-01-13 25:00", "2027-01-13 13:00 am"] {
+            assert_eq!(time(text), Err(WRONG), "{text}");
+        }
+    }
+}

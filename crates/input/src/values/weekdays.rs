@@ -1,0 +1,154 @@
+//! Lists and ranges of weekdays, as people type them.
+
+use crate::plain::plain;
+use crate::values::error::{ValueError, wrong};
+use i18n::t;
+use output::Cell;
+use output::tables;
+
+/// Days of the week by their numbers, from 1 for Monday.
+pub type Days = Vec<i32>;
+
+const NO_DAYS: ValueError = wrong(t!("input-days-written-like-mon"));
+
+const HOLIDAYS: ValueError = wrong(t!("input-write-only-weekdays"));
+
+/// Phrases that stand for a range.
+const PHRASES: [(&str, &str); 13] = [
+    ("todos los dias habiles", "lun a vie"),
+    ("todos los dias", "lun a dom"),
+    ("toda la semana", "lun a dom"),
+    ("every day", "lun a dom"),
+    ("dias habiles", "lun a vie"),
+    ("entre semana", "lun a vie"),
+    ("weekdays", "lun a vie"),
+    ("fines de semana", "sab a dom"),
+    ("fin de semana", "sab a dom"),
+    ("weekends", "sab a dom"),
+    ("weekend", "sab a dom"),
+    ("lmmjv", "lun a vie"),
+    ("lmxjv", "lun a vie"),
+];
+
+const FILLERS: [&str; 11] =
+    ["de", "del", "desde", "el", "los", "todos", "y", "and", "from", "every", "solo"];
+const RANGES: [&str; 6] = ["a", "al", "hasta", "to", "thru", "through"];
+const EXCEPTIONS: [&str; 4] = ["excepto", "menos", "salvo", "except"];
+
+/// Days of the week in Spanish or English: a list, ranges, or both, with optional exceptions.
+///
+/// # Errors
+/// When a word is no day, or may be two.
+pub fn days(text: &str) -> Result<Days, ValueError> {
+    let mut text = plain(&text.replace(['-', '–', '—'], " a ")).to_ascii_lowercase();
+    if ["festivo", "feriado", "holiday"].iter().any(|word| text.contains(word)) {
+        return Err(HOLIDAYS);
+    }
+    for (phrase, range) in PHRASES {
+        text = text.replace(phrase, range);
+    }
+    let words: Vec<_> = text.split(' ').filter(|word| !FILLERS.contains(word)).collect();
+    let mut parts = words.splitn(2, |word| EXCEPTIONS.contains(word));
+    let mut days = list(parts.next().unwrap_or_default()).ok_or(NO_DAYS)?;
+    if let Some(words) = parts.next() {
+        let excepted = list(words).ok_or(NO_DAYS)?;
+        days.retain(|day| !excepted.contains(day));
+    }
+    days.sort_unstable();
+    days.dedup();
+    if days.is_empty() { Err(NO_DAYS) } else { Ok(days) }
+}
+
+/// The days of a list whose items may be ranges.
+fn list(words: &[&str]) -> Option<Days> {
+    let is_range = |word: &str| RANGES.contains(&word);
+    let (mut days, mut rest) = (Days::new(), words);
+    // Each chain is a day, or days with a range word between each two.
+    for chain in words.chunk_by(|one, next| is_range(one) != is_range(next)) {
+        let first = days.len();
+        for (at, word) in chain.iter().enumerate().step_by(2) {
+            let next = rest[at + 1..].iter().find(|word| !is_range(word));
+            days.push(in_context(word, days.last().copied(), next.copied())?);
+        }
+        rest = &rest[chain.len()..];
+        match chain.len() {
+            length if length % 2 == 0 => return None,
+            3 => {
+                let (mut day, last) = (days[first], days.pop()?);
+                while day != last {
+                    day = day % 7 + 1;
+                    days.push(day);
+                }
+            }
+            // A range has two ends, so `lun-mie-vie` is a list.
+            _ => {}
+        }
+    }
+    (!days.is_empty()).then_some(days)
+}
+
+/// A day of a list. `M` is Tuesday before a Wednesday, Wednesday after a Tuesday, and otherwise
+/// ambiguous.
+fn in_context(word: &str, previous: Option<i32>, next: Option<&str>) -> Option<i32> {
+    match word {
+        "m" if previous == Some(2) => Some(3),
+        "m" if next.is_some_and(|next| next == "m" || day(next) == Some(3)) => Some(2),
+        word => day(word),
+    }
+}
+
+/// The one day whose name starts with this word. `X` is Wednesday and `S` Saturday, as
+/// in Spanish calendars.
+pub(crate) fn day(word: &str) -> Option<i32> {
+    let word = word.to_ascii_uppercase();
+    let fits = |name| format!("{}S", plain(name)).starts_with(&word);
+    let named = |number: &i32| match tables::weekday(*number) {
+        Cell::Word { names, .. } => fits(names.texts().es) || fits(names.texts().en),
+        _ => false,
+    };
+    match (word.as_str(), &(1..=7).filter(named).collect::<Vec<_>>()[..]) {
+        ("X", _) => Some(3),
+        ("S", _) => Some(6),
+        (_, [day]) => Some(*day),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(texts: &[&str], expected: &[i32]) {
+        for text in texts {
+            assert_eq!(days(text).as_deref(), Ok(expected), "{text}");
+        }
+    }
+
+    #[test]
+    fn lists_ranges_and_phrases_are_read() {
+        let working = [1, 2, 3, 4, 5];
+        check(&["lun-vie", "L-V", "De lunes a viernes", "Mon – Fri", "lu, ma, mié-vie"], &working);
+        check(&["del lunes al viernes", "Lun. a Vier.", "entre semana", "días hábiles"], &working);
+        check(
+            &["L M M J V", "L-M-X-J-V", "L,M,Mi,J,V", "LMMJV", "Monday through Friday"],
+            &working,
+        );
+        check(&["Lun-Mié-Vie", "lunes/miércoles/viernes", "L, X y V"], &[1, 3, 5]);
+        check(&["sábados y domingos", "S y D", "Fines de semana"], &[6, 7]);
+        check(&["L-S", "todos los días excepto domingo"], &[1, 2, 3, 4, 5, 6]);
+        check(&["lunes a viernes (menos miércoles)"], &[1, 2, 4, 5]);
+        check(&["sat to mon"], &[1, 6, 7]);
+        check(&["todos los martes"], &[2]);
+    }
+
+    #[test]
+    fn ambiguous_or_incomplete_days_are_rejected() {
+        for text in ["", "M", "L-M-V", "M y J", "lun-", "-vie", "lun a a vie", "hoy", "diario"] {
+            assert_eq!(days(text), Err(NO_DAYS), "{text}");
+        }
+        assert_eq!(days("lunes excepto"), Err(NO_DAYS));
+        assert_eq!(days("lunes excepto lunes"), Err(NO_DAYS));
+        assert_eq!(days("sábados, domingos y días festivos"), Err(HOLIDAYS));
+    }
+}

@@ -1,0 +1,259 @@
+//! Sends short texts through an SMTP server, over TLS unless the server is on this machine.
+
+use crate::channels::Undelivered;
+use crate::limits::{MAIL_PATIENCE, MAIL_REPLY_CHARS_MAX};
+use auth::{Secret, http_client};
+use http::Uri;
+use i18n::t;
+use lettre::message::SinglePart;
+use lettre::message::header::{ContentTransferEncoding, ContentType, HeaderName, HeaderValue};
+use lettre::transport::smtp::authentication::{Credentials, Mechanism};
+use lettre::transport::smtp::client::{SmtpConnection, TlsParameters};
+use lettre::transport::smtp::extension::ClientId;
+use lettre::transport::smtp::{Error, commands};
+use lettre::{Address, Message};
+use rustls::pki_types::ServerName;
+
+/// Bytes of an address (RFC 5321, 4.5.3.1.3).
+const MAILBOX_BYTES_MAX: usize = 254;
+
+/// A blocking SMTP client that opens one connection for each message.
+#[derive(Debug)]
+pub struct Mail {
+    host: String,
+    port: u16,
+    security: Security,
+    /// The user name and the password.
+    login: Option<(String, Secret)>,
+    from: Address,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Security {
+    /// No TLS: only on this machine, and without a password.
+    Plain,
+    /// STARTTLS is required (RFC 3207).
+    StartTls,
+    /// TLS from the first byte (RFC 8314).
+    Tls,
+}
+
+impl Mail {
+    /// The server at `smtp://HOST:PORT` or `smtps://HOST:PORT`, with a login as `USER:PASSWORD`.
+    ///
+    /// # Errors
+    /// Which argument is invalid, in Spanish and in English. The text repeats none of them.
+    pub fn new(address: &str, login: Option<&str>, from: &str) -> Result<Self, i18n::Message> {
+        let (host, port, mut security) = server(address).ok_or(t!("auth-mail-server-smtp-host"))?;
+        let parse = |login: &str| {
+            let (user, password) = login.lines().next()?.split_once(':')?;
+            Some((user.to_owned(), Secret::from(password.to_owned())))
+        };
+        let wrong = t!("auth-secret-mail-line-user");
+        let login = login.map(|login| parse(login).ok_or(wrong)).transpose()?;
+        if security == Security::StartTls && login.is_none() && http_client::is_here(address) {
+            security = Security::Plain;
+        }
+        let from = from.parse().map_err(|_| t!("auth-sender-not-mail-address"))?;
+        Ok(Self { host, port, security, login, from })
+    }
+
+    /// Whether the text is a bare mail address, as senders and recipients must be.
+    #[must_use]
+    pub fn is_mailbox(text: &str) -> bool {
+        let fits = |letter: char| letter.is_ascii_alphanumeric() || ".-_+=@".contains(letter);
+        text.len() <= MAILBOX_BYTES_MAX && text.chars().all(fits) && text.parse::<Address>().is_ok()
+    }
+
+    /// Sends a text. Its `Message-ID` derives from `id`, so a retry has the same one.
+    ///
+    /// # Errors
+    /// The server did not accept the message. The error includes the server's reply.
+    pub fn send(&self, id: &str, to: &str, subject: &str, text: &str) -> Result<(), Undelivered> {
+        let invalid = |detail: String| Undelivered::Rejected { detail };
+        let to: Address = to.parse().map_err(|error| invalid(format!("{error}")))?;
+        let message = self.message(id, &to, subject, text);
+        let message = message.map_err(|error| invalid(error.to_string()))?;
+        let mut connection = self.connect().map_err(|error| session_failure(&error))?;
+        let sent = self.transact(&mut connection, to, &message);
+        // Sends QUIT; its reply does not change the result.
+        connection.abort();
+        sent
+    }
+
+    fn message(
+        &self,
+        id: &str,
+        to: &Address,
+        subject: &str,
+        text: &str,
+    ) -> Result<Message, lettre::error::Error> {
+        let automatic = HeaderName::new_from_ascii_str("Auto-Submitted");
+        let body = SinglePart::builder()
+            .header(ContentType::TEXT_PLAIN)
+            .header(ContentTransferEncoding::Base64)
+            .body(text.to_owned());
+        Message::builder()
+            .from(self.from.clone().into())
+            .to(to.clone().into())
+            .subject(subject)
+            .message_id(Some(format!("<cupo-{id}@{}>", self.from.domain())))
+            .raw_header(HeaderValue::new(automatic, "auto-generated".to_owned()))
+            .singlepart(body)
+    }
+
+    /// Opens a connection, secures it and authenticates.
+    fn connect(&self) -> Result<SmtpConnection, Error> {
+        let hello = ClientId::Domain(self.from.domain().to_owned());
+        let tls = || TlsParameters::new(self.host.clone());
+        let implicit = (self.security == Security::Tls).then(tls).transpose()?;
+        let (server, timeout) = ((self.host.as_str(), self.port), Some(MAIL_PATIENCE));
+        let mut connection =
+            SmtpConnection::connect(server, timeout, &hello, implicit.as_ref(), None)?;
+        if self.security == Security::StartTls {
+            connection.starttls(&tls()?, &hello)?;
+        }
+        if let Some((user, password)) = &self.login {
+            let credentials = Credentials::new(user.clone(), password.reveal().to_owned());
+            connection.auth(&[Mechanism::Plain, Mechanism::Login], &credentials)?;
+        }
+        Ok(connection)
+    }
+
+    /// Sends the commands one by one: a 550 for the sender affects every message, and a 550 for
+    /// the recipient only this one.
+    fn transact(
+        &self,
+        connection: &mut SmtpConnection,
+        to: Address,
+        message: &Message,
+    ) -> Result<(), Undelivered> {
+        let sender = commands::Mail::new(Some(self.from.clone()), Vec::new());
+        connection.command(sender).map_err(|error| session_failure(&error))?;
+        connection
+            .command(commands::Rcpt::new(to, Vec::new()))
+            .and_then(|_| connection.command(commands::Data))
+            .and_then(|_| connection.message(&message.formatted()))
+            .map(drop)
+            .map_err(|error| message_failure(&error))
+    }
+}
+
+/// Classifies a failure that happened before the server saw the recipient.
+fn session_failure(error: &Error) -> Undelivered {
+    let misconfigured = error.is_permanent() || error.is_client() || error.is_tls();
+    Undelivered::Unavailable { detail: detail(error), misconfigured, retry_after: None }
+}
+
+/// Classifies the reply to the recipient or to the content.
+fn message_failure(error: &Error) -> Undelivered {
+    let detail = detail(error);
+    match error.status().map(u16::from) {
+        // The server is shutting down, or requires authentication.
+        None | Some(421 | 530) => session_failure(error),
+        Some(..500) => Undelivered::Deferred { detail, misconfigured: false },
+        // Class 5.7 is policy (RFC 3463), such as "relaying denied": the address may be valid.
+        Some(_) if detail.contains(" 5.7.") => {
+            Undelivered::Deferred { detail, misconfigured: true }
+        }
+        Some(_) => Undelivered::Rejected { detail },
+    }
+}
+
+/// The server's reply, or the cause of the failure, as one bounded line.
+fn detail(error: &Error) -> String {
+    let cause = std::error::Error::source(error).map_or(error.to_string(), ToString::to_string);
+    let text = error.status().map_or(cause.clone(), |code| format!("SMTP {code} {cause}"));
+    text.replace(char::is_control, " ").chars().take(MAIL_REPLY_CHARS_MAX).collect()
+}
+
+/// Parses the address of a server.
+fn server(address: &str) -> Option<(String, u16, Security)> {
+    let uri: Uri = address.parse().ok()?;
+    let (usual, security) = match uri.scheme_str()? {
+        "smtp" => (25, Security::StartTls),
+        "smtps" => (465, Security::Tls),
+        _ => return None,
+    };
+    let port = match uri.authority()?.as_str().strip_prefix(uri.host()?)? {
+        "" => usual,
+        rest => rest.strip_prefix(':')?.parse().ok()?,
+    };
+    let host = uri.host()?.trim_matches(['[', ']']);
+    ServerName::try_from(host).ok().map(|_| (host.to_owned(), port, security))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::{BufRead, BufReader, Write};
+    use std::net::TcpListener;
+
+    /// Addresses are judged here and never asked.
+    #[test]
+    fn mail_is_plain_only_on_this_machine_and_without_a_password() {
+        for (address, login, expected) in [
+            ("smtp://localhost", None, Some((25, Security::Plain))),
+            ("smtp://[::1]:587", Some("ana:a:b\n"), Some((587, Security::StartTls))),
+            ("smtp://mail.example", None, Some((25, Security::StartTls))),
+            ("smtps://localhost", None, Some((465, Security::Tls))),
+            ("smtp://localhost", Some("ana"), None),
+            ("smtp://ana:secret@mail.example", None, None),
+            ("smtp://mail.example:99999", None, None),
+            ("mail.example", None, None),
+        ] {
+            let mail = Mail::new(address, login, "citas@mail.example").ok();
+            assert_eq!(mail.map(|mail| (mail.port, mail.security)), expected, "{address}");
+        }
+        assert!(!["a", "a@", "a@b@c", "a@b\r\nDATA", "A <a@b>"].into_iter().any(Mail::is_mailbox));
+    }
+
+    /// Sends to a local server that gives `reply` to `command` and accepts everything else.
+    fn send(command: &'static str, reply: &'static str, login: Option<&str>) -> Undelivered {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        let address = format!("smtp://{}", listener.local_addr().expect("a bound address"));
+        let server = std::thread::spawn(move || {
+            let stream = listener.accept().expect("a connection").0;
+            write!(&stream, "220 ready\r\n").expect("the client is connected");
+            for line in BufReader::new(&stream).lines().map_while(Result::ok) {
+                assert!(!line.starts_with("AUTH"), "the password was sent without TLS");
+                let reply = if line.starts_with(command) { reply } else { "250 ok" };
+                write!(&stream, "{reply}\r\n").expect("the client is connected");
+            }
+        });
+        let mail = Mail::new(&address, login, "citas@mail.example").expect("valid arguments");
+        let failure = mail.send("7-48", "7@mail.example", "Cita", "Hola").expect_err(reply);
+        server.join().expect("the server does not panic");
+        failure
+    }
+
+    #[test]
+    fn failures_are_classified_and_repeat_the_servers_text() {
+        for (command, reply, expected) in [
+            ("RCPT", "550 5.1.1 no such user", "rejected"),
+            ("DATA", "554 content rejected", "rejected"),
+            ("RCPT", "452 mailbox full", "deferred"),
+            ("RCPT", "554 5.7.1 relaying denied", "deferred, misconfigured"),
+            ("RCPT", "421 shutting down", "unavailable"),
+            ("RCPT", "530 authentication required", "unavailable, misconfigured"),
+            ("MAIL", "550 sender unknown", "unavailable, misconfigured"),
+        ] {
+            let failure = send(command, reply, None);
+            let class = match failure {
+                Undelivered::Rejected { .. } => "rejected",
+                Undelivered::Deferred { misconfigured: false, .. } => "deferred",
+                Undelivered::Deferred { .. } => "deferred, misconfigured",
+                Undelivered::Unavailable { misconfigured: false, .. } => "unavailable",
+                Undelivered::Unavailable { .. } => "unavailable, misconfigured",
+            };
+            assert_eq!((class, failure.detail()), (expected, &*format!("SMTP {reply}")));
+        }
+    }
+
+    #[test]
+    fn password_is_not_sent_to_a_server_without_starttls() {
+        let failure = send("EHLO", "250-ready\r\n250 AUTH PLAIN LOGIN", Some("ana:secret"));
+        assert!(matches!(failure, Undelivered::Unavailable { misconfigured: true, .. }));
+        assert!(failure.detail().contains("STARTTLS"), "{failure:?}");
+    }
+}

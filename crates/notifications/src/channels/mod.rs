@@ -1,0 +1,74 @@
+//! Where reminders go.
+
+mod mail;
+mod webhook;
+
+pub use mail::Mail;
+pub use webhook::{Undelivered, Webhook};
+
+use crate::text::Reminder;
+use errors::PeopleError;
+use i18n::{Texts, t};
+use i18n::{process, say};
+use std::fs::OpenOptions;
+use std::io::{self, Write};
+use std::os::unix::fs::{FileExt, OpenOptionsExt};
+use std::path::{Path, PathBuf};
+
+/// What stands for a person's number in the address of a recipient.
+pub const PERSON: &str = "{person}";
+
+/// What takes reminders.
+pub enum Channel {
+    /// A file. It is opened for each, so that its reader may move it away.
+    File(PathBuf),
+    /// Somebody's server.
+    Webhook(Box<Webhook>),
+    /// A mail server, and the address of recipients with [`PERSON`] in it.
+    Mail(Mail, String),
+}
+
+impl Channel {
+    /// Hands a reminder over. A receiver may take it later; a file that cannot be written ends all.
+    pub fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
+        let body = serde_json::to_string(reminder).expect("texts are JSON");
+        match self {
+            Self::Webhook(webhook) => Ok(webhook.send(&reminder.id, &body)),
+            Self::Mail(mail, to) => {
+                let Reminder { id, person, text_es, text_en, .. } = reminder;
+                let text = Texts { es: text_es, en: text_en }.into_language(process::spoken());
+                let subject = say(t!("cli-appointment"));
+                Ok(mail.send(id, &to.replace(PERSON, person), subject, text))
+            }
+            Self::File(file) => append(file, &body).map(Ok).map_err(|error| {
+                PeopleError::Unwritable { file: file.display().to_string(), error }
+            }),
+        }
+    }
+}
+
+fn append(file: &Path, line: &str) -> io::Result<()> {
+    let mut open =
+        OpenOptions::new().read(true).append(true).create(true).mode(0o600).open(file)?;
+    // Half a line, left by a crash or a full disk, must not spoil this one.
+    let mut last = [b'\n'];
+    open.read_at(&mut last, open.metadata()?.len().saturating_sub(1))?;
+    let begin = if last == [b'\n'] { "" } else { "\n" };
+    open.write_all(format!("{begin}{line}\n").as_bytes())?;
+    open.sync_all()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_torn_line_spoils_no_other() {
+        let file = tempfile::NamedTempFile::new().expect("a temporary file");
+        std::fs::write(&file, "{\"id").expect("it is ours");
+        for line in ["1", "2"] {
+            append(file.path(), line).expect("it is ours");
+        }
+        assert_eq!(std::fs::read(&file).expect("it is there"), b"{\"id\n1\n2\n");
+    }
+}

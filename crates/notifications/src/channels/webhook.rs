@@ -1,0 +1,181 @@
+//! Messages to somebody else's server, signed as Standard Webhooks are, so that it knows who calls.
+
+use crate::limits::{WEBHOOK_SECRET_BYTES, WEBHOOK_TIMEOUT};
+use auth::http_client::Web;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use i18n::{Texts, t};
+use jsonwebtoken::get_current_timestamp;
+use ring::hmac;
+use std::time::{Duration, SystemTime};
+use ureq::Agent;
+use ureq::http::{StatusCode, Uri};
+use zeroize::Zeroizing;
+
+/// An address that takes signed messages. It keeps whoever calls it waiting: it is for commands.
+#[derive(Debug)]
+pub struct Webhook {
+    agent: Agent,
+    address: Uri,
+    key: hmac::Key,
+}
+
+/// Why a message was not delivered, and whether to retry. `detail` is the receiver's response or
+/// the system's error. `misconfigured` means that a retry fails until an operator acts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the variants share their fields")]
+pub enum Undelivered {
+    /// The receiver will never accept this message.
+    Rejected { detail: String },
+    /// The receiver may accept this message later, and others now.
+    Deferred { detail: String, misconfigured: bool },
+    /// The receiver accepts no message now.
+    Unavailable { detail: String, misconfigured: bool, retry_after: Option<Duration> },
+}
+
+impl Undelivered {
+    /// The receiver's response or the system's error.
+    #[must_use]
+    pub fn detail(&self) -> &str {
+        let (Self::Rejected { detail }
+        | Self::Deferred { detail, .. }
+        | Self::Unavailable { detail, .. }) = self;
+        detail
+    }
+}
+
+impl Webhook {
+    /// A receiver with whom this secret is shared: base64, with or without `whsec_` before it.
+    ///
+    /// # Errors
+    /// What is wrong with either, in Spanish and in English. Neither is repeated.
+    pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
+        let agent = Web::new(None, address).and_then(|web| web.agent(address).cloned());
+        let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
+            return Err(t!("auth-webhook-https-address-http").into());
+        };
+        let secret = secret.trim().trim_start_matches("whsec_");
+        let secret = Zeroizing::new(STANDARD.decode(secret).unwrap_or_default());
+        if !WEBHOOK_SECRET_BYTES.contains(&secret.len()) {
+            let (least, most) = WEBHOOK_SECRET_BYTES.into_inner();
+            let make = "openssl rand -base64 32";
+            return Err(t!("auth-secret-bytes-base64", least, most, make));
+        }
+        Ok(Self { agent, address, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
+    }
+
+    /// Sends JSON under an id that stays the same when it is sent again.
+    ///
+    /// # Errors
+    /// The receiver did not say that it has it.
+    pub fn send(&self, id: &str, body: &str) -> Result<(), Undelivered> {
+        let now = get_current_timestamp();
+        let request = self
+            .agent
+            .post(&self.address)
+            .config()
+            .timeout_global(Some(WEBHOOK_TIMEOUT))
+            .build()
+            .content_type("application/json")
+            .header("webhook-id", id)
+            .header("webhook-timestamp", now)
+            .header("webhook-signature", self.signature(id, now, body));
+        let response = request.send(body).map_err(|error| Undelivered::Unavailable {
+            detail: error.to_string(),
+            misconfigured: false,
+            retry_after: None,
+        })?;
+        if response.status().is_success() {
+            return Ok(());
+        }
+        let header = response.headers().get("retry-after").and_then(|value| value.to_str().ok());
+        let retry_after = header.and_then(|value| retry_after(value, SystemTime::now()));
+        Err(classify(response.status(), retry_after))
+    }
+
+    fn signature(&self, id: &str, seconds: u64, body: &str) -> String {
+        let tag = hmac::sign(&self.key, format!("{id}.{seconds}.{body}").as_bytes());
+        format!("v1,{}", STANDARD.encode(tag))
+    }
+}
+
+fn classify(status: StatusCode, retry_after: Option<Duration>) -> Undelivered {
+    let detail = format!("HTTP {status}");
+    let unavailable =
+        |misconfigured, detail| Undelivered::Unavailable { detail, misconfigured, retry_after };
+    match status.as_u16() {
+        // The address or the secret is wrong. Standard Webhooks defines 410 for the endpoint.
+        300..=399 | 401 | 405 | 407 | 410 => unavailable(true, detail),
+        _ if retry_after.is_some() => unavailable(false, detail),
+        429 | 502 | 504 => unavailable(false, detail),
+        // Receivers use these both for one unknown person and for a wrong address or signature.
+        403 | 404 => Undelivered::Deferred { detail, misconfigured: true },
+        408 | 425 | 500.. => Undelivered::Deferred { detail, misconfigured: false },
+        _ => Undelivered::Rejected { detail },
+    }
+}
+
+/// Parses `Retry-After`: seconds or an HTTP date (RFC 9110, 10.2.3).
+fn retry_after(value: &str, now: SystemTime) -> Option<Duration> {
+    let date =
+        || Some(httpdate::parse_http_date(value).ok()?.duration_since(now).unwrap_or_default());
+    value.trim().parse().ok().map(Duration::from_secs).or_else(date)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Addresses are judged here and never asked.
+    const HERE: &str = "http://127.0.0.1/";
+    const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYX";
+
+    #[test]
+    fn a_signature_is_the_one_that_openssl_computes() {
+        let webhook = Webhook::new(HERE, SECRET).expect("both are good");
+        let expected = "v1,1mER3A3A4JXdrJxZgEKlyDHhJ+iY5QDYCRJBbwPPTHg=";
+        assert_eq!(webhook.signature("7-48", 1_800_000_000, "{}"), expected);
+    }
+
+    #[test]
+    fn retry_after_is_seconds_or_a_date() {
+        let now = httpdate::parse_http_date("Fri, 15 Jan 2027 08:00:00 GMT").expect("a date");
+        for (value, expected) in [
+            ("120", Some(120)),
+            ("Fri, 15 Jan 2027 08:05:00 GMT", Some(300)),
+            ("Fri, 15 Jan 2027 07:00:00 GMT", Some(0)),
+            ("-1", None),
+            ("soon", None),
+        ] {
+            assert_eq!(retry_after(value, now), expected.map(Duration::from_secs), "{value}");
+        }
+    }
+
+    #[test]
+    fn status_decides_whether_and_what_to_retry() {
+        use Undelivered::{Deferred, Rejected, Unavailable};
+        let of = |code, wait| classify(StatusCode::from_u16(code).expect("a status"), wait);
+        let minute = Some(Duration::from_secs(60));
+        assert_eq!(of(400, None), Rejected { detail: "HTTP 400 Bad Request".into() });
+        assert!(matches!(of(404, None), Deferred { misconfigured: true, .. }));
+        assert!(matches!(of(500, None), Deferred { misconfigured: false, .. }));
+        assert!(matches!(of(410, None), Unavailable { misconfigured: true, .. }));
+        assert!(matches!(of(429, None), Unavailable { misconfigured: false, .. }));
+        assert!(
+            matches!(of(503, minute), Unavailable { retry_after, .. } if retry_after == minute)
+        );
+    }
+
+    #[test]
+    fn what_others_could_read_or_guess_is_refused() {
+        for (address, secret, expected) in [
+            ("http://sms.example/", SECRET, "https://"),
+            ("https://sms example/", SECRET, "https://"),
+            (HERE, "c2hvcnQ=", "24 to 64 bytes"),
+            (HERE, "no base64", "24 to 64 bytes"),
+        ] {
+            let told = Webhook::new(address, secret).expect_err("it is wrong").en;
+            assert!(told.contains(expected), "{address}: {told}");
+        }
+    }
+}

@@ -1,0 +1,15 @@
+//! The error of a reminder round.
+
+use client::ClientError;
+use errors::PeopleError;
+
+/// Why a round ended early.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    /// A request to the cluster failed.
+    #[error(transparent)]
+    Client(#[from] ClientError),
+    /// The outbox or the destination file cannot be used.
+    #[error(transparent)]
+    Local(#[from] PeopleError),
+}

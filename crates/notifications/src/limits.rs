@@ -1,0 +1,46 @@
+//! Limits of the outbox and of delivery, with their reasons.
+
+use std::time::Duration;
+
+/// Appointments of one outbox: it is written whole, so a nation has several.
+pub const OUTBOX_APPOINTMENTS_MAX: usize = 1_000_000;
+
+/// Bytes of its file.
+pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 768;
+
+/// Reminders that are sent before the outbox is written: so many may come twice after a crash.
+pub const REMINDERS_UNSAVED_MAX: usize = 256;
+
+/// Hours before an appointment at which somebody may be reminded: thirty days.
+pub const REMINDER_HOURS_MAX: i64 = 720;
+
+/// How long it is worth telling somebody that their appointment was moved or cancelled, in seconds.
+/// A new outbox reads years of journal.
+pub const NEWS_SECONDS: u64 = 7 * 86_400;
+
+/// A patient's bookings that start within this many seconds of each other are examined together.
+pub const RELATED_BOOKINGS_SECONDS: u64 = 6 * 3_600;
+
+/// Shortest and longest backoff after a temporary delivery failure, in seconds.
+pub const RETRY_SECONDS: (u64, u64) = (60, 30 * 60);
+
+/// Shortest and longest backoff after a failure that an operator must fix, in seconds.
+pub const RETRY_MISCONFIGURED_SECONDS: (u64, u64) = (15 * 60, 3_600);
+
+/// The longest `Retry-After` that is honoured, in seconds.
+pub const RETRY_AFTER_SECONDS_MAX: u64 = 86_400;
+
+/// Deferred messages in a row after which the whole channel backs off.
+pub const DEFERRALS_IN_A_ROW_MAX: usize = 5;
+
+/// Bytes of the secret of a webhook, as Standard Webhooks bounds them.
+pub const WEBHOOK_SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
+
+/// How long a mail server may stay silent.
+pub const MAIL_PATIENCE: Duration = Duration::from_secs(30);
+
+/// Timeout of a webhook request. Standard Webhooks recommends 15 to 30 seconds.
+pub const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Characters of a mail server's reply that an error repeats.
+pub const MAIL_REPLY_CHARS_MAX: usize = 300;

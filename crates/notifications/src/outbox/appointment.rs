@@ -1,0 +1,215 @@
+//! What the outbox stores for one booking.
+
+use super::backoff::Backoff;
+use crate::timing::zone;
+use calendar::rfc3339;
+use ledger::model::Moment;
+use serde::{Deserialize, Serialize};
+
+/// The state of a visit, as far as it matters to the patient.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum State {
+    /// A hold that needs no message.
+    Held,
+    /// A hold that a waiting list offers.
+    Offered,
+    /// A hold whose slot is closed.
+    Lapsed,
+    /// Booked after a cancellation, and not yet announced.
+    Rebooked,
+    /// Booked.
+    #[default]
+    Booked,
+    /// Booked in a slot that is closed.
+    Closed,
+    /// Cancelled.
+    Cancelled,
+    /// Moved to a facility or a time that this outbox cannot announce.
+    Gone,
+}
+
+impl State {
+    /// Whether the visit will not take place.
+    pub const fn is_ended(self) -> bool {
+        matches!(self, Self::Cancelled | Self::Gone)
+    }
+}
+
+/// How the patient attends.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Mode {
+    /// The booking has not been read yet, and the journal does not state the modality.
+    #[default]
+    Unread,
+    /// The same, but the modality has been changed since it was booked.
+    UnreadChanged,
+    /// An ordinary visit.
+    Clinic,
+    /// A video call from home.
+    Video,
+    /// A video call from the patient's own unit.
+    VideoAtUnit,
+    /// A telephone call.
+    Telephone,
+    /// A teleconsultation that is held in person, at the specialist's facility.
+    AtSpecialist,
+}
+
+impl Mode {
+    /// Whether the patient goes to no facility.
+    pub const fn is_from_home(self) -> bool {
+        matches!(self, Self::Video | Self::Telephone)
+    }
+
+    /// Whether the facts come from the journal alone.
+    pub const fn is_unread(self) -> bool {
+        matches!(self, Self::Unread | Self::UnreadChanged)
+    }
+}
+
+/// What a message states about a visit.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Facts {
+    /// Its state.
+    pub state: State,
+    /// The number of its first booking; 0 if unknown.
+    pub number: u64,
+    /// Its start in the patient's local time, in RFC 3339; empty if unknown.
+    pub start: String,
+    /// Where the patient goes, `facilities/{clues}`; empty if unknown.
+    pub facility: String,
+    /// How the patient attends.
+    pub mode: Mode,
+}
+
+impl Facts {
+    /// Whether a patient who knows these facts is wrong about the current ones.
+    pub fn are_outdated_by(&self, current: &Self) -> bool {
+        let moved = self.number != current.number || self.start != current.start;
+        match (self.state, current.state) {
+            (_, State::Held) => false,
+            (known, current) if current.is_ended() => known != current,
+            (State::Closed, State::Closed) | (State::Lapsed, State::Lapsed) => moved,
+            // The patient or their desk confirmed the hold.
+            (State::Held | State::Offered | State::Booked, State::Booked)
+            | (State::Offered, State::Offered) => {
+                moved || self.facility != current.facility || self.mode_differs(current)
+            }
+            _ => true,
+        }
+    }
+
+    /// Whether the modality is known to have changed.
+    pub fn mode_differs(&self, current: &Self) -> bool {
+        self.mode != Mode::Unread && self.mode != current.mode
+    }
+
+    /// Whether the start is known and still ahead.
+    pub fn starts_after(&self, now: Moment) -> bool {
+        rfc3339::parse(&self.start).is_ok_and(|start| start > now)
+    }
+}
+
+/// A message that may have reached the patient although its delivery was not confirmed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attempt {
+    /// The message's id.
+    pub id: String,
+    /// What it stated.
+    pub facts: Facts,
+}
+
+/// One booking, with the sides that were granted with it for the same start.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Appointment {
+    /// The start of its visit, in seconds of Unix time.
+    pub start: u64,
+    /// The number of its visit's first booking.
+    pub number: u64,
+    /// Where the patient goes, `facilities/{clues}`.
+    pub facility: String,
+    /// The time zone of `facility`.
+    pub zone: String,
+    /// `{agenda}-{index}` of each side, separated by spaces.
+    pub slot: String,
+    /// A hash of the patient's number; 0 if unknown.
+    pub patient: u64,
+    /// The revision at which it was granted.
+    pub granted: u64,
+    /// The revision of its last change. Ids of news include it.
+    pub version: u64,
+    /// What the patient knows, from the last message or else from making the booking.
+    pub known: Facts,
+    /// Whether the patient is expected: not while it is held, nor after they have arrived.
+    pub booked: bool,
+    /// Whether the journal shows it as cancelled or moved away.
+    #[serde(skip_serializing_if = "is_default")]
+    pub ended: bool,
+    /// Whether a waiting list offers it.
+    #[serde(skip_serializing_if = "is_default")]
+    pub offered: bool,
+    /// Whether the booking must be read again.
+    #[serde(skip_serializing_if = "is_default")]
+    pub dirty: bool,
+    /// Whether it was changed without the patient.
+    #[serde(skip_serializing_if = "is_default")]
+    pub news: bool,
+    /// Whether the patient's last message may state something other than `known`.
+    #[serde(skip_serializing_if = "is_default")]
+    pub unsure: bool,
+    /// Whether any message about it was delivered.
+    #[serde(skip_serializing_if = "is_default")]
+    pub notified: bool,
+    /// Whether the receiver rejected the last message for good.
+    #[serde(skip_serializing_if = "is_default")]
+    pub rejected: bool,
+    /// The last reminder that was sent, by its hours before the start.
+    #[serde(skip_serializing_if = "is_default")]
+    pub sent: Option<u16>,
+    /// The highest version that an id has included.
+    #[serde(skip_serializing_if = "is_default")]
+    pub announced: u64,
+    /// The last message, unless its delivery was confirmed.
+    #[serde(skip_serializing_if = "is_default")]
+    pub attempt: Option<Attempt>,
+    /// When a failed message may be retried.
+    #[serde(skip_serializing_if = "is_default")]
+    pub backoff: Backoff,
+}
+
+impl Appointment {
+    /// Its start in local time, in RFC 3339.
+    pub fn local_start(&self) -> String {
+        rfc3339::format_local(Moment::from_seconds(self.start), zone(&self.zone))
+    }
+
+    /// Whether the patient has, or may have, received a message about it.
+    pub const fn is_announced(&self) -> bool {
+        self.notified || self.unsure || self.attempt.is_some()
+    }
+
+    /// Whether it starts at another local time than the patient knows, as after a change of zone.
+    pub fn has_other_time(&self) -> bool {
+        self.booked && self.known.state == State::Booked && self.known.start != self.local_start()
+    }
+
+    /// Records a change at a revision: the booking is read again in the next round.
+    pub fn touch(&mut self, revision: u64) {
+        self.version = self.version.max(revision);
+        (self.dirty, self.rejected) = (true, false);
+        self.backoff.lift();
+    }
+
+    /// Records that no news is pending.
+    pub fn settle(&mut self) {
+        (self.dirty, self.news, self.unsure, self.rejected) = (false, false, false, false);
+        (self.attempt, self.backoff) = (None, Backoff::default());
+    }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}

@@ -1,0 +1,207 @@
+//! The upcoming appointments, what was sent for each, and how far the journal was read. They are
+//! one file that is replaced atomically, so the three always agree.
+
+pub mod appointment;
+pub mod backoff;
+pub mod journal;
+pub mod released;
+
+use crate::limits::{OUTBOX_BYTES_MAX, RELATED_BOOKINGS_SECONDS};
+use crate::outbox::appointment::Appointment;
+use crate::outbox::backoff::Backoff;
+use crate::timing::{Quiet, zone};
+use errors::PeopleError;
+use i18n::t;
+use input::files;
+use ledger::model::{Clues, Moment};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::{File, TryLockError};
+use std::io;
+use std::path::{Path, PathBuf};
+
+/// An outbox that no other process has open.
+#[derive(Debug)]
+pub struct Outbox {
+    file: PathBuf,
+    /// The file's content. Add and remove appointments with [`Self::insert`] and [`Self::remove`].
+    pub stored: Stored,
+    /// Each appointment's patient and booking number.
+    by_patient: BTreeSet<(u64, u64)>,
+    lock: File,
+}
+
+impl Drop for Outbox {
+    /// Closing the file is not enough: a child process shares the lock between `fork` and `exec`.
+    fn drop(&mut self) {
+        self.lock.unlock().ok();
+    }
+}
+
+/// The content of an outbox file.
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Stored {
+    /// `facilities/{clues}`; empty for all.
+    pub facility: String,
+    /// The first revision that was not read; 0 before any was.
+    pub next: u64,
+    /// Whether it is new and has not reached the end of the journal. It may replace a lost outbox,
+    /// so it does not know which of the changes until then were announced.
+    pub rebuilding: bool,
+    /// Whether it was converted from a release that stored no hashes of patients.
+    pub lacks_patients: bool,
+    /// A hash of the channel's settings.
+    pub channel: u64,
+    /// When the channel may be used again.
+    pub backoff: Backoff,
+    /// By booking number.
+    pub appointments: BTreeMap<u64, Appointment>,
+}
+
+/// A patient who may be due a message.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Due {
+    /// The bookings to read, in groups of [related](Outbox::related) ones.
+    pub groups: Vec<Vec<u64>>,
+    /// Whether a failed message for this patient must wait. Later ones must not overtake it.
+    pub backs_off: bool,
+}
+
+impl Outbox {
+    /// Opens the outbox of a facility, or of all; creates it if it is missing.
+    pub fn open(file: &Path, facility: Option<Clues>) -> Result<Self, PeopleError> {
+        let lock = lock(file)?;
+        let facility = facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
+        let stored = if file.exists() {
+            let bytes = files::bytes(file, OUTBOX_BYTES_MAX)?;
+            serde_json::from_slice(&bytes).ok().or_else(|| released::parse(&bytes))
+        } else {
+            Some(Stored { facility: facility.clone(), rebuilding: true, ..Stored::default() })
+        };
+        let other = t!("cli-cupo-remind-not-write");
+        let stored = stored.filter(|stored: &Stored| stored.facility == facility);
+        let stored = stored.ok_or_else(|| files::wrong(file, other.into()))?;
+        let by_patient = stored.appointments.iter().map(|(id, one)| (one.patient, *id)).collect();
+        Ok(Self { file: file.to_owned(), stored, by_patient, lock })
+    }
+
+    /// Writes it to disk.
+    pub fn save(&self) -> Result<(), PeopleError> {
+        let bytes = serde_json::to_vec(&self.stored).expect("numbers and texts are JSON");
+        files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
+    }
+
+    /// Ends every backoff if the channel's settings have changed: the operator may have fixed them.
+    pub fn use_channel(&mut self, settings: u64) {
+        if std::mem::replace(&mut self.stored.channel, settings) != settings {
+            self.stored.backoff = Backoff::default();
+            self.stored.appointments.values_mut().for_each(|one| one.backoff.lift());
+        }
+    }
+
+    /// How many appointments are upcoming.
+    pub fn appointments(&self) -> usize {
+        self.stored.appointments.values().filter(|one| one.booked).count()
+    }
+
+    /// Adds an appointment.
+    pub fn insert(&mut self, id: u64, appointment: Appointment) {
+        self.by_patient.insert((appointment.patient, id));
+        self.stored.appointments.insert(id, appointment);
+    }
+
+    /// Removes an appointment.
+    pub fn remove(&mut self, id: u64) -> Option<Appointment> {
+        let removed = self.stored.appointments.remove(&id)?;
+        self.by_patient.remove(&(removed.patient, id));
+        Some(removed)
+    }
+
+    /// Changes each of these appointments.
+    pub fn update(&mut self, ids: &[u64], mut change: impl FnMut(&mut Appointment)) {
+        for id in ids {
+            self.stored.appointments.get_mut(id).into_iter().for_each(&mut change);
+        }
+    }
+
+    /// Removes the appointments that have started, unless the patient expects a later time.
+    pub fn forget_past(&mut self, now: Moment) {
+        self.stored.appointments.retain(|id, one| {
+            let is_kept = one.start > now.seconds() || one.known.starts_after(now);
+            if !is_kept {
+                self.by_patient.remove(&(one.patient, *id));
+            }
+            is_kept
+        });
+    }
+
+    /// The appointments of a patient; none for an unknown one.
+    pub fn of_patient(&self, patient: u64) -> impl Iterator<Item = (u64, &Appointment)> {
+        let ids = self.by_patient.range((patient, 0)..=(patient, u64::MAX));
+        let ids = ids.take_while(move |_| patient != 0);
+        ids.map(|(_, id)| (*id, &self.stored.appointments[id]))
+    }
+
+    /// An appointment and its patient's others at about the same time, earliest first. They may be
+    /// one visit, or a message about one may be mistaken for the other.
+    pub fn related(&self, id: u64) -> Vec<u64> {
+        let Some(own) = self.stored.appointments.get(&id) else { return Vec::new() };
+        let mut all: Vec<_> = self.of_patient(own.patient).map(|(id, it)| (it.start, id)).collect();
+        all.sort_unstable();
+        let mut groups = all.chunk_by(|one, next| next.0 - one.0 <= RELATED_BOOKINGS_SECONDS);
+        let group = groups.find(|group| group.contains(&(own.start, id)));
+        group.map_or(vec![id], |group| group.iter().map(|(_, id)| *id).collect())
+    }
+
+    /// The patients who may be due a message: those without failures first, then the earliest.
+    pub fn due(&self, before: &[u16], quiet: Quiet, now: Moment) -> Vec<Due> {
+        let mut patients: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (id, one) in &self.stored.appointments {
+            let start = Moment::from_seconds(one.start);
+            let hours = || quiet.due(before, zone(&one.zone), start, now);
+            let is_due = one.dirty
+                || (one.has_other_time() && !one.rejected)
+                || (one.booked && hours().is_some_and(|due| one.sent.is_none_or(|it| due < it)));
+            if is_due {
+                let key = (one.patient, (one.patient == 0).then_some(*id));
+                patients.entry(key).or_default().push((*id, one));
+            }
+        }
+        let mut due = BTreeMap::new();
+        for all in patients.into_values() {
+            if all.iter().any(|(_, one)| quiet.covers(zone(&one.zone), now)) {
+                continue;
+            }
+            let groups: BTreeSet<_> = all.iter().map(|(id, _)| self.related(*id)).collect();
+            let backs_off = all.iter().any(|(_, one)| one.backoff.until(now).is_some());
+            let failures = all.iter().map(|(_, one)| one.backoff.failures).max();
+            let first = all.iter().map(|(id, one)| (one.start, *id)).min();
+            due.insert((failures, first), Due { groups: Vec::from_iter(groups), backs_off });
+        }
+        due.into_values().collect()
+    }
+}
+
+/// A short hash that is stable between releases.
+pub fn hash(bytes: &[u8]) -> u64 {
+    u64::from_be_bytes(*Sha256::digest(bytes).first_chunk().expect("a digest has 32 bytes"))
+}
+
+/// The outbox itself is replaced, so its lock is a file beside it.
+fn lock(file: &Path) -> Result<File, PeopleError> {
+    let lock = File::create(file.with_added_extension("lock"));
+    let lock = lock.map_err(|error| unwritable(file, error))?;
+    match lock.try_lock() {
+        Ok(()) => Ok(lock),
+        Err(TryLockError::Error(error)) => Err(unwritable(file, error)),
+        Err(TryLockError::WouldBlock) => {
+            Err(PeopleError::impossible(t!("cli-another-cupo-remind-uses", file = file.display())))
+        }
+    }
+}
+
+fn unwritable(file: &Path, error: io::Error) -> PeopleError {
+    PeopleError::Unwritable { file: file.display().to_string(), error }
+}

@@ -1,0 +1,78 @@
+//! Reads the outbox format of releases 1e63d4c and 01c256d.
+
+use super::Stored;
+use super::appointment::{Appointment, Facts, Mode, State};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    facility: String,
+    next: u64,
+    appointments: BTreeMap<u64, Entry>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Entry {
+    start: u64,
+    zone: String,
+    booked: bool,
+    sent: Option<u16>,
+    slot: String,
+    news: bool,
+    facility: String,
+    /// The start that the patient knows.
+    known: String,
+    /// The start before a move that was not announced yet.
+    moved_from: Option<String>,
+    /// The facility before that move.
+    left: Option<String>,
+    ended: bool,
+    /// Whether the patient was notified of a closure.
+    closed: bool,
+}
+
+/// Converts a released outbox. What was sent stays sent, and what was pending stays pending.
+pub fn parse(bytes: &[u8]) -> Option<Stored> {
+    let File { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
+    let appointments = appointments.into_iter().map(|(id, entry)| (id, convert(id, entry)));
+    let appointments = appointments.collect();
+    Some(Stored { facility, next, appointments, lacks_patients: true, ..Stored::default() })
+}
+
+fn convert(id: u64, entry: Entry) -> Appointment {
+    let is_held = !entry.booked && !entry.ended;
+    let state = match (is_held, entry.closed) {
+        (true, true) => State::Lapsed,
+        (true, false) if entry.news => State::Held,
+        (true, false) => State::Offered,
+        (false, true) => State::Closed,
+        (false, false) => State::Booked,
+    };
+    let mut new = Appointment {
+        start: entry.start,
+        number: id,
+        facility: entry.facility.clone(),
+        zone: entry.zone,
+        slot: entry.slot,
+        booked: entry.booked,
+        ended: entry.ended,
+        offered: is_held,
+        dirty: entry.news,
+        news: entry.news,
+        notified: entry.sent.is_some() || entry.closed,
+        sent: entry.sent,
+        ..Appointment::default()
+    };
+    let known = if entry.known.is_empty() { new.local_start() } else { entry.known };
+    new.known = Facts {
+        state,
+        number: if entry.moved_from.is_some() { 0 } else { id },
+        start: entry.moved_from.unwrap_or(known),
+        facility: entry.left.unwrap_or(entry.facility),
+        mode: Mode::Unread,
+    };
+    new
+}

@@ -1,0 +1,236 @@
+//! One round: read the journal, plan the messages that are due, and deliver them.
+//!
+//! The outbox records a message on disk before it is sent and again after. After a crash or a
+//! timeout it therefore knows which messages the patient may have received.
+
+use crate::Error;
+use crate::channels::Undelivered;
+use crate::limits::{DEFERRALS_IN_A_ROW_MAX, REMINDERS_UNSAVED_MAX};
+use crate::outbox::{Due, Outbox};
+use crate::plan::{Message, Options};
+use crate::text::Reminder;
+use crate::timing::zone;
+use crate::visit::{Reading, facility_of};
+use errors::PeopleError;
+use i18n::Texts;
+use i18n::t;
+use ledger::model::{Clues, Moment};
+use wire::names::code;
+
+use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
+
+/// The clock, the cluster and the channel.
+pub trait Environment {
+    /// The current time.
+    fn now(&self) -> Moment;
+
+    /// Passes the journal of a facility, or of all, to `apply`, from a revision to its end.
+    async fn journal(
+        &self,
+        facility: String,
+        first: u64,
+        apply: impl FnMut(&TailEventsResponse) -> Result<(), PeopleError>,
+    ) -> Result<(), Error>;
+
+    /// The current state of a booking, live or ended.
+    async fn booking(&self, id: u64) -> Result<GetBookingResponse, Error>;
+
+    /// A facility's record.
+    async fn facility(&self, clues: Clues) -> Result<Facility, Error>;
+
+    /// Delivers a message. The outer error ends the round.
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError>;
+
+    /// Shows a warning to the operator.
+    fn warn(&self, warning: Texts<String>);
+}
+
+/// What a round did.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Counts {
+    /// Messages that were delivered.
+    pub sent: usize,
+    /// Messages that failed or have to wait.
+    pub unsent: usize,
+}
+
+struct Round<'a, E> {
+    environment: &'a E,
+    options: Options<'a>,
+    outbox: &'a mut Outbox,
+    counts: Counts,
+    /// New messages that were deferred since the last delivery.
+    deferrals: usize,
+    /// Whether the channel has failed, so that nothing more is sent.
+    stopped: bool,
+}
+
+/// Runs one round. The caller saves the outbox afterwards, also after an error.
+pub async fn run(
+    environment: &impl Environment,
+    options: Options<'_>,
+    outbox: &mut Outbox,
+) -> Result<Counts, Error> {
+    catch_up(environment, outbox).await?;
+    let now = environment.now();
+    outbox.forget_past(now);
+    let due = outbox.due(options.before, options.quiet, now);
+    let paused = outbox.stored.backoff.until(now);
+    if let Some(until) = paused.filter(|_| !due.is_empty()) {
+        let until = calendar::rfc3339::format(until);
+        environment.warn(t!("cli-delivery-paused-until", until));
+    }
+    let (counts, stopped) = (Counts::default(), paused.is_some());
+    let mut round = Round { environment, options, outbox, counts, deferrals: 0, stopped };
+    let (mut batch, mut size) = (Vec::new(), 0);
+    for patient in due {
+        if round.stopped || patient.backs_off {
+            round.counts.unsent += patient.groups.len();
+            continue;
+        }
+        let messages = round.plan(patient).await?;
+        size += messages.len();
+        batch.push(messages);
+        // One message probes a channel that has failed, before more bookings are read.
+        let is_probe = size > 0 && round.outbox.stored.backoff.failures > 0;
+        if is_probe || size >= REMINDERS_UNSAVED_MAX {
+            round.deliver(std::mem::take(&mut batch))?;
+            size = 0;
+        }
+    }
+    if size > 0 {
+        round.deliver(batch)?;
+    }
+    Ok(round.counts)
+}
+
+async fn catch_up(environment: &impl Environment, outbox: &mut Outbox) -> Result<(), Error> {
+    let (facility, next) = (outbox.stored.facility.clone(), outbox.stored.next);
+    if outbox.stored.lacks_patients {
+        let identify = |part: &_| {
+            outbox.identify_patients(part);
+            Ok(())
+        };
+        environment.journal(facility.clone(), 0, identify).await?;
+        outbox.stored.lacks_patients = false;
+    }
+    let apply = |part: &_| outbox.apply(part, environment.now());
+    match environment.journal(facility.clone(), next, apply).await {
+        // After a restore the journal starts at a later revision.
+        Err(Error::Client(error)) if error.reason() == Some(ErrorReason::RevisionCompacted) => {
+            // The events in between are lost, so every booking is read again.
+            outbox.stored.appointments.values_mut().for_each(|one| one.touch(next));
+            environment.journal(facility, 0, |part| outbox.apply(part, environment.now())).await?;
+        }
+        result => result?,
+    }
+    outbox.stored.rebuilding = false;
+    Ok(())
+}
+
+impl<E: Environment> Round<'_, E> {
+    /// A patient's messages. Cancellations come first, so that the last one states what is booked.
+    async fn plan(&mut self, patient: Due) -> Result<Vec<Message>, Error> {
+        let mut messages = Vec::new();
+        for group in patient.groups {
+            let mut readings = Vec::new();
+            for id in group {
+                match self.read(id).await? {
+                    Some(reading) => readings.push(reading),
+                    None => drop(self.outbox.remove(id)),
+                }
+            }
+            messages.extend(self.outbox.plan(readings, self.options, self.environment.now()));
+        }
+        messages.sort_by_key(|message| !message.facts.state.is_ended());
+        Ok(messages)
+    }
+
+    /// Reads a booking; `None` if the cluster has no record of it.
+    async fn read(&self, id: u64) -> Result<Option<Reading>, Error> {
+        let response = self.environment.booking(id).await?;
+        let stored = self.outbox.stored.appointments.get(&id);
+        let facility = stored.and_then(|stored| facility_of(&response, stored));
+        let Some(Ok(clues)) = facility.map(|name| Clues::parse(code(&name))) else {
+            return Ok(None);
+        };
+        Ok(Some(Reading {
+            id,
+            booking: response.commitment.unwrap_or_default(),
+            remote: response.teleconsultation.unwrap_or_default(),
+            at: self.environment.facility(clues).await?,
+            revision: response.revision,
+        }))
+    }
+
+    /// Sends each patient's messages in order, and stops at a patient's first failure.
+    fn deliver(&mut self, batch: Vec<Vec<Message>>) -> Result<(), PeopleError> {
+        let replaced = batch.iter().flatten().map(|message| self.outbox.begin(message));
+        let mut replaced = replaced.collect::<Vec<_>>().into_iter();
+        self.outbox.save()?;
+        for messages in batch {
+            let now = self.environment.now();
+            let is_quiet = messages.iter().any(|it| self.options.quiet.covers(zone(&it.zone), now));
+            let mut waits = is_quiet;
+            for (message, replaced) in messages.iter().zip(&mut replaced) {
+                if waits || self.stopped {
+                    self.outbox.abandon(message, replaced);
+                    self.counts.unsent += usize::from(!is_quiet);
+                    continue;
+                }
+                match self.environment.send(&message.reminder)? {
+                    Ok(()) => {
+                        self.outbox.delivered(message);
+                        self.outbox.stored.backoff = Default::default();
+                        (self.counts.sent, self.deferrals) = (self.counts.sent + 1, 0);
+                    }
+                    Err(Undelivered::Rejected { detail }) => {
+                        self.report(message, &detail, false);
+                        self.outbox.abandon(message, replaced);
+                        self.outbox.rejected(message);
+                    }
+                    Err(failure) => {
+                        self.report(message, failure.detail(), true);
+                        self.back_off(message, &failure);
+                        waits = true;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn back_off(&mut self, message: &Message, failure: &Undelivered) {
+        let now = self.environment.now();
+        if let Undelivered::Unavailable { misconfigured, retry_after, .. } = *failure {
+            self.outbox.stored.backoff.fail(now, misconfigured, retry_after);
+            // Another message probes the channel next, in case this one caused the failure.
+            self.outbox.update(&message.ids, |one| one.backoff.failures += 1);
+            self.stopped = true;
+            return;
+        }
+        let misconfigured = matches!(failure, Undelivered::Deferred { misconfigured: true, .. });
+        let mut is_new = false;
+        self.outbox.update(&message.ids, |one| {
+            is_new |= one.backoff.failures == 0;
+            one.backoff.fail(now, misconfigured, None);
+        });
+        self.deferrals += usize::from(is_new);
+        if self.deferrals >= DEFERRALS_IN_A_ROW_MAX {
+            self.outbox.stored.backoff.fail(now, false, None);
+            self.stopped = true;
+        }
+    }
+
+    fn report(&mut self, message: &Message, detail: &str, is_retried: bool) {
+        let Reminder { id, person, .. } = &message.reminder;
+        // A mail server's reply often repeats the recipient.
+        let detail = detail.replace(person, "{person}");
+        let texts = match is_retried {
+            true => t!("cli-stays-outbox"),
+            false => t!("cli-not-retried"),
+        };
+        self.environment.warn(t!("cli-reminder-not-delivered", id, detail, outcome = texts));
+        self.counts.unsent += 1;
+    }
+}

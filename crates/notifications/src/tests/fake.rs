@@ -1,0 +1,376 @@
+//! A model of the cluster and of a receiver, with a clock that tests control.
+
+use crate::Error;
+use crate::channels::Undelivered;
+use crate::outbox::Outbox;
+use crate::plan::Options;
+use crate::round::{self, Counts, Environment};
+use crate::text::Reminder;
+use crate::timing::Quiet;
+use errors::PeopleError;
+use i18n::Texts;
+use ledger::model::{Clues, Moment};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::path::Path;
+use uuid::Uuid;
+use wire::time::timestamp;
+use wire::v1::commitment_change::Kind;
+use wire::v1::event::Happening;
+use wire::v1::{self, CommitmentStatus as Status, Modality, Role};
+
+/// The start of the first slot: 2027-01-15 at 09:00 in Mexico City.
+pub const FIRST_START: u64 = 1_800_025_200;
+pub const HOUR: u64 = 3_600;
+/// Slots of each agenda in a day; they last half an hour.
+pub const SLOTS_A_DAY: u32 = 4;
+/// The name, time zone and telephone of each sample facility.
+pub const FACILITIES: [[&str; 3]; 2] = [
+    ["facilities/OCIMB000011", "America/Mexico_City", "9515550100"],
+    ["facilities/BCIMB000022", "America/Tijuana", "6645550100"],
+];
+
+/// The agendas. Each has its own service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Agenda {
+    Clinic,
+    /// Teleconsultations.
+    Specialist,
+    /// At the second facility, like the rooms.
+    OtherClinic,
+    Room,
+    /// A room whose slots start a quarter of an hour earlier.
+    EarlyRoom,
+}
+
+pub type Slot = (Agenda, u32);
+
+pub fn start_of((agenda, index): Slot) -> Moment {
+    let (day, column) = (u64::from(index / SLOTS_A_DAY), u64::from(index % SLOTS_A_DAY));
+    let early = if agenda == Agenda::EarlyRoom { 900 } else { 0 };
+    Moment::from_seconds(FIRST_START + day * 24 * HOUR + column * 1_800 - early)
+}
+
+pub fn facility_of((agenda, _): Slot) -> [&'static str; 3] {
+    FACILITIES[usize::from(agenda > Agenda::Specialist)]
+}
+
+fn name_of(slot: Slot) -> String {
+    format!("{}/slots/{}-{}", facility_of(slot)[0], slot.0 as u32, slot.1)
+}
+
+#[derive(Clone, Debug)]
+pub struct Booking {
+    pub person: u128,
+    pub slot: Slot,
+    pub status: Status,
+    pub modality: Modality,
+    /// The bookings that were granted with it.
+    joint: Vec<u64>,
+    ended: Option<u64>,
+}
+
+/// What happens to the next message.
+#[derive(Clone, Debug)]
+pub enum Fault {
+    Fails(Undelivered),
+    /// The receiver has it, but its response is lost.
+    TimesOut,
+    /// The receiver has it, and the sender crashes.
+    Crashes,
+}
+
+#[derive(Debug, Default)]
+pub struct Fake {
+    pub now: u64,
+    pub by_citizen: bool,
+    pub bookings: BTreeMap<u64, Booking>,
+    pub closed: BTreeSet<Slot>,
+    /// Replaces the time zone of the first facility.
+    pub zone: Option<&'static str>,
+    pub faults: RefCell<VecDeque<Option<Fault>>>,
+    /// The id of every request to the receiver.
+    pub requests: RefCell<Vec<String>>,
+    /// What patients received: the receiver drops ids that it has seen.
+    pub inbox: RefCell<Vec<Reminder>>,
+    pub warnings: RefCell<Vec<String>>,
+    pub revision: u64,
+    events: Vec<v1::Event>,
+}
+
+impl Fake {
+    /// A world at so many hours before the first slot.
+    pub fn new(hours: u64) -> Self {
+        Self { now: FIRST_START - hours * HOUR, ..Self::default() }
+    }
+
+    /// Books slots together.
+    pub fn book(&mut self, person: u128, slots: &[Slot]) -> Vec<u64> {
+        self.revision += 1;
+        self.grant(person, slots, Status::Booked, &[])
+    }
+
+    /// Offers a slot from a waiting list.
+    pub fn offer(&mut self, person: u128, slot: Slot) -> u64 {
+        self.revision += 1;
+        let id = self.grant(person, &[slot], Status::Held, &[])[0];
+        self.record(id, Kind::Offered, None);
+        id
+    }
+
+    /// Moves bookings. The ledger ends the old ones before or after it grants the new ones.
+    pub fn transfer(&mut self, from: &[u64], slots: &[Slot], ends_first: bool) -> Vec<u64> {
+        self.revision += 1;
+        let end = |fake: &mut Self| from.iter().for_each(|id| fake.put(*id, Status::Transferred));
+        if ends_first {
+            end(self);
+        }
+        let new = self.grant(self.bookings[&from[0]].person, slots, Status::Booked, from);
+        if !ends_first {
+            end(self);
+        }
+        new
+    }
+
+    /// Confirms an offer that replaces a later booking.
+    pub fn accept(&mut self, offer: u64, replaced: u64) {
+        self.revision += 1;
+        self.put(offer, Status::Booked);
+        self.put(replaced, Status::Transferred);
+        // A further event may repeat the status.
+        self.record(replaced, Kind::Unspecified, None);
+    }
+
+    /// Cancels bookings, or undoes that, in one command.
+    pub fn set_status(&mut self, ids: &[u64], status: Status) {
+        self.revision += 1;
+        ids.iter().for_each(|id| self.put(*id, status));
+    }
+
+    pub fn set_modality(&mut self, specialist: u64, modality: Modality) {
+        self.revision += 1;
+        self.bookings.get_mut(&specialist).expect("a booking").modality = modality;
+        self.record(specialist, Kind::ModalitySet, None);
+    }
+
+    pub fn set_closed(&mut self, slot: Slot, closed: bool) {
+        use v1::agenda_change::Kind::{Blocked, Unblocked};
+        self.revision += 1;
+        let _ = if closed { self.closed.insert(slot) } else { self.closed.remove(&slot) };
+        let kind = if closed { Blocked } else { Unblocked }.into();
+        let (agenda, first) = (slot.0 as u32, slot.1);
+        let change = v1::AgendaChange { kind, agenda, first, count: 1, ..Default::default() };
+        self.push(slot, Happening::Agenda(change));
+    }
+
+    /// Publishes the first facility's schedule in another time zone.
+    pub fn set_zone(&mut self, zone: &'static str) {
+        (self.revision, self.zone) = (self.revision + 1, Some(zone));
+        let kind = v1::agenda_change::Kind::SchedulePut.into();
+        let change = v1::AgendaChange { kind, ..Default::default() };
+        self.push((Agenda::Clinic, 0), Happening::Agenda(change));
+    }
+
+    /// Records the death of a booking's patient, which cancels it.
+    pub fn record_death(&mut self, id: u64) {
+        self.revision += 1;
+        let kind = v1::person_change::Kind::PersonDied.into();
+        let change = v1::PersonChange { kind, ..Default::default() };
+        self.push(self.bookings[&id].slot, Happening::Person(change));
+        self.put(id, Status::Cancelled);
+    }
+
+    fn grant(&mut self, person: u128, slots: &[Slot], status: Status, from: &[u64]) -> Vec<u64> {
+        let joint: Vec<_> = (self.bookings.len() as u64 + 1..).take(slots.len()).collect();
+        for (at, (id, slot)) in joint.iter().zip(slots).enumerate() {
+            let (slot, joint, modality) = (*slot, joint.clone(), Modality::Video);
+            self.bookings
+                .insert(*id, Booking { person, slot, status, modality, joint, ended: None });
+            self.record(*id, Kind::Granted, from.get(at).copied());
+        }
+        joint
+    }
+
+    fn put(&mut self, id: u64, status: Status) {
+        let booking = self.bookings.get_mut(&id).expect("a booking");
+        let kind = match (booking.status, status) {
+            (Status::Held, Status::Booked) => Kind::Booked,
+            (_, Status::Booked) => Kind::Corrected,
+            _ => Kind::Ended,
+        };
+        (booking.status, booking.ended) = (status, (kind == Kind::Ended).then_some(self.now));
+        self.record(id, kind, None);
+    }
+
+    fn record(&mut self, id: u64, kind: Kind, from: Option<u64>) {
+        let booking = &self.bookings[&id];
+        let joint = if kind == Kind::Granted { &booking.joint[..] } else { &[] };
+        let change = v1::CommitmentChange {
+            id,
+            kind: kind.into(),
+            status: booking.status.into(),
+            place: name_of(booking.slot),
+            person: booking.person.to_be_bytes().to_vec().into(),
+            slot_start_time: timestamp(start_of(booking.slot)),
+            transferred_from: from.map(|from| format!("bookings/{from}")).unwrap_or_default(),
+            joint_index: joint.first().map_or(0, |first| id - first) as u32,
+            joint_count: joint.len() as u32,
+            ..Default::default()
+        };
+        self.push(booking.slot, Happening::Commitment(change));
+    }
+
+    fn push(&mut self, slot: Slot, happening: Happening) {
+        let role = if self.by_citizen { Role::Citizen } else { Role::Desk }.into();
+        self.events.push(v1::Event {
+            revision: self.revision,
+            time: timestamp(Moment::from_seconds(self.now)),
+            facility: facility_of(slot)[0].into(),
+            time_zone: self.zone_of(facility_of(slot)).into(),
+            author: Some(v1::Author { principal: 1, role }),
+            happening: Some(happening),
+            ..Default::default()
+        });
+    }
+
+    fn zone_of(&self, facility: [&'static str; 3]) -> &'static str {
+        self.zone.filter(|_| facility == FACILITIES[0]).unwrap_or(facility[1])
+    }
+
+    /// The sides of a booking's teleconsultation, the specialist's first; empty if it has none.
+    pub fn sides(&self, id: u64) -> Vec<u64> {
+        let (own, of) = (&self.bookings[&id], |id: &u64| self.bookings[id].slot);
+        let mut sides: Vec<_> =
+            own.joint.iter().copied().filter(|id| of(id).1 == own.slot.1).collect();
+        sides.sort_by_key(of);
+        if of(&sides[0]).0 == Agenda::Specialist { sides } else { Vec::new() }
+    }
+
+    /// Whether a slot that the booking needs is closed.
+    pub fn is_stranded(&self, id: u64) -> bool {
+        let mut needed = self.sides(id);
+        match needed.first().map(|specialist| self.bookings[specialist].modality) {
+            None => needed.push(id),
+            Some(Modality::Video) => {}
+            Some(_) => needed.truncate(1),
+        }
+        self.bookings[&id].ended.is_none()
+            && needed.iter().any(|side| self.closed.contains(&self.bookings[side].slot))
+    }
+
+    /// Runs `cupo remind` once, as a new process. Returns `None` if it crashed.
+    pub fn remind(&self, file: &Path, facility: Option<&str>, quiet: Quiet) -> Option<Counts> {
+        let clues = facility.and_then(|name| Clues::parse(wire::names::code(name)).ok());
+        let mut outbox = Outbox::open(file, clues).expect("a valid outbox");
+        let options = Options { before: &[48, 3], quiet, cost: Some(850) };
+        let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
+        let counts = runtime.block_on(round::run(self, options, &mut outbox)).ok()?;
+        outbox.save().expect("a writable outbox");
+        Some(counts)
+    }
+
+    /// The last message that a person received.
+    pub fn last_message(&self, person: u128) -> Option<Reminder> {
+        let person = Uuid::from_u128(person).to_string();
+        self.inbox.borrow().iter().rfind(|message| message.person == person).cloned()
+    }
+}
+
+impl Environment for Fake {
+    fn now(&self) -> Moment {
+        Moment::from_seconds(self.now)
+    }
+
+    async fn journal(
+        &self,
+        facility: String,
+        first: u64,
+        mut apply: impl FnMut(&v1::TailEventsResponse) -> Result<(), PeopleError>,
+    ) -> Result<(), Error> {
+        let is_wanted = |event: &&v1::Event| {
+            event.revision >= first && (facility.is_empty() || event.facility == facility)
+        };
+        let events = self.events.iter().filter(is_wanted).cloned().collect();
+        Ok(apply(&v1::TailEventsResponse { events, revision: self.revision })?)
+    }
+
+    async fn booking(&self, id: u64) -> Result<v1::GetBookingResponse, Error> {
+        let (booking, sides) = (&self.bookings[&id], self.sides(id));
+        let start = start_of(booking.slot);
+        let mut commitment = v1::Commitment {
+            id,
+            name: format!("bookings/{id}"),
+            place: name_of(booking.slot),
+            status: booking.status.into(),
+            person: booking.person.to_be_bytes().to_vec().into(),
+            slot_start_time: timestamp(start),
+            end_time: booking.ended.map(Moment::from_seconds).and_then(timestamp),
+            stranded: self.is_stranded(id),
+            ..Default::default()
+        };
+        // The ledger forgets an ended booking, and its history has fewer fields.
+        if booking.ended.is_some_and(|ended| ended + ledger::limits::ENDED_SECONDS < self.now) {
+            return Ok(v1::GetBookingResponse {
+                commitment: Some(commitment),
+                ..Default::default()
+            });
+        }
+        commitment.service =
+            format!("{}/services/psychiatry-{:?}", facility_of(booking.slot)[0], booking.slot.0);
+        commitment.slot_end_time = timestamp(start.plus_seconds(1_800));
+        commitment.modality = sides.first().map_or(0, |side| self.bookings[side].modality.into());
+        let slots = sides.iter().map(|side| self.bookings[side].slot).map(|slot| v1::Slot {
+            name: name_of(slot),
+            start_time: timestamp(start_of(slot)),
+            ..Default::default()
+        });
+        let teleconsultation = (!sides.is_empty()).then(|| v1::Teleconsultation {
+            sides: slots.collect(),
+            bookings: sides.iter().map(|side| format!("bookings/{side}")).collect(),
+            ..Default::default()
+        });
+        let (commitment, revision) = (Some(commitment), self.revision);
+        Ok(v1::GetBookingResponse { commitment, teleconsultation, revision })
+    }
+
+    async fn facility(&self, clues: Clues) -> Result<v1::Facility, Error> {
+        let name = format!("facilities/{clues}");
+        let found = FACILITIES.into_iter().find(|one| one[0] == name).expect("a sample facility");
+        Ok(v1::Facility {
+            name,
+            display_name: "Hospital Psiquiátrico".into(),
+            time_zone: self.zone_of(found).into(),
+            telephone: found[2].into(),
+            ..Default::default()
+        })
+    }
+
+    fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
+        let whole = format!("{reminder:?}");
+        assert!(!whole.contains("Psiq") && !whole.contains("psych"), "{whole}");
+        assert!(!(reminder.text_es.clone() + &reminder.text_en).contains('{'), "{whole}");
+        self.requests.borrow_mut().push(reminder.id.clone());
+        let fault = self.faults.borrow_mut().pop_front().flatten();
+        if let Some(Fault::Fails(failure)) = fault {
+            return Ok(Err(failure));
+        }
+        let mut inbox = self.inbox.borrow_mut();
+        if inbox.iter().all(|seen| seen.id != reminder.id) {
+            inbox.push(reminder.clone());
+        }
+        match fault {
+            None => Ok(Ok(())),
+            Some(Fault::Crashes) => Err(PeopleError::impossible(Texts::same("crash"))),
+            Some(_) => Ok(Err(unavailable(false, None))),
+        }
+    }
+
+    fn warn(&self, warning: Texts<String>) {
+        self.warnings.borrow_mut().push(warning.en);
+    }
+}
+
+pub fn unavailable(misconfigured: bool, retry_after: Option<u64>) -> Undelivered {
+    let retry_after = retry_after.map(std::time::Duration::from_secs);
+    Undelivered::Unavailable { detail: "unavailable".into(), misconfigured, retry_after }
+}

@@ -1,0 +1,218 @@
+//! The text and fields of a message. Anyone may read a lock screen, so the text names neither the
+//! service nor the facility, whose name may reveal an illness.
+
+use crate::outbox::appointment::{Facts, Mode, State};
+use crate::timing::zone;
+use crate::visit::Visit;
+use calendar::rfc3339;
+use i18n::Language;
+use i18n::{Arguments, Localize, Message, t};
+use output::tables;
+use serde::Serialize;
+use uuid::Uuid;
+
+/// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
+/// patient knew, and `{how}` a sentence about the modality.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Text {
+    Reminder,
+    Confirm,
+    Offer,
+    Booked,
+    Closed,
+    MovedAndClosed,
+    Stands,
+    Moved,
+    OtherMode,
+    Elsewhere,
+    Lapsed,
+    OfferWithdrawn,
+    Gone,
+    Cancelled,
+    MovedAndCancelled,
+}
+
+impl From<Text> for Message {
+    fn from(value: Text) -> Self {
+        match value {
+            Text::Reminder => t!("reminder-text-reminder"),
+            Text::Confirm => t!("reminder-text-confirm"),
+            Text::Offer => t!("reminder-text-offer"),
+            Text::Booked => t!("reminder-text-booked"),
+            Text::Closed => t!("reminder-text-closed"),
+            Text::MovedAndClosed => t!("reminder-text-moved-and-closed"),
+            Text::Stands => t!("reminder-text-stands"),
+            Text::Moved => t!("reminder-text-moved"),
+            Text::OtherMode => t!("reminder-text-other-mode"),
+            Text::Elsewhere => t!("reminder-text-elsewhere"),
+            Text::Lapsed => t!("reminder-text-lapsed"),
+            Text::OfferWithdrawn => t!("reminder-text-offer-withdrawn"),
+            Text::Gone => t!("reminder-text-gone"),
+            Text::Cancelled => t!("reminder-text-cancelled"),
+            Text::MovedAndCancelled => t!("reminder-text-moved-and-cancelled"),
+        }
+    }
+}
+
+impl Text {
+    /// The message that takes a patient from what they know to what is true. `is_released` marks a
+    /// hold that was given up, which the patient knows only as an offer.
+    pub fn news(known: &Facts, current: &Facts, is_released: bool) -> Option<Self> {
+        let other_start = !known.start.is_empty() && known.start != current.start;
+        let other_number = known.number != current.number;
+        let other_place = known.facility != current.facility && !current.mode.is_from_home();
+        Some(match current.state {
+            State::Held | State::Rebooked => return None,
+            State::Offered => Self::Offer,
+            State::Lapsed => Self::Lapsed,
+            State::Gone => Self::Gone,
+            State::Cancelled if is_released => Self::OfferWithdrawn,
+            State::Cancelled if other_start => Self::MovedAndCancelled,
+            State::Cancelled => Self::Cancelled,
+            State::Closed if other_start => Self::MovedAndClosed,
+            State::Closed => Self::Closed,
+            State::Booked if known.state == State::Rebooked => Self::Booked,
+            State::Booked if known.mode_differs(current) && !other_number => Self::OtherMode,
+            State::Booked if other_place => Self::Elsewhere,
+            State::Booked if other_start || other_number => Self::Moved,
+            State::Booked => Self::Stands,
+        })
+    }
+
+    /// The value of the field `kind`.
+    pub const fn kind(self) -> &'static str {
+        match self {
+            Self::Reminder | Self::Confirm => "reminder",
+            Self::Offer => "offer",
+            Self::Booked => "booked",
+            Self::Closed | Self::MovedAndClosed | Self::Lapsed | Self::OfferWithdrawn => "closed",
+            Self::Stands => "stands",
+            Self::Moved | Self::OtherMode | Self::Elsewhere => "moved",
+            Self::Gone => "gone",
+            Self::Cancelled | Self::MovedAndCancelled => "cancelled",
+        }
+    }
+}
+
+/// One message for one person, as the receiver gets it.
+#[derive(Clone, Debug, Serialize)]
+pub struct Reminder {
+    /// The same when it is sent again, and different for any other message.
+    pub id: String,
+    /// The name of the visit's first booking.
+    pub booking: String,
+    /// The person's number.
+    pub person: String,
+    /// Where the patient goes.
+    pub facility: String,
+    /// RFC 3339, in the facility's local time.
+    pub start_time: String,
+    /// Whether its slot is closed.
+    pub stranded: bool,
+    /// What to show, in Spanish.
+    pub text_es: String,
+    /// The same in English.
+    pub text_en: String,
+    /// See [`Text::kind`].
+    pub kind: &'static str,
+    /// `in_person`, `video` or `telephone`; absent if the visit will not take place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub modality: Option<&'static str>,
+    /// Whether the patient takes part without going to a facility.
+    pub from_home: bool,
+}
+
+/// What a message is written from.
+pub struct Wording<'a> {
+    /// The visit.
+    pub visit: &'a Visit,
+    /// What the patient knows of it.
+    pub known: &'a Facts,
+    /// The cost of a missed appointment, in pesos.
+    pub cost: Option<u32>,
+}
+
+impl Wording<'_> {
+    /// Writes a message; `None` if the booking has no valid person or time.
+    pub fn reminder(&self, text: Text, id: String) -> Option<Reminder> {
+        let (facts, booking) = (&self.visit.facts, &self.visit.first().booking);
+        let modality = match facts.mode {
+            Mode::Video | Mode::VideoAtUnit => "video",
+            Mode::Telephone => "telephone",
+            _ => "in_person",
+        };
+        Some(Reminder {
+            id,
+            booking: format!("{}/{}", booking.name.split('/').next()?, facts.number),
+            person: Uuid::from_slice(&booking.person).ok()?.to_string(),
+            facility: facts.facility.clone(),
+            start_time: facts.start.clone(),
+            stranded: matches!(facts.state, State::Closed | State::Lapsed),
+            text_es: self.text(text, Language::Es)?,
+            text_en: self.text(text, Language::En)?,
+            kind: text.kind(),
+            modality: (!facts.state.is_ended()).then_some(modality),
+            from_home: facts.mode.is_from_home(),
+        })
+    }
+
+    fn text(&self, text: Text, language: Language) -> Option<String> {
+        let (facts, first) = (&self.visit.facts, self.visit.first());
+        let part = |part: Message| part.into_language(language);
+        let how = match facts.mode {
+            Mode::Video => t!(language, "reminder-video-call"),
+            Mode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
+            Mode::Telephone => t!(language, "reminder-telephone-call"),
+            Mode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
+            // The visit that the news replaces may have been remote.
+            _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
+                t!(language, "reminder-person")
+            }
+            _ => "",
+        };
+        let (go, before) = match facts.mode.is_from_home() {
+            true => (t!("reminder-attend"), t!("reminder-before")),
+            false => (t!("reminder-go"), t!("reminder-before-go")),
+        };
+        let call = match first.at.telephone.as_str() {
+            "" => t!(language, "reminder-call-clinic").to_owned(),
+            number => t!(language, "reminder-call-telephone", telephone = number),
+        };
+        let cost =
+            self.cost.map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
+        let until = first.booking.deadline_time.and_then(|time| wire::time::moment("", &time).ok());
+        let until = until.map(|until| rfc3339::format_local(until, zone(&first.at.time_zone)));
+        let when = self.when(facts, language)?;
+        let was = self.when(self.known, language);
+        let arguments: &Arguments<'_> = &[
+            ("when", &when.as_str()),
+            ("was", &was.as_deref().unwrap_or(&when)),
+            ("how", &how),
+            ("go", &part(go)),
+            ("first", &part(before)),
+            ("until", &until.as_deref().and_then(|until| until.get(11..16)).unwrap_or_default()),
+            ("cost", &cost.as_deref().unwrap_or(t!(language, "reminder-leaves-somebody-else"))),
+            ("call", &call),
+        ];
+        Some(language.localize_with(text.into(), arguments))
+    }
+
+    /// The day, time and number in these facts.
+    fn when(&self, facts: &Facts, language: Language) -> Option<String> {
+        let (day, time) = (facts.start.get(..10)?, facts.start.get(11..16)?);
+        let day = match language {
+            Language::Es => day.rsplit('-').collect::<Vec<_>>().join("/"),
+            Language::En => day.to_owned(),
+        };
+        // A patient who connects from home may live in another time zone.
+        let at = &self.visit.first().at;
+        let clocks = match facts.mode.is_unread() || facts.mode == Mode::Clinic {
+            false if facts.facility == at.name => {
+                format!(", {}", tables::clocks(&at.time_zone).into_language(language))
+            }
+            _ => String::new(),
+        };
+        let number = if facts.number == 0 { self.visit.facts.number } else { facts.number };
+        Some(t!(language, "reminder-day-time-clocks", day, time, clocks, number))
+    }
+}

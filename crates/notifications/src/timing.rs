@@ -1,0 +1,114 @@
+//! When a reminder is due, by the clocks of its facility.
+
+use calendar::Zone;
+use i18n::t;
+use input::values::time;
+use input::values::{ValueError, wrong};
+use ledger::model::Moment;
+
+const HOUR: u32 = 3_600;
+const DAY: u32 = 24 * HOUR;
+
+/// The part of each day in which nobody is disturbed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Quiet {
+    from_second: u32,
+    seconds: u32,
+}
+
+impl Quiet {
+    /// `21:00-8:00`, or `none`.
+    pub fn parse(text: &str) -> Result<Self, ValueError> {
+        const WRONG: ValueError = wrong(t!("cli-written-21-00-8"));
+        if text == "none" {
+            return Ok(Self::default());
+        }
+        let (from, until) = text.split_once('-').ok_or(WRONG)?;
+        let second = |text: &str| time::clock(text.trim()).map(|time| time.second_of_day());
+        let from_second = second(from)?;
+        let seconds = (DAY + second(until)? - from_second) % DAY;
+        (60..=DAY - HOUR).contains(&seconds).then_some(Self { from_second, seconds }).ok_or(WRONG)
+    }
+
+    /// Whether it is quiet there at this moment.
+    pub fn covers(self, zone: Zone, moment: Moment) -> bool {
+        self.since(zone, moment).is_some()
+    }
+
+    /// For how many seconds it has been quiet.
+    fn since(self, zone: Zone, moment: Moment) -> Option<u32> {
+        let since = (DAY + zone.local(moment).time.second_of_day() - self.from_second) % DAY;
+        (since < self.seconds).then_some(since)
+    }
+
+    /// The last of these reminders whose time has come, by its hours before the start. One that
+    /// would fall into the quiet comes an hour before that: afterwards it may be too late to go.
+    pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
+        let has_come = |hours: &u16| {
+            let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
+            // Twice, for the night that is an hour longer than its clocks say.
+            for _ in 0..2 {
+                let since = self.since(zone, Moment::from_seconds(at));
+                at = at.saturating_sub(since.map_or(0, |since| since + HOUR).into());
+            }
+            at <= now.seconds()
+        };
+        before
+            .iter()
+            .copied()
+            .filter(has_come)
+            .min()
+            .filter(|_| now < start && !self.covers(zone, now))
+    }
+}
+
+/// A facility's zone by its name.
+pub fn zone(name: &str) -> Zone {
+    Zone::parse(name).unwrap_or(Zone::CAPITAL)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reminders_come_in_time_and_never_at_night() {
+        let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
+        let at = |text| calendar::rfc3339::parse(&format!("2027-03-{text}:00")).expect("a time");
+        for (city, start, now, expected) in [
+            ("Mexico_City", "10T12:00:00-06", "08T11:59:59-06", None),
+            ("Mexico_City", "10T12:00:00-06", "08T12:00:00-06", Some(48)),
+            ("Mexico_City", "10T12:00:00-06", "08T21:00:00-06", None),
+            ("Tijuana", "10T12:00:00-06", "08T21:00:00-06", Some(48)),
+            ("Mexico_City", "10T12:00:00-06", "10T07:59:59-06", None),
+            ("Mexico_City", "10T12:00:00-06", "10T08:00:00-06", Some(48)),
+            ("Mexico_City", "10T12:00:00-06", "10T09:00:00-06", Some(3)),
+            ("Mexico_City", "10T12:00:00-06", "10T12:00:00-06", None),
+            // An early appointment is recalled the evening before.
+            ("Cancun", "10T07:30:00-05", "09T19:59:59-05", Some(48)),
+            ("Cancun", "10T07:30:00-05", "09T20:00:00-05", Some(3)),
+            // Clocks go forward in the night to the 14th.
+            ("Tijuana", "14T08:00:00-07", "13T20:00:00-08", Some(3)),
+            ("Tijuana", "14T11:00:00-07", "14T07:59:59-07", None),
+            ("Tijuana", "14T11:00:00-07", "14T08:00:00-07", Some(3)),
+        ] {
+            let due = quiet.due(&[3, 48], zone(&format!("America/{city}")), at(start), at(now));
+            assert_eq!(due, expected, "{city}, {start} at {now}");
+        }
+    }
+
+    #[test]
+    fn the_night_in_which_clocks_go_back_swallows_no_reminder() {
+        let quiet = Quiet::parse("21:00-8:00").expect("these are hours");
+        let [start, now] = ["2027-11-07T08:00:00-08:00", "2027-11-06T20:00:00-07:00"]
+            .map(|text| calendar::rfc3339::parse(text).expect("a time"));
+        assert_eq!(quiet.due(&[3], zone("America/Tijuana"), start, now), Some(3));
+    }
+
+    #[test]
+    fn quiet_hours_leave_time_to_send() {
+        for wrong in ["", "21:00", "8:00-8:00", "8:00-7:30", "25:00-8:00"] {
+            assert!(Quiet::parse(wrong).is_err(), "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Groups a patient's bookings into visits: the sides of a teleconsultation are one visit, and so
+//! are adjacent slots of one service.
+
+use crate::outbox::appointment::{Appointment, Facts, Mode, State};
+use crate::timing::zone;
+use calendar::rfc3339;
+use ledger::model::Moment;
+use output::tables::schedules;
+use wire::names::code;
+use wire::v1::{
+    Commitment, CommitmentStatus as Status, Facility, GetBookingResponse, Modality,
+    Teleconsultation,
+};
+
+/// A booking as the cluster has it now.
+#[derive(Debug)]
+pub struct Reading {
+    /// Its number.
+    pub id: u64,
+    /// The booking.
+    pub booking: Commitment,
+    /// The teleconsultation that it is a side of; without sides if there is none.
+    pub remote: Teleconsultation,
+    /// Where the patient goes.
+    pub at: Facility,
+    /// The revision at which it was read.
+    pub revision: u64,
+}
+
+/// The name of the facility where the patient of a booking goes.
+pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Option<String> {
+    let booking = response.commitment.as_ref()?;
+    let remote = response.teleconsultation.as_ref();
+    let side = remote.and_then(|remote| schedules::patients_side(booking, remote));
+    // The history of an ended booking does not show its sides.
+    let is_stored = side.is_none() && stored.ended && !stored.facility.is_empty();
+    let place =
+        side.map_or(if is_stored { &stored.facility } else { &booking.place }, |it| &it.name);
+    place.split('/').nth(1).map(|clues| format!("facilities/{clues}"))
+}
+
+impl Reading {
+    /// Whether one of its sides is at this facility.
+    pub fn has_side_at(&self, facility: &str) -> bool {
+        self.remote.sides.iter().any(|side| side.name.split('/').nth(1) == Some(code(facility)))
+    }
+
+    /// Whether it has a side at another facility than this one.
+    pub fn has_side_outside(&self, facility: &str) -> bool {
+        self.remote.sides.iter().any(|side| side.name.split('/').nth(1) != Some(code(facility)))
+    }
+
+    fn state(&self, stored: &Appointment, now: Moment) -> Option<State> {
+        let has_started = stored.start <= now.seconds();
+        Some(match self.booking.status() {
+            // It was moved to a time that has passed, and the patient expects the later one.
+            Status::Booked | Status::NoShow if has_started => {
+                stored.known.starts_after(now).then_some(State::Gone)?
+            }
+            Status::Booked if self.booking.stranded => State::Closed,
+            Status::Booked => State::Booked,
+            Status::Held if self.booking.stranded => State::Lapsed,
+            Status::Held if stored.offered || stored.is_announced() => State::Offered,
+            Status::Held => State::Held,
+            Status::Cancelled | Status::Withdrawn => State::Cancelled,
+            Status::Released if stored.ended => State::Cancelled,
+            Status::Transferred => State::Gone,
+            _ => return None,
+        })
+    }
+
+    fn mode(&self) -> Mode {
+        match self.booking.modality() {
+            Modality::Unspecified => Mode::Clinic,
+            Modality::Video if self.remote.sides.len() > 1 => Mode::VideoAtUnit,
+            Modality::Video => Mode::Video,
+            Modality::Telephone => Mode::Telephone,
+            Modality::InPerson => Mode::AtSpecialist,
+        }
+    }
+
+    /// Whether `next` is the following slot of the same service.
+    fn is_followed_by(&self, next: &Self) -> bool {
+        let seconds = |time: Option<prost_types::Timestamp>| time.map(|time| time.seconds);
+        let (this, next) = (&self.booking, &next.booking);
+        let times = seconds(this.slot_start_time).zip(seconds(this.slot_end_time));
+        if let Some(((start, end), next_start)) = times.zip(seconds(next.slot_start_time)) {
+            // A buffer may lie between them, but no other slot.
+            let gap = next_start - end;
+            return this.service == next.service && (0..end - start).contains(&gap);
+        }
+        // The history of an ended booking has no end time.
+        let slot = |booking: &Commitment| {
+            let (agenda, index) = code(&booking.place).split_once('-')?;
+            Some((agenda.parse::<u32>().ok()?, index.parse::<u32>().ok()?))
+        };
+        slot(this).is_some_and(|(agenda, index)| slot(next) == Some((agenda, index + 1)))
+    }
+}
+
+/// What the patient experiences as one appointment.
+#[derive(Debug)]
+pub struct Visit {
+    /// Its bookings, earliest first; at least one.
+    pub readings: Vec<Reading>,
+    /// When it starts.
+    pub start: Moment,
+    /// What is true of it.
+    pub facts: Facts,
+    /// The number that each of its bookings has on its own.
+    numbers: Vec<u64>,
+}
+
+impl Visit {
+    /// The visit of one booking; `None` if it needs no message, as after the patient's arrival.
+    pub fn of(reading: Reading, stored: &Appointment, now: Moment) -> Option<Self> {
+        let state = reading.state(stored, now)?;
+        // An ended booking no longer shows which visit it belonged to.
+        let is_stored = stored.number != reading.id || reading.remote.sides.is_empty();
+        let (start, number) = if stored.ended && state.is_ended() && is_stored {
+            (Moment::from_seconds(stored.start), stored.number)
+        } else {
+            let start = schedules::visit_start(&reading.booking, &reading.remote)?;
+            let number = schedules::first_number(&reading.remote).unwrap_or(reading.id);
+            (wire::time::moment("", &start).ok()?, number)
+        };
+        let facts = Facts {
+            state,
+            number,
+            start: rfc3339::format_local(start, zone(&reading.at.time_zone)),
+            facility: reading.at.name.clone(),
+            mode: if state.is_ended() { stored.known.mode } else { reading.mode() },
+        };
+        Some(Self { readings: vec![reading], start, facts, numbers: vec![number] })
+    }
+
+    /// Merges those of a patient's visits that are one. The result is ordered by start.
+    pub fn merge(mut parts: Vec<Self>) -> Vec<Self> {
+        parts.sort_by_key(|part| (part.start, part.facts.number));
+        let mut visits: Vec<Self> = Vec::new();
+        for part in parts {
+            let Some(visit) = visits.iter_mut().find(|visit| visit.continues_with(&part)) else {
+                visits.push(part);
+                continue;
+            };
+            if part.facts.state == State::Closed {
+                visit.facts.state = State::Closed;
+            }
+            visit.readings.extend(part.readings);
+            visit.numbers.extend(part.numbers);
+        }
+        visits
+    }
+
+    fn continues_with(&self, part: &Self) -> bool {
+        let kind = |state| if state == State::Closed { State::Booked } else { state };
+        let (state, next) = (kind(self.facts.state), &part.readings[0]);
+        let is_adjacent = (state.is_ended() || self.facts.mode == part.facts.mode)
+            && self.readings.iter().any(|one| one.is_followed_by(next));
+        state == kind(part.facts.state)
+            && (self.numbers.contains(&part.facts.number) || is_adjacent)
+    }
+
+    /// The numbers of its bookings.
+    pub fn ids(&self) -> Vec<u64> {
+        self.readings.iter().map(|reading| reading.id).collect()
+    }
+
+    /// Its earliest booking.
+    pub fn first(&self) -> &Reading {
+        &self.readings[0]
+    }
+}

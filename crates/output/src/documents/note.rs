@@ -1,0 +1,331 @@
+//! A transfer note: what NOM-004-SSA3-2012 (6.3 and 7.3, with 5.9 and 5.10) asks of the physician
+//! who sends a patient, as a form in TOML. It travels sealed to the facility that receives them;
+//! the servers never see it.
+
+use crate::drawing::is_printable;
+use errors::problem;
+use i18n::Texts;
+use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
+use std::fmt::{self, Write as _};
+
+/// Characters of a line, and of a text.
+const LINE_MAX: usize = 120;
+const TEXT_MAX: usize = 2_000;
+
+/// A field of the form.
+#[derive(Debug)]
+pub struct Part {
+    /// Its key.
+    pub key: &'static str,
+    /// What the sheet calls it.
+    pub label: &'static str,
+    /// Whether the norm asks for it.
+    pub is_required: bool,
+    /// How much goes into it.
+    pub characters_max: usize,
+    /// What the sample says.
+    example: &'static str,
+}
+
+const fn part(
+    key: &'static str,
+    label: &'static str,
+    is_required: bool,
+    characters_max: usize,
+    example: &'static str,
+) -> Part {
+    Part { key, label, is_required, characters_max, example }
+}
+
+/// The form, in the order of the sheet.
+pub static FORM: [Part; 19] = [
+    part(
+        "patient_name",
+        "Nombre del paciente (5.9)",
+        true,
+        LINE_MAX,
+        "EJEMPLO: Nombre Apellido Apellido",
+    ),
+    part("patient_age", "Edad (5.9)", true, 20, "EJEMPLO: 54 años"),
+    part("patient_sex", "Sexo (5.9)", true, 20, "EJEMPLO: femenino"),
+    part("patient_record", "Número de expediente (5.9)", false, 40, ""),
+    part("patient_address", "Domicilio", false, LINE_MAX, ""),
+    part("companion", "Familiar o responsable", false, LINE_MAX, ""),
+    part(
+        "reason",
+        "Motivo de envío (6.3.3.1)",
+        true,
+        TEXT_MAX,
+        "EJEMPLO: Requiere terapia intensiva, que la unidad no tiene.",
+    ),
+    part(
+        "diagnosis",
+        "Impresión diagnóstica (6.3.3.2)",
+        true,
+        TEXT_MAX,
+        "EJEMPLO: Neumonía grave adquirida en la comunidad.",
+    ),
+    part(
+        "substances",
+        "Abuso y dependencia de tabaco, alcohol y otras sustancias psicoactivas (6.3.3.2)",
+        true,
+        TEXT_MAX,
+        "EJEMPLO: Negados.",
+    ),
+    part(
+        "treatment",
+        "Terapéutica empleada, si la hubo (6.3.3.3)",
+        false,
+        TEXT_MAX,
+        "EJEMPLO: Oxígeno suplementario; ceftriaxona 2 g IV, 14:10.",
+    ),
+    part("illness", "Padecimiento actual y evolución", false, TEXT_MAX, ""),
+    part(
+        "vital_signs",
+        "Signos vitales al envío",
+        false,
+        TEXT_MAX,
+        "EJEMPLO: TA 104/62, FC 112, FR 28, SatO2 89 %, 38.4 °C",
+    ),
+    part("studies", "Estudios de laboratorio y gabinete", false, TEXT_MAX, ""),
+    part("prognosis", "Pronóstico", false, TEXT_MAX, ""),
+    part(
+        "transport",
+        "Medio y condiciones del traslado",
+        false,
+        LINE_MAX,
+        "EJEMPLO: Ambulancia con oxígeno; médico y enfermera",
+    ),
+    part(
+        "physician_name",
+        "Médico que envía (5.10)",
+        true,
+        LINE_MAX,
+        "EJEMPLO: Nombre Apellido Apellido",
+    ),
+    part("physician_licence", "Cédula profesional", true, 10, "1234567"),
+    part("date", "Fecha (5.10)", true, 10, "2027-01-15"),
+    part("time", "Hora (5.10)", true, 5, "14:30"),
+];
+
+/// Why a text is no transfer note. None of these repeats what it says.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub enum NoteError {
+    /// It is no TOML.
+    #[error("line {line} is no TOML; cupo envelope note-sample prints a note")]
+    Malformed {
+        /// Where, from 1.
+        line: usize,
+    },
+    /// A key is none of the form.
+    #[error("a key is none of the form; it has {known}")]
+    Unknown {
+        /// The keys there are.
+        known: String,
+    },
+    /// A field is no text.
+    #[error("{key} must be a text in quotes")]
+    NoText {
+        /// Which.
+        key: &'static str,
+    },
+    /// The norm asks for a field that is missing or empty.
+    #[error("{key} is missing, and NOM-004-SSA3-2012 asks for it; give it")]
+    Missing {
+        /// Which.
+        key: &'static str,
+    },
+    /// A field is too long.
+    #[error("{key} has {characters} characters; at most {characters_max}")]
+    TooLong {
+        /// Which.
+        key: &'static str,
+        /// How long it is.
+        characters: usize,
+        /// How long it may be.
+        characters_max: usize,
+    },
+    /// A character cannot be printed.
+    #[error("{key} holds U+{code:04X}, which cannot be printed; write it in other words")]
+    Unprintable {
+        /// Of which.
+        key: &'static str,
+        /// Which character.
+        code: u32,
+    },
+    /// A field has another form.
+    #[error("{key} must be {form}")]
+    Form {
+        /// Which.
+        key: &'static str,
+        /// The form it must have.
+        form: &'static str,
+    },
+}
+
+impl NoteError {
+    /// It in both languages.
+    #[must_use]
+    pub fn texts(&self) -> Texts<String> {
+        match self {
+            Self::Malformed { line } => problem("note.line", &[("line", &line.to_string())]),
+            Self::Unknown { known } => problem("note.key", &[("known", known)]),
+            Self::NoText { key } => problem("note.text", &[("key", key)]),
+            Self::Missing { key } => problem("note.missing", &[("key", key)]),
+            Self::TooLong { key, characters, characters_max } => {
+                let (characters, most) = (characters.to_string(), characters_max.to_string());
+                problem("note.long", &[("key", key), ("characters", &characters), ("most", &most)])
+            }
+            Self::Unprintable { key, code } => {
+                problem("note.unprintable", &[("key", key), ("code", &format!("U+{code:04X}"))])
+            }
+            Self::Form { key, .. } => problem(&format!("note.{key}"), &[("key", key)]),
+        }
+    }
+}
+
+/// A note that says what the norm asks for.
+#[derive(PartialEq)]
+pub struct Note(toml::Table);
+
+/// Nothing of a patient is shown by chance.
+impl fmt::Debug for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Note(…)")
+    }
+}
+
+impl Note {
+    /// Bytes of a note: what an envelope takes.
+    pub const BYTES_MAX: usize = ENVELOPE_PLAINTEXT_BYTES_MAX;
+
+    /// The note that a text is.
+    ///
+    /// # Errors
+    /// What is wrong with it, by its field.
+    pub fn parse(text: &str) -> Result<Self, NoteError> {
+        let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
+            let from = error.span().map_or(0, |span| span.start);
+            let before = text.bytes().take(from).filter(|byte| *byte == b'\n');
+            NoteError::Malformed { line: before.count() + 1 }
+        })?;
+        if table.keys().any(|key| FORM.iter().all(|part| part.key != key)) {
+            let keys: Vec<_> = FORM.iter().map(|part| part.key).collect();
+            return Err(NoteError::Unknown { known: keys.join(", ") });
+        }
+        FORM.iter().try_for_each(|part| check(part, table.get(part.key)))?;
+        Ok(Self(table))
+    }
+
+    /// What a field says; nothing where it was left out.
+    #[must_use]
+    pub fn says(&self, key: &str) -> &str {
+        self.0.get(key).and_then(toml::Value::as_str).unwrap_or_default()
+    }
+}
+
+fn check(part: &Part, given: Option<&toml::Value>) -> Result<(), NoteError> {
+    let key = part.key;
+    let text = match given {
+        Some(value) => value.as_str().ok_or(NoteError::NoText { key })?,
+        None => "",
+    };
+    if text.trim().is_empty() {
+        return if part.is_required { Err(NoteError::Missing { key }) } else { Ok(()) };
+    }
+    let (characters, characters_max) = (text.chars().count(), part.characters_max);
+    if characters > characters_max {
+        return Err(NoteError::TooLong { key, characters, characters_max });
+    }
+    let goes_on = characters_max == TEXT_MAX;
+    let is_good = |one: char| is_printable(one) || goes_on && one == '\n';
+    if let Some(character) = text.chars().find(|one| !is_good(*one)) {
+        return Err(NoteError::Unprintable { key, code: character.into() });
+    }
+    let form = match key {
+        "date" if identity::Day::parse(text).is_none() => "a day as YYYY-MM-DD",
+        "time" if !is_time(text) => "a time as HH:MM, from 00:00 to 23:59",
+        "physician_licence" if !text.bytes().all(|byte| byte.is_ascii_digit()) => "digits alone",
+        _ => return Ok(()),
+    };
+    Err(NoteError::Form { key, form })
+}
+
+fn is_time(text: &str) -> bool {
+    let number = |text: &str, max: u8| {
+        let is_two = text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_digit());
+        is_two && text.parse::<u8>().is_ok_and(|number| number <= max)
+    };
+    text.split_once(':').is_some_and(|(hour, minute)| number(hour, 23) && number(minute, 59))
+}
+
+/// What a sample begins with.
+const SAMPLE_HEAD: &str = "\
+# Nota de referencia o traslado (NOM-004-SSA3-2012, 6.3 y 7.3).
+# Se sella para quien recibe: el clúster no la ve.
+# A transfer note. It is sealed to the facility that receives: the cluster never sees it.
+#
+#   cupo envelope seal note.toml --note --key receiver.pub --booking 17 --person … --to sealed
+#   cupo referral sheet 7 --note note.toml --to sheet.pdf
+";
+
+/// A note to fill in.
+#[must_use]
+pub fn sample() -> String {
+    let mut text = SAMPLE_HEAD.to_owned();
+    for part in &FORM {
+        let required =
+            if part.is_required { "obligatorio / required" } else { "opcional / optional" };
+        let (label, max, key) = (part.label, part.characters_max, part.key);
+        let example = part.example;
+        write!(text, "\n# {label}: {required}, {max}\n{key} = \"{example}\"\n")
+            .expect("a string takes what is written to it");
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sample_is_a_note_and_fits_an_envelope() {
+        let note = Note::parse(&sample()).expect("the sample is one");
+        assert_eq!((note.says("patient_age"), note.says("studies")), ("EJEMPLO: 54 años", ""));
+        assert!(sample().len() < Note::BYTES_MAX);
+    }
+
+    #[test]
+    fn what_is_wrong_is_told_by_its_field_and_not_repeated() {
+        let with = |key: &str, value: &str| {
+            let mut table: toml::Table = sample().parse().expect("the sample is TOML");
+            table.insert(key.to_owned(), value.into());
+            Note::parse(&table.to_string())
+        };
+        for part in &FORM {
+            let (key, characters_max) = (part.key, part.characters_max);
+            let missing = part.is_required.then_some(NoteError::Missing { key });
+            assert_eq!(with(key, " ").err(), missing, "{key}");
+            let long = NoteError::TooLong { key, characters: characters_max + 1, characters_max };
+            assert_eq!(with(key, &"1".repeat(characters_max + 1)), Err(long));
+        }
+        assert!(with("illness", "uno\ndos").is_ok());
+        let told = |key, code| Err(NoteError::Unprintable { key, code });
+        assert_eq!(with("companion", "uno\ndos"), told("companion", 10));
+        assert!(with("reason", "SpO₂ ≤ 88 %, Δ ≥ 3 → UCI").is_ok());
+        assert_eq!(with("reason", "病"), told("reason", 0x75c5));
+        for (key, value) in [
+            ("date", "15/01/2027"),
+            ("time", "24:00"),
+            ("time", "9:30"),
+            ("physician_licence", "12a"),
+        ] {
+            assert!(
+                matches!(with(key, value), Err(NoteError::Form { key: told, .. }) if told == key)
+            );
+        }
+        assert!(matches!(with("curp", "x"), Err(NoteError::Unknown { .. })));
+        assert_eq!(Note::parse("reason = 3"), Err(NoteError::Missing { key: "patient_name" }));
+        assert_eq!(Note::parse("\n\nreason = Ana"), Err(NoteError::Malformed { line: 3 }));
+    }
+}

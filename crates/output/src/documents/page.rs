@@ -1,0 +1,252 @@
+//! Pages that are filled from the top: rows of boxes, texts that go on overleaf, lines to sign on.
+
+use crate::drawing::{Drawing, Shape, text_width_um};
+
+/// Letter paper, which Mexico prints on: 215.9 × 279.4 mm. All lengths are micrometres.
+const PAPER: (u32, u32) = (215_900, 279_400);
+/// What stays free at each side, for printers and folders.
+const MARGIN: u32 = 15_000;
+/// Where the text of a page ends; its number stands below.
+const BOTTOM: u32 = PAPER.1 - MARGIN - 5_000;
+/// Between the margins.
+const WIDTH: u32 = PAPER.0 - 2 * MARGIN;
+/// Parts of the width that a row is divided into.
+const PARTS: u32 = 12;
+/// From a box's edge to its text.
+const PADDING: u32 = 1_200;
+/// A box's label, and the line it takes.
+const LABEL: (u32, u32) = (2_100, 3_400);
+/// What is filled in, and the line it takes.
+const VALUE: (u32, u32) = (3_100, 4_000);
+/// A line to write on by hand.
+const HAND_LINE: u32 = 7_000;
+/// What stands below a line to sign on, and the line it takes.
+const SIGNED: (u32, u32) = (2_500, 3_200);
+/// Room for a signature, and between two.
+const SIGNATURE_ROOM: u32 = 16_000;
+const SIGNATURE_GAP: u32 = 2_000;
+/// A line that screens show too.
+const STROKE: u32 = 300;
+/// Lines of a text that stay together where it goes on overleaf.
+const TOGETHER: usize = 2;
+
+/// A box of a row.
+pub(super) struct Field<'a> {
+    /// What it is.
+    pub label: &'a str,
+    /// What is filled in; nothing leaves room for a hand.
+    pub value: &'a str,
+    /// Its width, in twelfths.
+    pub parts: u32,
+}
+
+/// Pages in the making.
+pub(super) struct Paper {
+    pages: Vec<Drawing>,
+    /// Where the next thing goes, from the top.
+    y: u32,
+    /// What every page after the first begins with.
+    running: String,
+}
+
+impl Paper {
+    /// Empty paper.
+    pub fn new(running: String) -> Self {
+        Self { pages: vec![Drawing::new(PAPER.0, PAPER.1)], y: MARGIN, running }
+    }
+
+    /// The title of it all, and a line below.
+    pub fn title(&mut self, title: &str, below: &str) {
+        self.text_at(MARGIN, 5_200, true, title);
+        self.y += 7_500;
+        self.text_at(MARGIN, 2_600, false, below);
+        self.y += 5_000;
+    }
+
+    /// A heading, with room for what it heads.
+    pub fn section(&mut self, title: &str) {
+        self.room(24_000);
+        self.y += 2_200;
+        self.text_at(MARGIN, 3_300, true, title);
+        self.y += 4_600;
+        self.fill(MARGIN, self.y, WIDTH, STROKE);
+        self.y += 1_200;
+    }
+
+    /// Boxes side by side, as high as the fullest.
+    pub fn row(&mut self, fields: &[Field<'_>]) {
+        let width = |field: &Field<'_>| WIDTH * field.parts / PARTS;
+        let wrapped = |field: &Field<'_>| wrap(field.value, width(field) - 2 * PADDING);
+        let texts: Vec<Vec<String>> = fields.iter().map(wrapped).collect();
+        let lines = texts.iter().map(Vec::len).max().unwrap_or(0).max(1);
+        let height = LABEL.1 + times(lines, VALUE.1) + PADDING;
+        self.room(height);
+        let mut x = MARGIN;
+        for (field, text) in fields.iter().zip(texts) {
+            self.boxed(x, width(field), height, field.label, &text);
+            x += width(field);
+        }
+        self.y += height;
+    }
+
+    /// A text across the page, which goes on overleaf; without one, room for a hand.
+    pub fn text(&mut self, label: &str, text: &str, hand_lines: u32) {
+        let lines = wrap(text, WIDTH - 2 * PADDING);
+        if lines.is_empty() {
+            let height = LABEL.1 + hand_lines * HAND_LINE;
+            self.room(height);
+            self.boxed(MARGIN, WIDTH, height, label, &[]);
+            self.y += height;
+            return;
+        }
+        let mut rest = lines.as_slice();
+        let overleaf_label = format!("{label} (continúa)");
+        let mut label = label;
+        while !rest.is_empty() {
+            let least = rest.len().min(TOGETHER);
+            self.room(LABEL.1 + times(least, VALUE.1) + PADDING);
+            let free = BOTTOM - self.y - LABEL.1 - PADDING;
+            let fit = rest.len().min((free / VALUE.1) as usize);
+            let (here, overleaf) = rest.split_at(fit);
+            let height = LABEL.1 + times(here.len(), VALUE.1) + PADDING;
+            self.boxed(MARGIN, WIDTH, height, label, here);
+            self.y += height;
+            (rest, label) = (overleaf, &overleaf_label);
+        }
+    }
+
+    /// Lines to sign on, side by side, each with a name and what stands below it.
+    pub fn signatures(&mut self, below: &[[&str; 2]]) {
+        let count = u32::try_from(below.len().max(1)).unwrap_or(u32::MAX);
+        let (each, width) = (WIDTH / count, WIDTH / count - 2 * SIGNATURE_GAP);
+        let lines = |[name, caption]: &[&str; 2]| {
+            let of = |text: &str, is_bold: bool| {
+                let lines = wrap_as(text, width, SIGNED.0, is_bold);
+                lines.into_iter().map(move |line| (line, is_bold))
+            };
+            of(name, true).chain(of(caption, false)).collect::<Vec<_>>()
+        };
+        let texts: Vec<_> = below.iter().map(lines).collect();
+        let most = texts.iter().map(Vec::len).max().unwrap_or(0);
+        let height = times(most, SIGNED.1) + 2 * PADDING;
+        self.room(SIGNATURE_ROOM + height);
+        self.y += SIGNATURE_ROOM;
+        for (place, text) in (0..).zip(texts) {
+            let x = MARGIN + place * each + SIGNATURE_GAP;
+            self.fill(x, self.y, width, STROKE);
+            for (number, (line, is_bold)) in (0..).zip(text) {
+                let at = self.y + PADDING + SIGNED.0 + number * SIGNED.1;
+                self.page().push(line_of(x, at, SIGNED.0, is_bold, line));
+            }
+        }
+        self.y += height;
+    }
+
+    /// The pages, each with a line at its foot and its number.
+    pub fn finish(mut self, foot: &str) -> Vec<Drawing> {
+        let count = self.pages.len();
+        for (number, page) in (1..).zip(&mut self.pages) {
+            let text = format!("{foot} · página {number} de {count}");
+            page.push(line_of(MARGIN, PAPER.1 - MARGIN + 3_000, 2_300, false, text));
+        }
+        self.pages
+    }
+
+    /// Begins a page where so much does not fit on this one.
+    fn room(&mut self, height: u32) {
+        if self.y + height <= BOTTOM {
+            return;
+        }
+        self.pages.push(Drawing::new(PAPER.0, PAPER.1));
+        self.y = MARGIN;
+        let running = self.running.clone();
+        self.text_at(MARGIN, 2_600, true, &running);
+        self.y += 5_000;
+    }
+
+    fn boxed(&mut self, x: u32, width: u32, height: u32, label: &str, lines: &[String]) {
+        let y = self.y;
+        self.page().push(Shape::Cut { x, y, width, height });
+        let inner = x + PADDING;
+        self.page().push(line_of(inner, y + LABEL.0 + 600, LABEL.0, true, label.to_owned()));
+        for (place, line) in (0..).zip(lines) {
+            let at = y + LABEL.1 + place * VALUE.1 + VALUE.0;
+            self.page().push(line_of(inner, at, VALUE.0, false, line.clone()));
+        }
+    }
+
+    fn text_at(&mut self, x: u32, size: u32, is_bold: bool, text: &str) {
+        let y = self.y + size;
+        self.page().push(line_of(x, y, size, is_bold, text.to_owned()));
+    }
+
+    fn fill(&mut self, x: u32, y: u32, width: u32, height: u32) {
+        self.page().push(Shape::Fill { x, y, width, height });
+    }
+
+    fn page(&mut self) -> &mut Drawing {
+        self.pages.last_mut().expect("paper has a page")
+    }
+}
+
+fn line_of(x: u32, y: u32, size: u32, is_bold: bool, text: String) -> Shape {
+    Shape::Text { x, y, size, is_bold, text }
+}
+
+fn times(count: usize, length: u32) -> u32 {
+    u32::try_from(count).unwrap_or(u32::MAX).saturating_mul(length)
+}
+
+/// A text in lines of what is filled in.
+fn wrap(text: &str, width: u32) -> Vec<String> {
+    wrap_as(text, width, VALUE.0, false)
+}
+
+/// A text in lines that are no wider than this; a word that is wider is cut.
+fn wrap_as(text: &str, width: u32, size: u32, is_bold: bool) -> Vec<String> {
+    let fits = |line: &str| text_width_um(line, size, is_bold) <= width;
+    let mut lines = Vec::new();
+    for paragraph in text.trim().lines() {
+        let mut line = String::new();
+        for word in paragraph.split_whitespace() {
+            let longer = if line.is_empty() { word.to_owned() } else { format!("{line} {word}") };
+            if fits(&longer) {
+                line = longer;
+                continue;
+            }
+            if !line.is_empty() {
+                lines.push(std::mem::take(&mut line));
+            }
+            for character in word.chars() {
+                line.push(character);
+                if !fits(&line) {
+                    line.pop();
+                    lines.push(std::mem::replace(&mut line, character.to_string()));
+                }
+            }
+        }
+        lines.push(line);
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_keep_within_their_width_and_lose_nothing() {
+        let texts =
+            ["", "uno", "uno dos  tres", "a\nb\n\nc", &"ñandú ".repeat(400), &"W".repeat(900)];
+        for text in texts {
+            for width in [10_000, 40_000, WIDTH] {
+                let lines = wrap(text, width);
+                for line in &lines {
+                    assert!(text_width_um(line, VALUE.0, false) <= width, "{line}");
+                }
+                let all = |text: &str| text.split_whitespace().collect::<String>();
+                assert_eq!(all(&lines.concat()), all(text));
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The slip that a patient takes home: folio, hour, address, what to bring. It is in Spanish
+//! whatever the language of who prints it, and names nobody.
+
+use super::page::Paper;
+use super::transfer::{Party, field, read};
+use crate::drawing::Drawing;
+use crate::tables;
+use calendar::Zone;
+use i18n::Language;
+use prost_types::Timestamp;
+use wire::v1;
+
+/// The pages of a booking's slip: one. Of a teleconsultation, `sides` has the specialist's first.
+#[must_use]
+pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Drawing> {
+    let (folio, Party { facility, institution }) = (booking.id.to_string(), at);
+    let mut paper = Paper::new(format!("Folio {folio}"));
+    let (title, label, time) = match booking.slot_start_time {
+        Some(start) => ("Comprobante de cita", "Fecha y hora", Some(start)),
+        None => ("Comprobante de cama", "Le esperan hasta", booking.deadline_time),
+    };
+    let held = read(&tables::schedules::modality(booking.modality));
+    let remote = format!("Teleconsulta {held}");
+    paper.title(title, if booking.modality == 0 { "Reserva confirmada" } else { &remote });
+    let service = facility.services.iter().find(|one| one.name == booking.service);
+    let kind = sides.first().map_or_else(|| service?.kind.as_ref(), |side| side.kind.as_ref());
+    let kind = read(&tables::kind(kind));
+    paper.row(&[field("Folio", &folio, 3), field("Servicio", &kind, 9)]);
+    let clocks = tables::clocks(&booking.time_zone).into_language(Language::Es);
+    let time = time.and_then(|time| when(&time, &booking.time_zone)).unwrap_or_default();
+    paper.row(&[field(label, &time, 6), field("Horario", &clocks, 6)]);
+    if let Some(how) = how(booking.modality(), sides.len()) {
+        paper.text("Cómo", how, 0);
+    }
+    paper.text("Dónde", &format!("{} · {institution}", facility.display_name), 0);
+    paper.text("Domicilio", &facility.address, 1);
+    let clues = wire::names::code(&facility.name);
+    paper.row(&[field("Teléfono", &facility.telephone, 9), field("CLUES", clues, 3)]);
+    paper.text("Qué llevar", "Tu credencial o tu CURP, y este comprobante.", 0);
+    paper.text("Si no puedes ir", "Cancela con tu folio: alguien usará tu lugar.", 0);
+    paper.finish(&format!("Folio {folio}"))
+}
+
+/// Whether the patient of a teleconsultation with so many sides goes anywhere.
+const fn how(modality: v1::Modality, sides: usize) -> Option<&'static str> {
+    match (modality, sides) {
+        (v1::Modality::Telephone, _) => Some("No vayas a la unidad: la consulta es por teléfono."),
+        (v1::Modality::Video, 2..) => Some("Ve a la unidad: ahí te conectan por video."),
+        (v1::Modality::Video, _) => Some("No vayas a la unidad: la consulta es por video."),
+        _ => None,
+    }
+}
+
+/// A time as people in Mexico write it.
+fn when(time: &Timestamp, zone: &str) -> Option<String> {
+    let there = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
+    let (date, hour) = (there.date.to_string(), there.time.to_string());
+    let day: Vec<_> = date.rsplit('-').collect();
+    Some(format!("{} a las {}", day.join("/"), hour.get(..5)?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_teleconsultation_names_its_specialty_and_whether_to_go_anywhere() {
+        let specialty = v1::Specialty::Dermatology.into();
+        let kind = Some(v1::service_kind::Kind::Teleconsultation(specialty));
+        let kind = Some(v1::ServiceKind { kind });
+        let sides = [v1::Slot { kind, ..Default::default() }, v1::Slot::default()];
+        let booking = v1::Commitment { modality: v1::Modality::Video.into(), ..Default::default() };
+        let at = Party { facility: v1::Facility::default(), institution: String::new() };
+        let text = |sides| format!("{:?}", pages(&booking, sides, &at));
+        assert!(text(&sides).contains("dermatolog") && text(&sides).contains("Ve a la unidad"));
+        assert!(text(&sides[..1]).contains("No vayas"));
+    }
+
+    #[test]
+    fn the_hour_is_that_of_the_place() {
+        let time = "2027-01-16T02:30:00Z".parse().expect("a time");
+        assert_eq!(when(&time, "America/Tijuana").expect("a zone"), "15/01/2027 a las 18:30");
+    }
+}

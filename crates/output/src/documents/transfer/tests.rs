@@ -1,0 +1,148 @@
+//! The sheet, as shapes on its pages.
+
+use super::{Party, Transfer, pages};
+use crate::documents::note::{self, Note};
+use crate::drawing::{Drawing, Shape, text_width_um};
+use prost_types::Timestamp;
+use wire::v1;
+
+fn party(clues: &str, name: &str, zone: &str) -> Party {
+    let facility = v1::Facility {
+        name: format!("facilities/{clues}"),
+        display_name: name.into(),
+        time_zone: zone.into(),
+        level: v1::CareLevel::Second.into(),
+        ..Default::default()
+    };
+    Party { facility, institution: "IMSS-Bienestar (IMB)".into() }
+}
+
+/// A sheet with everything in it, and a text of so many words in its note.
+fn full(words: usize) -> Transfer {
+    let mut table: toml::Table = note::sample().parse().expect("the sample is TOML");
+    for key in ["reason", "diagnosis", "illness", "studies", "prognosis"] {
+        table.insert(key.into(), "evolución tórpida ".repeat(words).into());
+    }
+    table.insert("physician_name".into(), "Guadalupe Ñ. ".repeat(words.min(9)).into());
+    let time = Some(Timestamp { seconds: 1_795_358_400, nanos: 0 });
+    let referral = v1::Referral {
+        id: 7,
+        urgency: v1::Triage::Orange.into(),
+        triage: v1::Triage::Yellow.into(),
+        stage: v1::ReferralStage::Departed.into(),
+        request_time: time,
+        expected_time: time,
+        announced_time: time,
+        ..Default::default()
+    };
+    let basis =
+        v1::Basis { kind: v1::BasisKind::Consent.into(), reference: 3, policy_version: Some(2) };
+    let booking = v1::Commitment {
+        name: "bookings/17".into(),
+        service: "facilities/BCIMB000022/services/intensive".into(),
+        time_zone: "America/Tijuana".into(),
+        basis: Some(basis),
+        ..Default::default()
+    };
+    Transfer {
+        referral,
+        sender: Some(party("OCIMB000010", "Hospital Básico Comunitario", "America/Mexico_City")),
+        receiver: Some(party("BCIMB000022", "Hospital General de Ensenada", "America/Tijuana")),
+        booking: Some(booking),
+        printed: time,
+        note: Some(Note::parse(&table.to_string()).expect("it is a note")),
+    }
+}
+
+fn texts(pages: &[Drawing]) -> String {
+    let shapes = pages.iter().flat_map(Drawing::shapes);
+    let text = |shape: &Shape| match shape {
+        Shape::Text { text, .. } => Some(text.clone()),
+        Shape::Fill { .. } | Shape::Cut { .. } => None,
+    };
+    shapes.filter_map(text).collect::<Vec<_>>().join("\n")
+}
+
+/// The rectangle of a line of text, and of a box.
+fn rectangle(shape: &Shape) -> [u32; 4] {
+    match shape {
+        Shape::Text { x, y, size, is_bold, text } => {
+            [*x, y - size * 3 / 4, x + text_width_um(text, *size, *is_bold), *y]
+        }
+        Shape::Fill { x, y, width, height } | Shape::Cut { x, y, width, height } => {
+            [*x, *y, x + width, y + height]
+        }
+    }
+}
+
+#[test]
+fn nothing_overlaps_or_leaves_the_page() {
+    let empty = Transfer::default();
+    for sheet in [empty, full(1), full(20), full(110)] {
+        for page in pages(&sheet) {
+            let texts: Vec<_> =
+                page.shapes().iter().filter(|s| matches!(s, Shape::Text { .. })).collect();
+            let boxes: Vec<_> =
+                page.shapes().iter().filter(|s| matches!(s, Shape::Cut { .. })).collect();
+            for shape in page.shapes() {
+                let [left, top, right, bottom] = rectangle(shape);
+                assert!(left >= 15_000 && top >= 15_000, "{shape:?}");
+                assert!(right <= page.width_um() - 14_000, "{shape:?}");
+                assert!(bottom <= page.height_um() - 12_000, "{shape:?}");
+            }
+            for kind in [&texts, &boxes] {
+                for (number, one) in kind.iter().enumerate() {
+                    for other in &kind[number + 1..] {
+                        let ([l, t, r, b], [left, top, right, bottom]) =
+                            (rectangle(one), rectangle(other));
+                        let apart = r <= left || right <= l || b <= top || bottom <= t;
+                        assert!(apart, "{one:?} and {other:?}");
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn all_that_is_said_is_on_it() {
+    let sheet = full(110);
+    let drawn = pages(&sheet);
+    assert!(drawn.len() >= 3, "a long note takes more pages: {}", drawn.len());
+    let said = texts(&drawn);
+    for text in [
+        "naranja",
+        "OCIMB000010",
+        "BCIMB000022",
+        "Hospital General de Ensenada",
+        "IMSS-Bienestar (IMB)",
+        "bookings/17",
+        "número 3 (política 2)",
+        "Negados.",
+        "1234567",
+        "Contrarreferencia",
+        "(continúa)",
+        "impresa 2026-11-22",
+        "página 2 de",
+    ] {
+        assert!(said.contains(text), "{text} is not on the sheet");
+    }
+    assert_eq!(said.matches("tórpida").count(), 5 * 110);
+    // The same moment, by the clocks of either place.
+    assert!(said.contains("08:40:00 America/Mexico_City"), "{said}");
+    assert!(said.contains("06:40:00 America/Tijuana"), "{said}");
+}
+
+#[test]
+fn without_a_note_the_clinical_part_is_left_for_a_hand() {
+    let sheet = Transfer { note: None, ..full(1) };
+    let drawn = pages(&sheet);
+    let said = texts(&drawn);
+    assert!(said.contains("Motivo de envío (6.3.3.1)") && !said.contains("Negados."));
+    let boxes = drawn.iter().flat_map(Drawing::shapes).filter_map(|shape| match shape {
+        Shape::Cut { width, height, .. } if *width > 180_000 => Some(*height),
+        _ => None,
+    });
+    assert_eq!(boxes.filter(|height| *height > 15_000).count(), 8 + 3, "room for a hand");
+    assert!(crate::drawing::pdf(&drawn).starts_with(b"%PDF"));
+}

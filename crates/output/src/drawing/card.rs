@@ -1,0 +1,96 @@
+//! The card to print: cupo's words and a QR code, and nobody's name.
+
+use super::{Drawing, Picture, Shape};
+use crate::drawing::error::PictureError;
+use crate::drawing::error::SHEET_CARDS_MAX;
+use identity::SignedCredential;
+
+/// An ID-1 card (ISO/IEC 7810): 85.60 × 53.98 mm.
+const CARD_UM: (u32, u32) = (85_600, 53_980);
+
+/// Letter paper, which Mexico prints on: 215.9 × 279.4 mm.
+const SHEET_UM: (u32, u32) = (215_900, 279_400);
+
+/// Between two cards of a sheet, for the scissors.
+const GAP_UM: u32 = 4_000;
+
+/// Cards side by side.
+const COLUMNS: u32 = 2;
+
+/// Cards above one another.
+const ROWS: u32 = 4;
+
+/// The QR code's side with its quiet modules: of what is left, the text takes the rest.
+const CODE_UM: u32 = 46_000;
+
+/// From the card's edge to its text.
+const MARGIN_UM: u32 = 4_000;
+
+/// Letters of the text, and from one line to the next.
+const LETTER_UM: u32 = 2_300;
+const LINE_UM: u32 = 2_900;
+
+const _: () = {
+    assert!(COLUMNS as usize * ROWS as usize == SHEET_CARDS_MAX);
+    assert!(COLUMNS * CARD_UM.0 + (COLUMNS - 1) * GAP_UM <= SHEET_UM.0);
+    assert!(ROWS * CARD_UM.1 + (ROWS - 1) * GAP_UM <= SHEET_UM.1);
+};
+
+/// The front of a card for a credential, at its physical size.
+///
+/// # Errors
+/// When it is no credential.
+pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
+    let malformed = PictureError::Malformed { bytes: signed.as_bytes().len() };
+    let (credential, key) = signed.read().ok_or(malformed)?;
+    let picture = Picture::of(signed)?;
+    let code = picture.drawing(CODE_UM / picture.side_modules());
+    let mut drawing = Drawing::new(CARD_UM.0, CARD_UM.1);
+    let top = (CARD_UM.1 - code.height_um()) / 2;
+    let left = CARD_UM.0 - code.width_um() - 500;
+    drawing.put(code, left, top);
+    let mut text = |y, size, is_bold, text: String| {
+        drawing.push(Shape::Text { x: MARGIN_UM, y, size, is_bold, text });
+    };
+    text(10_000, 6_000, true, "cupo".to_string());
+    let lines = [
+        "Credencial de servicios".to_string(),
+        "de salud".to_string(),
+        "Health services".to_string(),
+        "credential".to_string(),
+        String::new(),
+        "Vigente / Valid".to_string(),
+        format!("{} - {}", credential.issued, credential.expires),
+        format!("Generación {} · {key}", credential.generation),
+        String::new(),
+        "Si la encuentra, llévela a".to_string(),
+        "un centro de salud.".to_string(),
+        "If found, hand it in at".to_string(),
+        "a health centre.".to_string(),
+    ];
+    for (line, y) in lines.into_iter().zip((15_500..).step_by(LINE_UM as usize)) {
+        text(y, LETTER_UM, false, line);
+    }
+    Ok(drawing)
+}
+
+/// A sheet of up to eight cards on letter paper, with lines to cut along.
+///
+/// # Errors
+/// When there are none or more than eight, or one is no credential.
+pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> {
+    if credentials.is_empty() || credentials.len() > SHEET_CARDS_MAX {
+        return Err(PictureError::Cards { cards: credentials.len() });
+    }
+    let mut drawing = Drawing::new(SHEET_UM.0, SHEET_UM.1);
+    let margin = |sheet, card, count| (sheet - count * card - (count - 1) * GAP_UM) / 2;
+    let left = margin(SHEET_UM.0, CARD_UM.0, COLUMNS);
+    let top = margin(SHEET_UM.1, CARD_UM.1, ROWS);
+    for (place, signed) in (0..).zip(credentials) {
+        let x = left + place % COLUMNS * (CARD_UM.0 + GAP_UM);
+        let y = top + place / COLUMNS * (CARD_UM.1 + GAP_UM);
+        drawing.push(Shape::Cut { x, y, width: CARD_UM.0, height: CARD_UM.1 });
+        drawing.put(card(signed)?, x, y);
+    }
+    Ok(drawing)
+}

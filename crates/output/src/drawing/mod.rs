@@ -1,0 +1,112 @@
+//! The credential to look at: a QR code for a screen, and a card to print.
+
+mod card;
+mod drawing;
+mod error;
+mod letters;
+mod pdf;
+mod svg;
+
+pub use card::{card, sheet};
+pub use drawing::{Drawing, Shape};
+pub use error::{MODULE_PIXELS_MAX, PictureError, SHEET_CARDS_MAX};
+pub use letters::{is_printable, text_width_um};
+pub use pdf::pdf;
+
+use identity::SignedCredential;
+use qrcode::{Color, EcLevel, QrCode};
+
+/// Light modules a QR code keeps around itself (ISO/IEC 18004, 6.3.8).
+const QUIET_MODULES: u32 = 4;
+
+/// A credential's QR code: its text in alphanumeric mode, with a correction of 15 % for a card that
+/// has been in a pocket.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Picture {
+    /// Modules a side, without the quiet ones.
+    modules: u32,
+    dark: Vec<bool>,
+}
+
+impl Picture {
+    /// The QR code of a credential.
+    ///
+    /// # Errors
+    /// When the credential is longer than one can be.
+    pub fn of(credential: &SignedCredential) -> Result<Self, PictureError> {
+        let text = credential.to_text();
+        let bytes = credential.as_bytes().len();
+        if bytes > identity::limits::CREDENTIAL_BYTES_MAX {
+            return Err(PictureError::Malformed { bytes });
+        }
+        let code = QrCode::with_error_correction_level(text, EcLevel::M)
+            .map_err(|_| PictureError::Malformed { bytes })?;
+        let modules = u32::try_from(code.width()).expect("a QR code has at most 177 a side");
+        let dark = code.to_colors().into_iter().map(|color| color == Color::Dark).collect();
+        Ok(Self { modules, dark })
+    }
+
+    /// Modules a side, with the quiet ones around.
+    #[must_use]
+    pub fn side_modules(&self) -> u32 {
+        self.modules + 2 * QUIET_MODULES
+    }
+
+    /// The code as shapes, at so many micrometres a module.
+    #[must_use]
+    pub fn drawing(&self, module_um: u32) -> Drawing {
+        let side = self.side_modules() * module_um;
+        let mut drawing = Drawing::new(side, side);
+        for row in 0..self.side_modules() {
+            let mut column = 0;
+            while column < self.side_modules() {
+                let from = column;
+                while self.is_dark(column, row) {
+                    column += 1;
+                }
+                let run = column - from;
+                if run > 0 {
+                    let [x, y, width] = [from, row, run].map(|modules| modules * module_um);
+                    drawing.push(Shape::Fill { x, y, width, height: module_um });
+                }
+                column += 1;
+            }
+        }
+        drawing
+    }
+
+    /// The code as a picture of black and white pixels, so many a module.
+    ///
+    /// # Errors
+    /// When it is 0 or more than 64 pixels a module.
+    pub fn png(&self, module_pixels: u32) -> Result<Vec<u8>, PictureError> {
+        if module_pixels == 0 || module_pixels > MODULE_PIXELS_MAX {
+            return Err(PictureError::Pixels { module_pixels });
+        }
+        let side = self.side_modules() * module_pixels;
+        let row_bytes = side.div_ceil(8) as usize;
+        let mut pixels = vec![0xff_u8; row_bytes * side as usize];
+        for (y, row) in (0..side).zip(pixels.chunks_exact_mut(row_bytes)) {
+            for x in (0..side).filter(|x| self.is_dark(x / module_pixels, y / module_pixels)) {
+                row[x as usize / 8] &= !(0x80 >> (x % 8));
+            }
+        }
+        let mut file = Vec::new();
+        let mut encoder = png::Encoder::new(&mut file, side, side);
+        encoder.set_color(png::ColorType::Grayscale);
+        encoder.set_depth(png::BitDepth::One);
+        let written = encoder.write_header().and_then(|mut w| w.write_image_data(&pixels));
+        written.expect("memory takes a picture of the size it says");
+        Ok(file)
+    }
+
+    /// Whether the module at a place is dark, quiet ones counted.
+    fn is_dark(&self, column: u32, row: u32) -> bool {
+        let inside = |at: u32| at.checked_sub(QUIET_MODULES).filter(|at| *at < self.modules);
+        let (Some(x), Some(y)) = (inside(column), inside(row)) else { return false };
+        self.dark[(y * self.modules + x) as usize]
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,114 @@
+//! Pictures, read again by another library than the one that drew them.
+
+use super::*;
+use crate::drawing::error::SHEET_CARDS_MAX;
+use identity::Day;
+use identity::Fresh;
+use identity::{Credential, Issuer};
+use ledger::model::PersonId;
+use std::num::NonZeroU128;
+
+fn signed(generation: u16) -> SignedCredential {
+    let day = |text| Day::parse(text).expect("a date of the test");
+    let person = PersonId(NonZeroU128::new(7 << 100).expect("it is not zero"));
+    let (issued, expires) = (day("2026-04-13"), day("2036-04-12"));
+    let issuer = Issuer::generate(&Fresh::new([1; 32]));
+    issuer.issue(Credential { person, generation, issued, expires }).expect("days in order")
+}
+
+/// The text of the only QR code on a surface where some places are dark.
+fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
+    let light = |x, y| if is_dark(x, y) { 0 } else { 255 };
+    let mut image = rqrr::PreparedImage::prepare_from_greyscale(side, side, light);
+    let grids = image.detect_grids();
+    assert_eq!(grids.len(), 1, "one code is seen");
+    grids[0].decode().expect("the code is readable").1
+}
+
+#[test]
+fn a_picture_of_pixels_is_scanned() {
+    let signed = signed(1);
+    let picture = Picture::of(&signed).expect("an issuer signed it");
+    let file = picture.png(4).expect("four pixels a module");
+    let mut reader = png::Decoder::new(std::io::Cursor::new(file)).read_info().expect("a PNG");
+    let mut pixels = vec![0; reader.output_buffer_size().expect("it fits memory")];
+    let info = reader.next_frame(&mut pixels).expect("a picture");
+    let side = info.width as usize;
+    assert_eq!((info.width, info.height), (picture.side_modules() * 4, info.width));
+    let is_dark = |x: usize, y: usize| pixels[y * info.line_size + x / 8] & (0x80 >> (x % 8)) == 0;
+    assert_eq!(scanned(side, is_dark), signed.to_text());
+}
+
+#[test]
+fn a_card_is_scanned_and_has_its_size() {
+    let signed = signed(3);
+    let drawing = card(&signed).expect("an issuer signed it");
+    assert_eq!((drawing.width_um(), drawing.height_um()), (85_600, 53_980));
+    let svg = drawing.svg();
+    assert!(svg.contains("width=\"85.600mm\" height=\"53.980mm\" viewBox=\"0 0 85.600 53.980\""));
+    assert!(svg.contains("2026-04-13 - 2036-04-12"));
+    assert!(svg.contains("Generación 3"));
+
+    // Everything stands on the card, and at five pixels a millimetre and more it is scanned.
+    let mut dark = vec![false; 860 * 860];
+    for shape in drawing.shapes() {
+        if let Shape::Fill { x, y, width, height } = shape {
+            assert!(x + width <= 85_600 && y + height <= 53_980);
+            for row in y / 100..(y + height) / 100 {
+                for column in x / 100..(x + width) / 100 {
+                    dark[(row * 860 + column) as usize] = true;
+                }
+            }
+        }
+    }
+    assert_eq!(scanned(860, |x, y| dark[y * 860 + x]), signed.to_text());
+}
+
+#[test]
+fn text_and_code_do_not_meet() {
+    let drawing = card(&signed(u16::MAX)).expect("an issuer signed it");
+    let fills = drawing.shapes().iter().filter_map(|shape| match shape {
+        Shape::Fill { x, .. } => Some(*x),
+        Shape::Cut { .. } | Shape::Text { .. } => None,
+    });
+    let code = fills.min().expect("a code has dark modules");
+    for shape in drawing.shapes() {
+        let Shape::Text { x, y, size, text, .. } = shape else { continue };
+        // Letters of these fonts are on average 0.55 as wide as they are high, digits 0.556.
+        let width = u32::try_from(text.chars().count()).expect("a short line") * size * 11 / 20;
+        assert!(x + width <= code && *y < 53_000, "{text} reaches {}", x + width);
+    }
+}
+
+#[test]
+fn a_sheet_is_a_page_of_letter_paper() {
+    let cards: Vec<_> = (1..=8).map(signed).collect();
+    let drawing = sheet(&cards).expect("eight fit");
+    let cuts = drawing.shapes().iter().filter(|shape| matches!(shape, Shape::Cut { .. }));
+    assert_eq!(cuts.count(), SHEET_CARDS_MAX);
+    assert!(drawing.svg().starts_with(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"215.900mm\" height=\"279.400mm\""
+    ));
+    assert_eq!(sheet(&[]), Err(PictureError::Cards { cards: 0 }));
+    let nine: Vec<_> = (1..=9).map(signed).collect();
+    assert_eq!(sheet(&nine), Err(PictureError::Cards { cards: 9 }));
+
+    let file = pdf(&[drawing.clone(), card(&cards[0]).expect("an issuer signed it")]);
+    let shown = String::from_utf8_lossy(&file);
+    assert!(shown.starts_with("%PDF-1.7") && shown.trim_end().ends_with("%%EOF"));
+    // 612 by 792 points are a letter page.
+    assert!(shown.contains("/MediaBox [0 0 612 792]"), "{shown}");
+    assert!(shown.contains("/Count 2"));
+    assert_eq!(file, pdf(&[drawing, card(&cards[0]).expect("an issuer signed it")]));
+}
+
+#[test]
+fn what_is_no_credential_is_not_drawn() {
+    let none = SignedCredential::from(vec![7; 20]);
+    assert_eq!(card(&none), Err(PictureError::Malformed { bytes: 20 }));
+    let long = SignedCredential::from(vec![7; 5_000]);
+    assert_eq!(Picture::of(&long), Err(PictureError::Malformed { bytes: 5_000 }));
+    let picture = Picture::of(&signed(1)).expect("an issuer signed it");
+    assert_eq!(picture.png(0), Err(PictureError::Pixels { module_pixels: 0 }));
+    assert_eq!(picture.png(65), Err(PictureError::Pixels { module_pixels: 65 }));
+}

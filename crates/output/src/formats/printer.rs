@@ -1,0 +1,264 @@
+//! Prints records in the form that was asked for.
+
+use super::cell::Cell;
+use super::formula::guarded;
+use super::sheet::{Row, Rows, Sheet};
+use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
+use i18n::Language;
+use i18n::Message;
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+use std::io::{self, Write};
+
+/// In which form records are printed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub enum Format {
+    /// For people.
+    #[default]
+    Table,
+    /// One JSON document: a list, or one record where there is only one by nature.
+    Json,
+    /// One JSON record per line.
+    Ndjson,
+    /// Comma-separated, with a line of keys.
+    Csv,
+}
+
+/// One column of a sheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Column {
+    /// Its key in JSON and CSV, the same in every language.
+    pub key: &'static str,
+    /// Its title in a table.
+    pub titles: Message,
+}
+
+impl Column {
+    /// A column by its key and its title.
+    #[must_use]
+    pub const fn new(key: &'static str, titles: Message) -> Self {
+        Self { key, titles }
+    }
+
+    /// Whether a time stands under it.
+    #[must_use]
+    pub fn is_time(&self) -> bool {
+        self.key == "moment" || self.key == "time" || self.key.ends_with("_time")
+    }
+}
+
+/// The width of the terminal that stdout is; none where it is no terminal.
+#[must_use]
+pub fn width() -> Option<u16> {
+    Table::new().width()
+}
+
+/// Prints records to one writer.
+pub struct Printer<W: Write> {
+    out: W,
+    format: Format,
+    language: Language,
+    width: usize,
+}
+
+impl<W: Write> Printer<W> {
+    /// A printer to this writer.
+    pub const fn new(out: W, format: Format, language: Language) -> Self {
+        Self { out, format, language, width: usize::MAX }
+    }
+
+    /// The same for somebody who reads lines of so many characters: a wider table is printed record
+    /// by record. Nothing changes where no width is known.
+    #[must_use]
+    pub fn within(self, width: Option<u16>) -> Self {
+        Self { width: width.map_or(usize::MAX, usize::from), ..self }
+    }
+
+    /// Prints a whole table.
+    ///
+    /// # Errors
+    /// The writer's.
+    pub fn records<T>(&mut self, sheet: &Sheet<T>, rows: &[Row<T>]) -> io::Result<()> {
+        self.rows(&sheet.with(rows.iter().cloned()))
+    }
+
+    /// Prints a whole table, whichever it is.
+    ///
+    /// # Errors
+    /// The writer's.
+    pub fn rows(&mut self, rows: &Rows) -> io::Result<()> {
+        let columns = rows.columns();
+        match self.format {
+            Format::Table => {
+                let table = self.table(rows).trim_fmt();
+                if rows.is_empty() || table.lines().all(|line| line.chars().count() <= self.width) {
+                    return writeln!(self.out, "{table}");
+                }
+                for (at, row) in rows.iter().enumerate() {
+                    if at > 0 {
+                        writeln!(self.out)?;
+                    }
+                    self.downwards(columns, row)?;
+                }
+                Ok(())
+            }
+            Format::Json => {
+                let records: Vec<_> = rows.iter().map(|row| Record(columns, row)).collect();
+                serde_json::to_writer_pretty(&mut self.out, &records)?;
+                writeln!(self.out)
+            }
+            Format::Ndjson => rows.iter().try_for_each(|row| self.row(columns, row)),
+            Format::Csv => {
+                self.keys(columns)?;
+                rows.iter().try_for_each(|row| self.row(columns, row))
+            }
+        }
+    }
+
+    /// Prints one thing: people read its values one below the other.
+    ///
+    /// # Errors
+    /// The writer's.
+    pub fn thing<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
+        let columns = sheet.columns();
+        match self.format {
+            Format::Table => self.downwards(columns, row),
+            Format::Json => {
+                serde_json::to_writer_pretty(&mut self.out, &Record(columns, row))?;
+                writeln!(self.out)
+            }
+            Format::Ndjson | Format::Csv => self.records(sheet, std::slice::from_ref(row)),
+        }
+    }
+
+    /// The values of a record one below the other, without those that say nothing.
+    fn downwards(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
+        let title = |column: &Column| column.titles.into_language(self.language);
+        let width = columns.iter().map(|c| title(c).chars().count()).max().unwrap_or(0);
+        let known = columns.iter().zip(row).filter(|(_, cell)| **cell != Cell::Nothing);
+        for (column, cell) in known {
+            let (title, value) = (title(column), cell.human(self.language));
+            writeln!(self.out, "{title:width$}  {value}")?;
+        }
+        Ok(())
+    }
+
+    /// Begins an endless sheet, whose lines are printed as they come.
+    ///
+    /// # Errors
+    /// The writer's.
+    pub fn header<T>(&mut self, sheet: &Sheet<T>) -> io::Result<()> {
+        self.keys(sheet.columns())
+    }
+
+    fn keys(&mut self, columns: &[Column]) -> io::Result<()> {
+        match self.format {
+            Format::Csv => {
+                let own = columns.iter().map(|column| column.key.to_owned());
+                csv_line(&mut self.out, own.chain(times(columns).map(|(_, column)| local(column))))
+            }
+            Format::Table | Format::Json | Format::Ndjson => Ok(()),
+        }
+    }
+
+    /// Prints one line of an endless sheet; JSON is one record per line there.
+    ///
+    /// # Errors
+    /// The writer's.
+    pub fn line<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
+        self.row(sheet.columns(), row)
+    }
+
+    fn row(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
+        match self.format {
+            Format::Csv => {
+                let there = times(columns).map(|(at, _)| clock(&row[at]).unwrap_or_default());
+                csv_line(&mut self.out, row.iter().map(in_csv).chain(there.map(str::to_owned)))?;
+            }
+            Format::Json | Format::Ndjson => {
+                serde_json::to_writer(&mut self.out, &Record(columns, row))?;
+                writeln!(self.out)?;
+            }
+            Format::Table => {
+                let said = row.iter().filter(|cell| **cell != Cell::Nothing);
+                let texts: Vec<String> = said.map(|cell| cell.human(self.language)).collect();
+                writeln!(self.out, "{}", texts.join("  "))?;
+            }
+        }
+        self.out.flush()
+    }
+
+    /// A table without the columns that no row has anything for.
+    fn table(&self, rows: &Rows) -> Table {
+        let columns = rows.columns();
+        let says = |at: &usize| rows.is_empty() || rows.iter().any(|row| row[*at] != Cell::Nothing);
+        let shown: Vec<usize> = (0..columns.len()).filter(says).collect();
+        let mut table = Table::new();
+        table.load_style(presets::NOTHING).set_content_arrangement(ContentArrangement::Disabled);
+        table.set_header(
+            shown.iter().map(|at| columns[*at].titles.into_language(self.language).to_uppercase()),
+        );
+        for row in rows.iter() {
+            table.add_row(shown.iter().map(|at| {
+                let cell = &row[*at];
+                let side =
+                    if cell.is_number() { CellAlignment::Right } else { CellAlignment::Left };
+                comfy_table::Cell::new(cell.human(self.language)).set_alignment(side)
+            }));
+        }
+        for column in table.column_iter_mut() {
+            column.set_padding((0, 2));
+        }
+        table
+    }
+}
+
+/// One record as JSON, its fields in the order of the columns.
+struct Record<'a>(&'a [Column], &'a [Cell]);
+
+impl Serialize for Record<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(record(self.0, self.1))
+    }
+}
+
+/// The fields of a record for programs: its columns, then what clocks show at each of its times.
+pub(super) fn record<'a>(
+    columns: &'a [Column],
+    row: &'a [Cell],
+) -> impl Iterator<Item = (String, Value)> + 'a {
+    let own = columns.iter().zip(row).map(|(column, cell)| (column.key.to_owned(), cell.json()));
+    own.chain(times(columns).map(|(at, column)| (local(column), clock(&row[at]).into())))
+}
+
+/// The columns under which a time stands, each with its place.
+fn times(columns: &[Column]) -> impl Iterator<Item = (usize, &Column)> {
+    columns.iter().enumerate().filter(|(_, column)| column.is_time())
+}
+
+/// The key of what clocks show at a column's time.
+fn local(column: &Column) -> String {
+    format!("{}_local", column.key)
+}
+
+/// What clocks show at a time; nothing where there is none.
+fn clock(cell: &Cell) -> Option<&str> {
+    match cell {
+        Cell::Time { local, .. } => Some(local),
+        _ => None,
+    }
+}
+
+/// A value as a field of CSV. What people wrote is no formula, whatever it begins with.
+fn in_csv(cell: &Cell) -> String {
+    match cell {
+        Cell::Text(_) | Cell::List(_) => guarded(&cell.field()).into_owned(),
+        _ => cell.field(),
+    }
+}
+
+fn csv_line(out: impl Write, fields: impl Iterator<Item = String>) -> io::Result<()> {
+    let mut writer = csv::Writer::from_writer(out);
+    writer.write_record(fields.collect::<Vec<_>>()).map_err(io::Error::other)?;
+    writer.flush()
+}

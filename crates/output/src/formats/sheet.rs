@@ -1,0 +1,182 @@
+//! A table as one list: each column with its cell, so that names and values cannot differ.
+//!
+//! [`sheet!`] is the only way to a [`Sheet`] and its [`Row`]s: the type says which belong together.
+
+use super::cell::Cell;
+use super::printer::Column;
+use std::marker::PhantomData;
+use std::ops::Deref;
+
+/// The columns of one table.
+#[derive(Debug)]
+pub struct Sheet<T: 'static> {
+    columns: &'static [Column],
+    table: PhantomData<fn(T)>,
+}
+
+/// A row of one table, with a cell for each of its columns.
+#[derive(Debug)]
+pub struct Row<T> {
+    cells: Vec<Cell>,
+    table: PhantomData<fn(T)>,
+}
+
+/// Rows under their columns, whichever table it is.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Rows {
+    columns: &'static [Column],
+    rows: Vec<Vec<Cell>>,
+}
+
+impl<T> Sheet<T> {
+    /// For [`sheet!`] alone.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn of(columns: &'static [Column]) -> Self {
+        Self { columns, table: PhantomData }
+    }
+
+    /// Its columns.
+    #[must_use]
+    pub const fn columns(&self) -> &'static [Column] {
+        self.columns
+    }
+
+    /// Some of its rows.
+    pub fn with(&self, rows: impl IntoIterator<Item = Row<T>>) -> Rows {
+        let rows = rows.into_iter().map(|row| row.cells).collect();
+        Rows { columns: self.columns, rows }
+    }
+
+    /// The cells of one of its rows; as many that say nothing where there is none.
+    pub fn cells(&self, row: impl Into<Option<Row<T>>>) -> Vec<Cell> {
+        row.into().map_or_else(|| vec![Cell::Nothing; self.columns.len()], |row| row.cells)
+    }
+}
+
+impl<T> Row<T> {
+    /// For [`sheet!`] alone.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn of(cells: Vec<Cell>) -> Self {
+        Self { cells, table: PhantomData }
+    }
+
+    /// The same with nothing in these columns, by key.
+    #[must_use]
+    pub fn without(mut self, sheet: &Sheet<T>, keys: &[&str]) -> Self {
+        for (cell, column) in self.cells.iter_mut().zip(sheet.columns) {
+            if keys.contains(&column.key) {
+                *cell = Cell::Nothing;
+            }
+        }
+        self
+    }
+}
+
+impl<T> Clone for Row<T> {
+    fn clone(&self) -> Self {
+        Self::of(self.cells.clone())
+    }
+}
+
+impl<T> Deref for Row<T> {
+    type Target = [Cell];
+
+    fn deref(&self) -> &[Cell] {
+        &self.cells
+    }
+}
+
+impl Rows {
+    /// Their columns.
+    #[must_use]
+    pub const fn columns(&self) -> &'static [Column] {
+        self.columns
+    }
+
+    /// The cells of each.
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = &[Cell]> {
+        self.rows.iter().map(Vec::as_slice)
+    }
+
+    /// How many there are.
+    #[must_use]
+    pub const fn len(&self) -> usize {
+        self.rows.len()
+    }
+
+    /// Whether there is none.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.rows.is_empty()
+    }
+}
+
+/// Makes the columns of a table and the function that makes its rows:
+/// `COLUMNS row(arguments) { "key" title => cell; … }`, with `let`s before them.
+/// `COLUMNS row(arguments) = { PART part(arguments); … }` puts other tables side by side; a part
+/// that is not there is an empty `Option`.
+#[macro_export]
+macro_rules! sheet {
+    ($(#[$about:meta])* $visible:vis $COLUMNS:ident $row:ident($($given:ident: $type:ty),*) {
+        $(let $known:pat = $value:expr;)*
+        $($key:literal $title:expr => $cell:expr;)*
+    }) => {
+        $(#[$about])*
+        #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
+        #[derive(Clone, Copy, Debug)]
+        $visible enum $COLUMNS {}
+
+        $(#[$about])*
+        $visible const $COLUMNS: $crate::Sheet<$COLUMNS> = {
+            const COLUMNS: [$crate::Column; [$($key),*].len()] =
+                [$($crate::Column::new($key, $title)),*];
+            $crate::Sheet::of(&COLUMNS)
+        };
+
+        $(#[$about])*
+        #[must_use]
+        $visible fn $row($($given: $type),*) -> $crate::Row<$COLUMNS> {
+            $(let $known = $value;)*
+            $crate::Row::of(vec![$($cell),*])
+        }
+    };
+    ($(#[$about:meta])* $visible:vis $COLUMNS:ident $row:ident($($given:ident: $type:ty),*) = {
+        $($PART:ident $part:expr;)*
+    }) => {
+        $(#[$about])*
+        #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
+        #[derive(Clone, Copy, Debug)]
+        $visible enum $COLUMNS {}
+
+        $(#[$about])*
+        $visible const $COLUMNS: $crate::Sheet<$COLUMNS> = {
+            const COLUMNS: [$crate::Column; 0 $(+ $PART.columns().len())*] =
+                $crate::joined(&[$($PART.columns()),*]);
+            $crate::Sheet::of(&COLUMNS)
+        };
+
+        $(#[$about])*
+        #[must_use]
+        $visible fn $row($($given: $type),*) -> $crate::Row<$COLUMNS> {
+            $crate::Row::of([$($PART.cells($part)),*].concat())
+        }
+    };
+}
+
+/// The columns of several tables side by side.
+#[must_use]
+pub const fn joined<const N: usize>(parts: &[&[Column]]) -> [Column; N] {
+    let mut all = [parts[0][0]; N];
+    let (mut part, mut at) = (0, 0);
+    while part < parts.len() {
+        let mut column = 0;
+        while column < parts[part].len() {
+            all[at] = parts[part][column];
+            (column, at) = (column + 1, at + 1);
+        }
+        part += 1;
+    }
+    all
+}

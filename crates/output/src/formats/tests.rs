@@ -1,0 +1,117 @@
+//! The four forms on fixed data.
+
+use super::{Cell, Format, Printer, Row};
+use crate::sheet;
+use i18n::Language;
+use i18n::t;
+
+const OPEN: Cell = Cell::Word { code: "open", names: t!("word-service-status-open") };
+
+sheet! {
+    /// A ward.
+    WARD ward(name: &str, free: u64, metres: u64, seconds: u64, start: Cell) {
+        "clues" t!("column-facility-clues") => Cell::text(name);
+        "status" t!("column-commitment-status") => OPEN;
+        "free" t!("column-event-available") => Cell::Whole(free);
+        "distance_metres" t!("column-remedy-distance-metres") => Cell::Distance { metres };
+        "last_heard_seconds" t!("column-counts-last-heard-seconds") => Cell::Age { seconds };
+        "start_time" t!("column-connection-start-times") => start;
+    }
+}
+
+sheet! {
+    /// A name and something about it.
+    PAIR pair(name: &str, other: Cell) {
+        "name" t!("column-confirmed-name") => Cell::text(name);
+        "other" t!("column-certificate-state") => other;
+    }
+}
+
+fn rows() -> Vec<Row<WARD>> {
+    let start = Cell::Time {
+        stamp: "2026-11-22T14:30:00Z".to_owned(),
+        local: "2026-11-22T08:30:00-06:00".to_owned(),
+        zone: "America/Mexico_City",
+    };
+    vec![
+        ward("OCIMB000123", 12_345, 950, 47 * 60, start),
+        ward("Hospital \"El Sol\", piso 2", 0, 12_345, 30, Cell::Nothing),
+    ]
+}
+
+fn printed(format: Format, language: Language) -> String {
+    let mut out = Vec::new();
+    Printer::new(&mut out, format, language)
+        .records(&WARD, &rows())
+        .expect("memory takes what is written");
+    let text = String::from_utf8(out).expect("the printer writes UTF-8");
+    text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
+}
+
+#[test]
+fn a_table_speaks_both_languages() {
+    insta::assert_snapshot!(printed(Format::Table, Language::Es));
+    insta::assert_snapshot!(printed(Format::Table, Language::En));
+}
+
+#[test]
+fn forms_for_programs_do_not_depend_on_the_language() {
+    for format in [Format::Json, Format::Ndjson, Format::Csv] {
+        assert_eq!(printed(format, Language::Es), printed(format, Language::En));
+    }
+    insta::assert_snapshot!(printed(Format::Json, Language::Es));
+    insta::assert_snapshot!(printed(Format::Ndjson, Language::Es));
+    insta::assert_snapshot!(printed(Format::Csv, Language::Es));
+}
+
+#[test]
+fn one_thing_is_read_downwards() {
+    let mut out = Vec::new();
+    let row = rows().remove(0);
+    Printer::new(&mut out, Format::Table, Language::Es)
+        .thing(&WARD, &row)
+        .expect("memory takes what is written");
+    insta::assert_snapshot!(String::from_utf8_lossy(&out));
+}
+
+#[test]
+fn a_table_that_is_wider_than_the_terminal_is_read_downwards() {
+    let told = |width| {
+        let mut out = Vec::new();
+        let rows = [pair("A", Cell::Whole(1)), pair("B", Cell::Whole(2))];
+        let mut printer = Printer::new(&mut out, Format::Table, Language::En).within(width);
+        printer.records(&PAIR, &rows).expect("memory takes what is written");
+        String::from_utf8(out).expect("the printer writes UTF-8")
+    };
+    assert_eq!(told(Some(80)), told(None));
+    assert_eq!(told(Some(9)), "name   A\nother  1\n\nname   B\nother  2\n");
+}
+
+#[test]
+fn lines_come_one_by_one() {
+    for (format, expected) in [
+        (Format::Json, "{\"name\":\"A\",\"other\":null}\n"),
+        (Format::Ndjson, "{\"name\":\"A\",\"other\":null}\n"),
+        (Format::Csv, "name,other\nA,\n"),
+        (Format::Table, "A\n"),
+    ] {
+        let mut out = Vec::new();
+        let mut printer = Printer::new(&mut out, format, Language::En);
+        printer.header(&PAIR).expect("memory takes what is written");
+        printer.line(&PAIR, &pair("A", Cell::text(""))).expect("memory takes what is written");
+        assert_eq!(String::from_utf8_lossy(&out), expected, "{format:?}");
+    }
+}
+
+#[test]
+fn what_people_wrote_is_no_formula_in_csv_alone() {
+    let row = pair("=1+1", Cell::Decimal { value: -99.13, places: 2 });
+    for (format, expected) in [
+        (Format::Csv, "'=1+1,-99.13\n"),
+        (Format::Ndjson, "{\"name\":\"=1+1\",\"other\":-99.13}\n"),
+    ] {
+        let mut out = Vec::new();
+        Printer::new(&mut out, format, Language::Es).line(&PAIR, &row).expect("memory takes it");
+        assert_eq!(String::from_utf8_lossy(&out), expected);
+    }
+}

@@ -1,0 +1,25 @@
+//! Renders results for people and programs: tables, JSON, CSV and printable documents.
+//!
+//! Start at [`Printer`]. [`tables`] defines the columns of each API record, [`documents`] lays out
+//! slips and sheets, and [`drawing`] produces QR codes, SVG and PDF.
+//!
+//! Invariant: data go to stdout and everything else to stderr.
+//!
+//! Must not use: the network.
+
+pub mod documents;
+pub mod drawing;
+mod formats;
+pub mod tables;
+
+pub use formats::{
+    Cell, Column, Format, Printer, Row, Rows, Sheet, guarded, joined, progress, unguarded, width,
+};
+
+use std::fmt::Display;
+
+/// Prints to stderr. A closed stderr is nobody who could be told.
+pub fn tell(text: &dyn Display) {
+    use std::io::Write;
+    let _ = writeln!(std::io::stderr(), "{text}");
+}

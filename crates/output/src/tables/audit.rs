@@ -1,0 +1,138 @@
+//! What an auditor is shown.
+
+use super::{events, permissions, times};
+use crate::formats::Cell;
+use crate::sheet;
+use audit::{Report, hexadecimal};
+use i18n::t;
+use wire::names::code;
+use wire::v1;
+use wire::v1::event::Happening;
+
+sheet! {
+    /// A signed head, and whether its signature holds; or why there is none.
+    pub HEAD head(address: &str, answer: Result<(&v1::SignedHead, bool), &str>) {
+        let told = |of: fn(&v1::SignedHead) -> Cell| {
+            answer.map_or(Cell::Nothing, |(head, _)| of(head))
+        };
+        "address" t!("column-head-address") => Cell::text(address);
+        "node" t!("column-head-node") => told(|head| Cell::Number(head.node_id));
+        "jurisdiction" t!("column-head-jurisdiction") =>
+            told(|head| Cell::text(&head.jurisdiction));
+        "revision" t!("column-head-revision") => told(|head| Cell::Number(head.revision));
+        "batches" t!("column-head-batches") => told(|head| Cell::Whole(head.batch_count));
+        "events" t!("column-head-events") => told(|head| Cell::Whole(head.event_count));
+        "root" t!("column-head-root") => told(|head| Cell::text(hexadecimal(&head.root)));
+        "key" t!("column-head-key") => told(|head| Cell::text(hexadecimal(&head.public_key)));
+        "signed" t!("column-head-signed") =>
+            answer.map_or(Cell::Nothing, |(_, holds)| Cell::Flag(holds));
+        "problem" t!("column-head-problem") => answer.map_or_else(Cell::text, |_| Cell::Nothing);
+    }
+}
+
+sheet! {
+    /// A proof, and whether it holds.
+    pub PROOF proof(proof: &v1::ProveResponse, holds: bool) {
+        let head = proof.head.clone().unwrap_or_default();
+        let hashes = proof.inclusion.len() + proof.consistency.len();
+        "first" t!("column-proof-first") => Cell::Number(proof.first);
+        "last" t!("column-proof-last") => Cell::Number(proof.last);
+        "leaf" t!("column-proof-leaf") => Cell::Number(proof.leaf);
+        "batches" t!("column-proof-batches") => Cell::Whole(head.batch_count);
+        "bytes" t!("column-proof-bytes") => Cell::Whole(32 * hashes as u64);
+        "head_revision" t!("column-proof-head-revision") => Cell::Number(head.revision);
+        "root" t!("column-proof-root") => Cell::text(hexadecimal(&head.root));
+        "key" t!("column-proof-key") => Cell::text(hexadecimal(&head.public_key));
+        "holds" t!("column-proof-holds") => Cell::Flag(holds);
+    }
+}
+
+sheet! {
+    /// An export that holds.
+    pub EXPORT export(report: &Report) {
+        let header = &report.header;
+        "cluster" t!("column-export-cluster") => Cell::text(&header.cluster);
+        "incarnation" t!("column-export-incarnation") => Cell::Number(header.incarnation);
+        "node" t!("column-export-node") => Cell::Number(header.node);
+        "from" t!("column-export-from") => Cell::text(header.from.as_str());
+        "to" t!("column-export-to") => Cell::text(header.to.as_str());
+        "first" t!("column-export-first") => Cell::Number(header.base.revision + 1);
+        "last" t!("column-export-last") => Cell::Number(header.last);
+        "batches" t!("column-export-batches") => Cell::Whole(report.batches);
+        "events" t!("column-export-events") => Cell::Whole(report.events);
+        "root" t!("column-export-root") => Cell::text(hexadecimal(&report.head.head.root));
+        "key" t!("column-export-key") => Cell::text(hexadecimal(&header.key));
+    }
+}
+
+sheet! {
+    /// Who saw or decided about a person: one event that names them.
+    pub SEEN seen(event: &v1::Event) {
+        let told = events::told(event.happening.as_ref());
+        let author = event.author.as_ref();
+        let (basis, purposes) = match &event.happening {
+            Some(Happening::Commitment(change)) => (change.basis.as_ref(), None),
+            Some(Happening::Person(change)) => (change.basis.as_ref(), Some(&change.purposes)),
+            Some(Happening::Referral(change)) => (change.basis.as_ref(), None),
+            _ => (None, None),
+        };
+        "revision" t!("column-seen-revision") => Cell::Number(event.revision);
+        "time" t!("column-seen-time") => times::moment(event.time.as_ref(), &event.time_zone);
+        "role" t!("column-seen-role") => author.map_or(Cell::Nothing, |author| {
+            Cell::text(author.role().as_str_name().trim_start_matches("ROLE_").to_ascii_lowercase())
+        });
+        "author" t!("column-seen-author") =>
+            author.map_or(Cell::Nothing, |author| Cell::Number(author.principal));
+        "kind" t!("column-seen-kind") => told.kind;
+        "facility" t!("column-seen-facility") => Cell::text(code(&event.facility));
+        "name" t!("column-seen-name") => told.name;
+        "purposes" t!("column-seen-purposes") =>
+            purposes.map_or(Cell::Nothing, |purposes| permissions::purposes(purposes));
+        "basis" t!("column-seen-basis") => basis.map_or(Cell::Nothing, |basis| {
+            let kind = basis.kind().as_str_name().trim_start_matches("BASIS_KIND_");
+            Cell::text(format!("{}:{}", kind.to_ascii_lowercase(), basis.reference))
+        });
+        "policy" t!("column-seen-policy") =>
+            event.policy_version.map_or(Cell::Nothing, |version| Cell::Number(version.into()));
+        "works_at" t!("column-seen-works-at") => Cell::text(code(&event.author_facility));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    /// Who looked, at what institution, what for, by what right.
+    #[test]
+    fn a_person_sees_who_looked_and_why() {
+        let shown = |institution_code: &str, basis| v1::Event {
+            author: Some(v1::Author { principal: 5, role: v1::Role::Desk.into() }),
+            happening: Some(Happening::Person(v1::PersonChange {
+                kind: v1::person_change::Kind::Disclosed.into(),
+                institution_code: institution_code.to_owned(),
+                purposes: vec![v1::Purpose::ReferralDocuments.into()],
+                basis,
+                ..Default::default()
+            })),
+            author_facility: "facilities/OCIMB000011".to_owned(),
+            ..Default::default()
+        };
+        let basis = v1::Basis {
+            kind: v1::BasisKind::Consent.into(),
+            reference: 7,
+            policy_version: Some(1),
+        };
+        let row = |event: &v1::Event| -> Vec<serde_json::Value> {
+            seen(event).iter().map(Cell::json).collect()
+        };
+        let told = row(&shown("IMB", Some(basis)));
+        let expected = [json!("institutions/IMB"), json!(["referral-documents"])];
+        assert_eq!((&told[2], &told[6..8]), (&json!("desk"), &expected[..]));
+        assert_eq!(told[8], json!("consent:7"));
+        assert_eq!(told[10], json!("OCIMB000011"), "of which hospital the desk is");
+        // The register's own people look on behalf of no institution, and by no right.
+        let told = row(&shown("", None));
+        assert_eq!((&told[6], &told[8]), (&json!(null), &json!(null)));
+    }
+}

@@ -1,0 +1,111 @@
+//! Holds and bookings.
+
+use super::schedules::{given, modality, practitioner};
+use super::{times, words};
+use crate::formats::{Cell, Row};
+use crate::sheet;
+use i18n::t;
+use prost_types::Timestamp;
+use uuid::Uuid;
+use wire::v1;
+
+sheet! {
+    /// A place that was taken, its time in the zone of its facility.
+    pub GRANT grant(granted: &v1::Grant, answer: &v1::GrantResponse, zone: &str) {
+        "name" t!("column-grant-name") => Cell::text(&granted.name);
+        "id" t!("column-grant-id") => Cell::Number(granted.id);
+        "fencing" t!("column-grant-fencing") => Cell::Number(answer.fencing);
+        "place" t!("column-grant-place") => Cell::text(&granted.place);
+        "expire_time" t!("column-grant-expire-time") => times::time(answer.expire_time.as_ref(), zone);
+        "revision" t!("column-grant-revision") => Cell::Number(answer.revision);
+        "in_the_way" t!("column-grant-in-the-way") => named(&answer.in_the_way);
+    }
+}
+
+sheet! {
+    /// A hold that became a booking.
+    pub CONFIRMED confirmed(name: &str, answer: &v1::ChangeResponse) {
+        "name" t!("column-confirmed-name") => Cell::text(name);
+        "revision" t!("column-confirmed-revision") => Cell::Number(answer.revision);
+        "in_the_way" t!("column-confirmed-in-the-way") => named(&answer.in_the_way);
+    }
+}
+
+/// Names of records; nothing where there is none.
+pub(super) fn named(names: &[String]) -> Cell {
+    match names {
+        [] => Cell::Nothing,
+        names => Cell::List(names.iter().map(Cell::text).collect()),
+    }
+}
+
+sheet! {
+    /// A hold or booking, its times in the zone of its facility.
+    pub COMMITMENT row(commitment: &v1::Commitment, told: fn(Option<&Timestamp>, &str) -> Cell) {
+        let time = |time: &Option<Timestamp>| told(time.as_ref(), &commitment.time_zone);
+        "name" t!("column-commitment-name") => Cell::text(&commitment.name);
+        "status" t!("column-commitment-status") => words::commitment_status(commitment.status);
+        "place" t!("column-commitment-place") => Cell::text(&commitment.place);
+        "overdue" t!("column-commitment-overdue") => Cell::Flag(commitment.overdue);
+        "slot_start_time" t!("column-commitment-slot-start-time") => time(&commitment.slot_start_time);
+        "slot_end_time" t!("column-commitment-slot-end-time") => time(&commitment.slot_end_time);
+        "deadline_time" t!("column-commitment-deadline-time") => time(&commitment.deadline_time);
+        "grant_time" t!("column-commitment-grant-time") => time(&commitment.grant_time);
+        "end_time" t!("column-commitment-end-time") => time(&commitment.end_time);
+        "person" t!("column-commitment-person") => person(&commitment.person);
+        "overcapacity_reason" t!("column-commitment-overcapacity-reason") =>
+            Cell::text(&commitment.overcapacity_reason);
+        "dispute_reason" t!("column-commitment-dispute-reason") => Cell::text(&commitment.dispute_reason);
+        "fencing" t!("column-commitment-fencing") =>
+            if commitment.fencing == 0 { Cell::Nothing } else { Cell::Number(commitment.fencing) };
+        "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
+        // What its person says is entered with this; nobody else's word counts.
+        "decide_with" t!("column-commitment-decide-with") =>
+            commitment.undecided_time.as_ref().map_or(Cell::Nothing, |_| {
+                Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
+            });
+        "stranded" t!("column-commitment-stranded") => Cell::Flag(commitment.stranded);
+        "attending_time" t!("column-commitment-attending-time") =>
+            time(&commitment.attending_time);
+        "modality" t!("column-commitment-modality") => given(modality, commitment.modality);
+        "practitioner" t!("column-commitment-practitioner") => practitioner(commitment.practitioner);
+        "series" t!("column-commitment-series") => Cell::text(&commitment.series);
+        "transferred_to" t!("column-commitment-transferred-to") => Cell::text(&commitment.transferred_to);
+    }
+}
+
+sheet! {
+    /// A booking whose slot was taken out of use, and the next best place for it; times in the zone
+    /// of its facility.
+    pub STRANDED stranded(one: &v1::StrandedBooking) {
+        let booking = one.booking.clone().unwrap_or_default();
+        let next = one.places.first();
+        let time = |time: Option<&Timestamp>| times::time(time, &booking.time_zone);
+        "name" t!("column-stranded-name") => Cell::text(&booking.name);
+        "slot_start_time" t!("column-stranded-slot-start-time") => time(booking.slot_start_time.as_ref());
+        "person" t!("column-stranded-person") => person(&booking.person);
+        "next_place" t!("column-stranded-next-place") =>
+            next.map_or(Cell::Nothing, |slot| Cell::text(&slot.name));
+        "next_start_time" t!("column-stranded-next-start-time") =>
+            next.map_or(Cell::Nothing, |at| times::time(at.start_time.as_ref(), &at.time_zone));
+        "other_places" t!("column-stranded-other-places") => Cell::Text(
+            one.places.iter().skip(1).map(|slot| &*slot.name).collect::<Vec<_>>().join(" "));
+    }
+}
+
+/// A hold or booking of one facility.
+#[must_use]
+pub fn commitment(commitment: &v1::Commitment) -> Row<COMMITMENT> {
+    row(commitment, times::time)
+}
+
+/// A hold or booking among those of many facilities.
+#[must_use]
+pub fn commitment_among(commitment: &v1::Commitment) -> Row<COMMITMENT> {
+    row(commitment, times::moment)
+}
+
+/// A person's random number; it means nothing outside.
+pub(super) fn person(bytes: &[u8]) -> Cell {
+    Uuid::from_slice(bytes).map_or(Cell::Nothing, |id| Cell::Text(id.to_string()))
+}

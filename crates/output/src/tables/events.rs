@@ -1,0 +1,162 @@
+//! What happened.
+
+use super::{bookings, cluster_words, permissions, times, words};
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::names::code;
+use wire::v1;
+use wire::v1::event::Happening;
+
+sheet! {
+    /// An event of the facility with this zone; without one, an event among those of many.
+    pub EVENT event(event: &v1::Event, zone: &str) {
+        let told = told(event.happening.as_ref());
+        "revision" t!("column-event-revision") => Cell::Number(event.revision);
+        "time" t!("column-event-time") => match zone {
+            "" => times::moment(event.time.as_ref(), &event.time_zone),
+            zone => times::time(event.time.as_ref(), zone),
+        };
+        "kind" t!("column-event-kind") => told.kind;
+        "facility" t!("column-event-facility") => Cell::text(code(&event.facility));
+        "name" t!("column-event-name") => told.name;
+        "status" t!("column-event-status") => told.status;
+        "place" t!("column-event-place") => told.place;
+        "available" t!("column-event-available") => told.available;
+        "person" t!("column-event-person") => told.person;
+        "reason" t!("column-event-reason") => told.reason;
+        "author" t!("column-event-author") => permissions::author(event.author.as_ref());
+        "works_at" t!("column-event-works-at") => Cell::text(code(&event.author_facility));
+    }
+}
+
+/// What happened, and how it stands since, as words.
+#[must_use]
+pub fn happened(event: &v1::Event) -> [Cell; 2] {
+    let Told { kind, status, .. } = told(event.happening.as_ref());
+    [kind, status]
+}
+
+/// What is told of a happening, whatever kind it is.
+#[derive(Default)]
+pub(super) struct Told {
+    pub kind: Cell,
+    pub name: Cell,
+    status: Cell,
+    place: Cell,
+    available: Cell,
+    person: Cell,
+    reason: Cell,
+}
+
+pub(super) fn told(happening: Option<&Happening>) -> Told {
+    match happening {
+        None => Told::default(),
+        Some(Happening::Catalogue(change)) => Told {
+            kind: words::catalogue_change(change.kind),
+            name: Cell::text(&change.name),
+            ..Told::default()
+        },
+        Some(Happening::Capacity(change)) => Told {
+            kind: words::capacity_change(change.kind),
+            name: Cell::text(&change.service),
+            available: Cell::Whole(change.available.into()),
+            ..Told::default()
+        },
+        Some(Happening::Cluster(change)) => Told {
+            kind: cluster_words::cluster_change(change.kind),
+            name: Cell::text(match (change.level, &change.logins_of) {
+                _ if !change.name.is_empty() => change.name.clone(),
+                (_, Some(of)) => format!("principals/{}", of.principal),
+                (0, None) => format!("revisions/{}-{}", change.first, change.last),
+                (level, None) => format!("levels/{level}"),
+            }),
+            ..Told::default()
+        },
+        Some(Happening::Agenda(change)) => Told {
+            kind: super::schedules::agenda_change(change.kind),
+            person: bookings::person(&change.person),
+            name: Cell::text(&change.service),
+            ..Told::default()
+        },
+        Some(Happening::Commitment(change)) => Told {
+            kind: words::commitment_change(change.kind),
+            name: Cell::text(&change.name),
+            status: words::commitment_status(change.status),
+            place: Cell::text(&change.place),
+            person: bookings::person(&change.person),
+            // No event has both.
+            reason: Cell::text(format!("{}{}", change.reason, change.transferred_to)),
+            ..Told::default()
+        },
+        Some(Happening::Person(change)) => Told {
+            kind: words::person_change(change.kind),
+            name: Cell::text(subject(change)),
+            person: bookings::person(&change.person),
+            ..Told::default()
+        },
+        Some(Happening::Referral(change)) => {
+            let offer = change.offer.clone().unwrap_or_default();
+            let status = match (change.stage, offer.refusal) {
+                (0, 0) => Cell::Nothing,
+                (0, refusal) => words::offer_refusal(refusal),
+                (stage, _) => words::referral_stage(stage),
+            };
+            Told {
+                kind: words::referral_change(change.kind),
+                name: Cell::text(&change.name),
+                status,
+                place: Cell::text(offer.service),
+                person: bookings::person(&change.person),
+                ..Told::default()
+            }
+        }
+    }
+}
+
+/// What a change about a person, or about what permits what, is called: by the list it is found in.
+fn subject(change: &v1::PersonChange) -> String {
+    use v1::person_change::Kind;
+    let number = change.number;
+    match change.kind() {
+        Kind::ConsentGranted
+        | Kind::ConsentRevoked
+        | Kind::ConsentCountersigned
+        | Kind::ConsentDisputed
+        | Kind::ConsentDisputeClosed => format!("consents/{number}"),
+        Kind::ConsentRequested | Kind::ConsentAnswered | Kind::ConsentRequestExpired => {
+            format!("consentRequests/{number}")
+        }
+        Kind::OrderEntered | Kind::OrderCountersigned | Kind::OrderEnded => {
+            format!("orders/{number}")
+        }
+        Kind::JustificationOwed | Kind::Justified | Kind::JustificationOverdue => {
+            format!("justifications/{number}")
+        }
+        Kind::PolicyPut => format!("policies/{number}"),
+        Kind::FeedTaken => format!("institutions/{}/parts/{number}", change.institution_code),
+        // The register's own people look on behalf of no institution.
+        Kind::Disclosed if change.institution_code.is_empty() => String::new(),
+        Kind::AffiliationChanged | Kind::Denied | Kind::Disclosed => {
+            format!("institutions/{}", change.institution_code)
+        }
+        Kind::BasisChanged
+        | Kind::Undecided
+        | Kind::EnvelopeAttached
+        | Kind::EnvelopeReleased
+        | Kind::EnvelopeShredded => format!("bookings/{}", change.commitment_id),
+        Kind::Unspecified
+        | Kind::PersonRegistered
+        | Kind::PersonLinked
+        | Kind::PersonUnlinked
+        | Kind::PersonErased
+        | Kind::CalendarShared
+        | Kind::CalendarEnded
+        | Kind::PersonsMerged
+        | Kind::CredentialChanged
+        | Kind::RepresentativeAdded
+        | Kind::RepresentativeRemoved
+        | Kind::PersonDied
+        | Kind::PersonLives => String::new(),
+    }
+}

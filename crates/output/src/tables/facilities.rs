@@ -1,0 +1,139 @@
+//! Facilities, their services and beds.
+
+use super::{times, words};
+use crate::formats::{Cell, Row};
+use crate::sheet;
+use i18n::t;
+use ledger::model::Moment;
+use wire::names::code;
+use wire::v1;
+
+sheet! {
+    /// A facility.
+    pub FACILITY facility(facility: &v1::Facility) {
+        let degrees = |of: fn(&v1::Position) -> f64| {
+            let position = facility.position.as_ref();
+            position.map_or(Cell::Nothing, |at| Cell::Decimal { value: of(at), places: 4 })
+        };
+        "clues" t!("column-facility-clues") => Cell::text(code(&facility.name));
+        "display_name" t!("column-facility-display-name") => Cell::text(&facility.display_name);
+        "institution" t!("column-facility-institution") => Cell::text(code(&facility.institution));
+        "level" t!("column-facility-level") => words::level(facility.level);
+        "status" t!("column-facility-status") => words::facility_status(facility.status);
+        "service_count" t!("column-facility-service-count") => Cell::Whole(facility.services.len() as u64);
+        "latitude" t!("column-facility-latitude") => degrees(|at| at.latitude);
+        "longitude" t!("column-facility-longitude") => degrees(|at| at.longitude);
+        "time_zone" t!("column-facility-time-zone") => Cell::text(&facility.time_zone);
+        "telephone" t!("column-facility-telephone") => Cell::text(&facility.telephone);
+        "envelope_key" t!("column-facility-envelope-key") =>
+            Cell::text(facility.envelope_keys.first().map_or("", |newest| &newest.fingerprint));
+        "address" t!("column-facility-address") => Cell::text(&facility.address);
+    }
+}
+
+sheet! {
+    /// A service by its name and kind.
+    NAMED named(name: &str, kind: Option<&v1::ServiceKind>) {
+        "service" t!("column-named-service") => Cell::text(name);
+        "kind" t!("column-named-kind") => words::kind(kind);
+    }
+}
+
+sheet! {
+    /// Whether a service takes commitments. Its row may stand beside its facility's, which has a
+    /// status too.
+    STATUS status(service: &v1::Service) {
+        "service_status" t!("column-status-service-status") => words::service_status(service.status);
+    }
+}
+
+sheet! {
+    /// Whom a service takes in.
+    INTAKE intake(service: &v1::Service) {
+        let intake = service.intake.unwrap_or_default();
+        let said = |is_said: bool, cell: Cell| if is_said { cell } else { Cell::Nothing };
+        "sex" t!("column-intake-sex") => said(intake.sex != 0, words::sex(intake.sex));
+        "reserved_beds" t!("column-intake-reserved-beds") =>
+            said(intake.reserved_beds > 0, Cell::Whole(intake.reserved_beds.into()));
+        "automatic" t!("column-intake-automatic") =>
+            said(intake.automatic, Cell::Flag(true));
+    }
+}
+
+sheet! {
+    /// A service's beds, seen at this moment; a visit has none.
+    COUNTS counts(beds: Option<&v1::Capacity>, now: Moment) {
+        let whole = |of: fn(&v1::Capacity) -> u32| {
+            beds.map_or(Cell::Nothing, |beds| Cell::Whole(of(beds).into()))
+        };
+        "available" t!("column-counts-available") => whole(|beds| beds.available);
+        "committed" t!("column-counts-committed") => whole(|beds| beds.committed);
+        "overcommitted" t!("column-counts-overcommitted") =>
+            whole(|beds| beds.overcommitted);
+        "registered" t!("column-counts-registered") => whole(|beds| beds.registered);
+        "registration" t!("column-counts-registration") =>
+            beds.map_or(Cell::Nothing, |beds| words::registration(beds.registration));
+        "freshness" t!("column-counts-freshness") =>
+            beds.map_or(Cell::Nothing, |beds| words::freshness(beds.freshness));
+        "last_heard_seconds" t!("column-counts-last-heard-seconds") =>
+            times::age(beds.and_then(|beds| beds.heard_time.as_ref()), now);
+    }
+}
+
+sheet! {
+    /// A service of a facility, and whom it takes in.
+    pub SERVICE service(service: &v1::Service) = {
+        NAMED named(&service.name, service.kind.as_ref());
+        STATUS status(service);
+        INTAKE intake(service);
+    }
+}
+
+sheet! {
+    /// A service's beds, seen at this moment.
+    pub CAPACITY capacity(capacity: &v1::Capacity, now: Moment) = {
+        NAMED named(&capacity.name, capacity.kind.as_ref());
+        COUNTS counts(Some(capacity), now);
+    }
+}
+
+sheet! {
+    /// A service with its beds and whom it takes in, for programs.
+    pub OFFER offer(service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment) = {
+        NAMED named(&service.name, service.kind.as_ref());
+        STATUS status(service);
+        COUNTS counts(beds, now);
+        INTAKE intake(service);
+    }
+}
+
+sheet! {
+    /// A facility with its services, as one record.
+    pub WHOLE whole(own: &v1::Facility, beds: &[v1::Capacity], now: Moment) = {
+        FACILITY facility(own);
+        SERVICES services(own, beds, now);
+    }
+}
+
+sheet! {
+    /// The services of a facility, within its record.
+    SERVICES services(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) {
+        "services" t!("column-services-services") =>
+            Cell::Records(OFFER.with(offers(facility, beds, now)));
+    }
+}
+
+sheet! {
+    /// A facility beside one of its services, if it has any.
+    pub WITH_OFFER with_offer(own: &v1::Facility, service: Option<Row<OFFER>>) = {
+        FACILITY facility(own);
+        OFFER service;
+    }
+}
+
+/// Every service of a facility with its beds, seen at this moment.
+#[must_use]
+pub fn offers(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) -> Vec<Row<OFFER>> {
+    let counted = |name: &str| beds.iter().find(|beds| beds.name == name);
+    facility.services.iter().map(|one| offer(one, counted(&one.name), now)).collect()
+}

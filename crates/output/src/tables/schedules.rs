@@ -1,0 +1,313 @@
+//! A clinic's hours, what a change of them does, its waiting list, and series of visits.
+
+use super::words::words;
+use super::{bookings, slots, times};
+use crate::formats::{Cell, Row};
+use crate::sheet;
+use i18n::{Message, t};
+use prost_types::Timestamp;
+use wire::names::code;
+use wire::v1;
+
+words! {
+    /// How slots change.
+    agenda_change(v1::agenda_change::Kind) {
+        Unspecified: "agenda", t!("word-agenda-change-agenda");
+        Published: "agenda_published", t!("word-agenda-change-agenda-published");
+        Blocked: "slots_blocked", t!("word-agenda-change-slots-blocked");
+        Unblocked: "slots_unblocked", t!("word-agenda-change-slots-unblocked");
+        Withdrawn: "agenda_withdrawn", t!("word-agenda-change-agenda-withdrawn");
+        SchedulePut: "schedule_put", t!("word-agenda-change-schedule-put");
+        ScheduleRolled: "schedule_rolled", t!("word-agenda-change-schedule-rolled");
+        WaitingJoined: "waiting_joined", t!("word-agenda-change-waiting-joined");
+        WaitingLeft: "waiting_left", t!("word-agenda-change-waiting-left");
+        QuotasSet: "quotas_set", t!("word-agenda-change-quotas-set");
+        KeptClosed: "kept_closed", t!("word-agenda-change-kept-closed");
+        PractitionersSet: "practitioners_set", t!("word-agenda-change-practitioners-set");
+        SeriesBooked: "series_booked", t!("word-agenda-change-series-booked");
+    }
+
+    /// Why a visit of a series was left out.
+    visit_problem(v1::VisitProblem) {
+        Unspecified: "unspecified", t!("word-visit-problem-unspecified");
+        Past: "past", t!("word-visit-problem-past");
+        BeyondHorizon: "beyond_horizon", t!("word-visit-problem-beyond-horizon");
+        Holiday: "holiday", t!("word-visit-problem-holiday");
+        Closed: "closed", t!("word-visit-problem-closed");
+        NoSlot: "no_slot", t!("word-visit-problem-no-slot");
+        Full: "full", t!("word-visit-problem-full");
+        OtherQuota: "other_quota", t!("word-visit-problem-other-quota");
+        PractitionerBusy: "practitioner_busy", t!("word-visit-problem-practitioner-busy");
+        PatientBusy: "patient_busy", t!("word-visit-problem-patient-busy");
+        TooManyVisits: "too_many_visits", t!("word-visit-problem-too-many-visits");
+    }
+
+    /// For whom a slot is kept.
+    quota(v1::Quota) {
+        Unspecified: "anybody", t!("word-quota-anybody");
+        WalkIn: "walk_in", t!("word-quota-walk-in");
+        Desk: "desk", t!("word-quota-desk");
+        App: "app", t!("word-quota-app");
+        FirstVisit: "first_visit", t!("word-quota-first-visit");
+        FollowUp: "follow_up", t!("word-quota-follow-up");
+    }
+
+    /// How a teleconsultation is held.
+    modality(v1::Modality) {
+        Unspecified: "unspecified", t!("word-modality-unspecified");
+        Video: "video", t!("word-modality-video");
+        Telephone: "telephone", t!("word-modality-telephone");
+        InPerson: "in_person", t!("word-modality-in-person");
+    }
+}
+
+/// The word of a number, or nothing where none is given.
+pub(super) fn given(word: fn(i32) -> Cell, number: i32) -> Cell {
+    if number == 0 { Cell::Nothing } else { word(number) }
+}
+
+/// The side by whose clocks the patient of a teleconsultation lives: the specialist's comes first,
+/// and the next is their own unit, unless they go to the specialist.
+#[must_use]
+pub fn patients_side<'a>(
+    of: &v1::Commitment,
+    it: &'a v1::Teleconsultation,
+) -> Option<&'a v1::Slot> {
+    it.sides.get(1).filter(|_| of.modality() != v1::Modality::InPerson).or(it.sides.first())
+}
+
+/// When a visit begins for its patient: a teleconsultation with its specialist's slot, although a
+/// room may be kept from earlier on.
+#[must_use]
+pub fn visit_start(of: &v1::Commitment, it: &v1::Teleconsultation) -> Option<Timestamp> {
+    it.sides.first().map_or(of.slot_start_time, |specialist| specialist.start_time)
+}
+
+/// The number by which its patient knows a teleconsultation.
+#[must_use]
+pub fn first_number(it: &v1::Teleconsultation) -> Option<u64> {
+    it.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
+}
+
+sheet! {
+    /// How a teleconsultation is joined, and when it is by the clocks of each side.
+    pub CONNECTION connection(of: &v1::Commitment, it: &v1::Teleconsultation) {
+        let start = |side: &v1::Slot| times::time(side.start_time.as_ref(), &side.time_zone);
+        "modality" t!("column-connection-modality") => given(modality, of.modality);
+        "services" t!("column-connection-services") =>
+            Cell::List(it.sides.iter().map(|side| Cell::text(&side.service)).collect());
+        "start_times" t!("column-connection-start-times") => Cell::List(it.sides.iter().map(start).collect());
+        "open_time" t!("column-connection-open-time") => times::time(it.open_time.as_ref(), &of.time_zone);
+        "close_time" t!("column-connection-close-time") => times::time(it.close_time.as_ref(), &of.time_zone);
+        "video_link" t!("column-connection-video-link") => Cell::text(&it.video_link);
+        "telephone" t!("column-connection-telephone") => Cell::text(&it.telephone);
+    }
+}
+
+sheet! {
+    /// How many came to a service, and the overbooking that follows from it.
+    pub ATTENDANCE attendance(of: &v1::Schedule) {
+        "service" t!("column-attendance-service") => Cell::text(code(&of.service));
+        "fulfilled" t!("column-attendance-fulfilled") => Cell::Whole(of.fulfilled.into());
+        "no_shows" t!("column-attendance-no-shows") => Cell::Whole(of.no_shows.into());
+        "overbooking_percent" t!("column-attendance-overbooking-percent") =>
+            Cell::Whole(of.overbooking_percent.into());
+        "overbooking_max_percent" t!("column-attendance-overbooking-max-percent") =>
+            Cell::Whole(of.overbooking_max_percent.into());
+    }
+}
+
+sheet! {
+    /// A shift, in the columns in which it is published.
+    pub SHIFT shift(of: &v1::Schedule, shift: &v1::Shift) {
+        let kept = shift.quotas.unwrap_or_default();
+        "service" t!("column-shift-service") => Cell::text(code(&of.service));
+        "days" t!("column-shift-days") =>
+            Cell::List(shift.weekdays.iter().copied().map(slots::weekday).collect());
+        "from" t!("column-shift-from") => clock(shift.from_minute);
+        "to" t!("column-shift-to") => ending(shift.until_minute);
+        "minutes" t!("column-shift-minutes") => beyond(0, shift.slot_minutes);
+        "buffer" t!("column-shift-buffer") => beyond(0, shift.buffer_minutes);
+        "capacity" t!("column-shift-capacity") => beyond(0, shift.capacity);
+        "every_weeks" t!("column-shift-every-weeks") => beyond(1, shift.every_weeks);
+        "month_weeks" t!("column-shift-month-weeks") => weeks(&shift.month_weeks);
+        "first_date" t!("column-shift-first-date") => Cell::text(&shift.first_date);
+        "last_date" t!("column-shift-last-date") => Cell::text(&shift.last_date);
+        "on_holidays" t!("column-shift-on-holidays") => Cell::Flag(shift.on_holidays);
+        "open_date" t!("column-shift-open-date") => Cell::text(&of.open_date);
+        "time_zone" t!("column-shift-time-zone") => Cell::text(&of.time_zone);
+        "zone_data" t!("column-shift-zone-data") => Cell::text(&of.zone_data);
+        "outdated" t!("column-shift-outdated") => Cell::Flag(of.outdated);
+        "walk_in" t!("column-shift-walk-in") => beyond(0, kept.walk_in);
+        "desk" t!("column-shift-desk") => beyond(0, kept.desk);
+        "app" t!("column-shift-app") => beyond(0, kept.app);
+        "first_visit" t!("column-shift-first-visit") => beyond(0, kept.first_visit);
+        "follow_up" t!("column-shift-follow-up") => beyond(0, kept.follow_up);
+        "practitioner" t!("column-shift-practitioner") => practitioner(shift.practitioner);
+    }
+}
+
+/// The source of a time that was closed by hand.
+pub const BLOCKED_BY: &str = "cupo schedule close";
+
+sheet! {
+    /// A closure, an extra session or an official holiday.
+    pub EXCEPTION exception(of: &v1::Schedule, one: &v1::ScheduleException, source: &str) {
+        "service" t!("column-exception-service") => Cell::text(code(&of.service));
+        "kind" t!("column-exception-kind") => match (source, one.slot_minutes) {
+            ("", 0) if one.practitioner > 0 => word("absent", t!("word-schedule-absent")),
+            ("" | BLOCKED_BY, 0) => word("closed", t!("word-schedule-closed")),
+            ("", _) => word("extra", t!("word-schedule-extra")),
+            _ => word("holiday", t!("word-schedule-holiday")),
+        };
+        "first_date" t!("column-exception-first-date") => Cell::text(&one.first_date);
+        "last_date" t!("column-exception-last-date") => Cell::text(&one.last_date);
+        "from" t!("column-exception-from") => clock(one.from_minute);
+        "to" t!("column-exception-to") => ending(one.until_minute);
+        "minutes" t!("column-exception-minutes") => beyond(0, one.slot_minutes);
+        "capacity" t!("column-exception-capacity") => beyond(0, one.capacity);
+        "source" t!("column-exception-source") => Cell::text(source);
+        "practitioner" t!("column-exception-practitioner") => practitioner(one.practitioner);
+    }
+}
+
+sheet! {
+    /// An institution's day of rest, in the columns in which it is published.
+    pub HOLIDAY holiday(one: &v1::Holiday) {
+        "date" t!("column-holiday-date") => Cell::text(&one.date);
+        "name" t!("column-holiday-name") => Cell::text(&one.display_name);
+        "source" t!("column-holiday-source") => Cell::text(&one.source);
+    }
+}
+
+sheet! {
+    /// What a change of hours did.
+    pub CHANGE change(answer: &v1::ScheduleResponse) {
+        let hours = answer.schedule.clone().unwrap_or_default();
+        let affected = answer.affected.iter().filter_map(|one| one.booking.as_ref());
+        let affected = affected.map(|booking| booking.name.clone()).collect::<Vec<_>>();
+        "service" t!("column-change-service") => Cell::text(&hours.service);
+        "opened" t!("column-change-opened") => Cell::Whole(answer.opened.into());
+        "removed" t!("column-change-removed") => Cell::Whole(answer.removed.into());
+        "open_date" t!("column-change-open-date") => Cell::text(&hours.open_date);
+        "release_time" t!("column-change-release-time") =>
+            times::time(hours.release_time.as_ref(), &hours.time_zone);
+        "affected_total" t!("column-change-affected-total") => Cell::Whole(answer.affected_total.into());
+        "affected" t!("column-change-affected") => bookings::named(&affected);
+    }
+}
+
+sheet! {
+    /// An appointment whose patient must be told.
+    pub AFFECTED affected(one: &v1::AffectedBooking) {
+        let booking = one.booking.clone().unwrap_or_default();
+        "name" t!("column-affected-name") => Cell::text(&booking.name);
+        "service" t!("column-affected-service") => Cell::text(&booking.service);
+        "same_clock_time" t!("column-affected-same-clock-time") =>
+            times::time(one.same_clock_time.as_ref(), &booking.time_zone);
+        "slot_start_time" t!("column-affected-slot-start-time") =>
+            times::time(booking.slot_start_time.as_ref(), &booking.time_zone);
+        "stranded" t!("column-affected-stranded") => Cell::Flag(booking.stranded);
+        "person" t!("column-affected-person") => bookings::person(&booking.person);
+    }
+}
+
+sheet! {
+    /// Somebody on a waiting list, and the place that is held for them.
+    pub WAITER waiter(one: &v1::Waiter) {
+        let offer = one.offer.clone().unwrap_or_default();
+        "position" t!("column-waiter-position") => Cell::Whole(one.position.into());
+        "person" t!("column-waiter-person") => bookings::person(&one.person);
+        "offer" t!("column-waiter-offer") => Cell::text(&offer.name);
+        "fencing" t!("column-waiter-fencing") =>
+            one.offer.as_ref().map_or(Cell::Nothing, |offer| Cell::Number(offer.fencing));
+        "slot_start_time" t!("column-waiter-slot-start-time") =>
+            times::time(offer.slot_start_time.as_ref(), &one.time_zone);
+        "expire_time" t!("column-waiter-expire-time") =>
+            times::time(offer.deadline_time.as_ref(), &one.time_zone);
+        "first_date" t!("column-waiter-first-date") => Cell::text(&one.first_date);
+        "last_date" t!("column-waiter-last-date") => Cell::text(&one.last_date);
+        "offers_left" t!("column-waiter-offers-left") => Cell::Whole(one.offers_left.into());
+        "replaces" t!("column-waiter-replaces") => Cell::text(&offer.replaces);
+    }
+}
+
+sheet! {
+    /// A visit of a series.
+    pub VISIT visit(one: &v1::Visit, zone: &str) {
+        "start_time" t!("column-visit-start-time") => times::time(one.start_time.as_ref(), zone);
+        "booked" t!("column-visit-booked") => Cell::Flag(!one.booking.is_empty());
+        "name" t!("column-visit-name") => Cell::text(&one.booking);
+        "problem" t!("column-visit-problem") => given(visit_problem, one.problem);
+    }
+}
+
+sheet! {
+    /// An appointment after an exchange or a move.
+    pub EXCHANGED exchanged(one: &v1::Commitment) {
+        "transferred_from" t!("column-exchanged-transferred-from") => Cell::text(&one.transferred_from);
+        "name" t!("column-exchanged-name") => Cell::text(&one.name);
+        "slot_start_time" t!("column-exchanged-slot-start-time") =>
+            times::time(one.slot_start_time.as_ref(), &one.time_zone);
+        "place" t!("column-exchanged-place") => Cell::text(&one.place);
+    }
+}
+
+sheet! {
+    /// An appointment in a practitioner's day.
+    pub PRACTITIONER_VISIT practitioner_visit(one: &v1::Commitment) {
+        let time = |time: &Option<Timestamp>| times::time(time.as_ref(), &one.time_zone);
+        "slot_start_time" t!("column-practitioner-visit-slot-start-time") => time(&one.slot_start_time);
+        "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&one.slot_end_time);
+        "service" t!("column-practitioner-visit-service") => Cell::text(code(&one.service));
+        "name" t!("column-practitioner-visit-name") => Cell::text(&one.name);
+        "status" t!("column-practitioner-visit-status") => super::words::commitment_status(one.status);
+        "person" t!("column-practitioner-visit-person") => bookings::person(&one.person);
+        "modality" t!("column-practitioner-visit-modality") => given(modality, one.modality);
+        "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(one.stranded);
+    }
+}
+
+/// The exceptions of a service and the holidays that it keeps, by their first day.
+#[must_use]
+pub fn exceptions(of: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
+    let rests = of.shifts.iter().any(|shift| !shift.on_holidays);
+    let holidays = of.holidays.iter().filter(|_| rests).map(|day| {
+        let (first_date, last_date) = (day.date.clone(), day.date.clone());
+        let whole = v1::ScheduleException { first_date, last_date, ..Default::default() };
+        (whole, format!("{} ({})", day.display_name, day.source))
+    });
+    let own = of.exceptions.iter().map(|one| (one.clone(), String::new()));
+    let blocked = of.blocked_times.iter().map(|one| (one.clone(), BLOCKED_BY.to_owned()));
+    let mut all: Vec<_> = own.chain(blocked).chain(holidays).collect();
+    all.sort_by(|(one, _), (other, _)| one.first_date.cmp(&other.first_date));
+    all.iter().map(|(one, source)| exception(of, one, source)).collect()
+}
+
+pub(super) fn practitioner(number: u32) -> Cell {
+    if number == 0 { Cell::Nothing } else { Cell::Number(number.into()) }
+}
+
+fn clock(minute: u32) -> Cell {
+    Cell::Text(format!("{:02}:{:02}", minute / 60, minute % 60))
+}
+
+fn ending(minute: u32) -> Cell {
+    clock(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
+}
+
+/// A number, unless it is the usual one.
+fn beyond(usual: u32, number: u32) -> Cell {
+    if number == usual { Cell::Nothing } else { Cell::Whole(number.into()) }
+}
+
+fn weeks(weeks: &[u32]) -> Cell {
+    let week = |week: &u32| {
+        if *week == 5 { word("last", t!("word-schedule-last")) } else { beyond(0, *week) }
+    };
+    if weeks.is_empty() { Cell::Nothing } else { Cell::List(weeks.iter().map(week).collect()) }
+}
+
+const fn word(code: &'static str, names: Message) -> Cell {
+    Cell::Word { code, names }
+}

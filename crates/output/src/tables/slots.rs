@@ -1,0 +1,64 @@
+//! When somebody can come: the next days with room, and the slots of one.
+
+use super::schedules::{given, practitioner, quota};
+use super::{times, words};
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::v1;
+
+sheet! {
+    /// A day with room.
+    pub FREE_DAY free_day(day: &v1::FreeDay) {
+        "date" t!("column-free-day-date") => Cell::text(&day.date);
+        "weekday" t!("column-free-day-weekday") => weekday(times::weekday(&day.date));
+        "free" t!("column-free-day-free") => Cell::Whole(day.free.into());
+        "start_time" t!("column-free-day-start-time") => times::time(day.start_time.as_ref(), &day.time_zone);
+        "place" t!("column-free-day-place") => Cell::text(&day.place);
+    }
+}
+
+sheet! {
+    /// Where there is a day with room.
+    CLINIC clinic(found: &v1::Candidate) {
+        "display_name" t!("column-clinic-display-name") => Cell::text(&found.facility_display_name);
+    }
+}
+
+sheet! {
+    /// A day with room at a place that was found.
+    pub CLINIC_DAY clinic_day(found: &v1::Candidate, day: &v1::FreeDay) = {
+        CLINIC clinic(found);
+        FREE_DAY free_day(day);
+    }
+}
+
+sheet! {
+    /// A slot.
+    pub SLOT slot(slot: &v1::Slot) {
+        let time = |time| times::time(time, &slot.time_zone);
+        "place" t!("column-slot-place") => Cell::text(&slot.name);
+        "start_time" t!("column-slot-start-time") => time(slot.start_time.as_ref());
+        "end_time" t!("column-slot-end-time") => time(slot.end_time.as_ref());
+        "free" t!("column-slot-free") => Cell::Whole(slot.available.into());
+        "kind" t!("column-slot-kind") => words::kind(slot.kind.as_ref());
+        "quota" t!("column-slot-quota") => given(quota, slot.quota);
+        "practitioner" t!("column-slot-practitioner") => practitioner(slot.practitioner);
+    }
+}
+
+/// A day of the week.
+#[must_use]
+pub fn weekday(number: i32) -> Cell {
+    let (code, texts) = match v1::Weekday::try_from(number).unwrap_or_default() {
+        v1::Weekday::Unspecified => return Cell::Nothing,
+        v1::Weekday::Monday => ("monday", t!("output-monday")),
+        v1::Weekday::Tuesday => ("tuesday", t!("output-tuesday")),
+        v1::Weekday::Wednesday => ("wednesday", t!("output-wednesday")),
+        v1::Weekday::Thursday => ("thursday", t!("output-thursday")),
+        v1::Weekday::Friday => ("friday", t!("output-friday")),
+        v1::Weekday::Saturday => ("saturday", t!("output-saturday")),
+        v1::Weekday::Sunday => ("sunday", t!("output-sunday")),
+    };
+    Cell::Word { code, names: texts }
+}

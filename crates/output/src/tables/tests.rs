@@ -1,0 +1,211 @@
+//! Rows fit their columns, times stand in the facility's zone, and words are translated.
+
+use super::*;
+use crate::formats::{Cell, Column};
+use i18n::{Language, Texts};
+use ledger::model::Moment;
+use prost_types::Timestamp;
+use wire::v1;
+
+#[test]
+fn no_two_columns_of_a_table_have_one_key() {
+    #[track_caller]
+    fn check(columns: &[Column]) {
+        let mut keys: Vec<_> = columns.iter().map(|column| column.key).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        assert_eq!(keys.len(), columns.len(), "{keys:?}");
+    }
+    for columns in [WITH_OFFER.columns(), CAPACITY.columns(), PLACE.columns(), COST.columns()] {
+        check(columns);
+    }
+    for columns in [GRANT.columns(), COMMITMENT.columns(), MEMBER.columns(), EVENT.columns()] {
+        check(columns);
+    }
+    for columns in [
+        WARD.columns(),
+        PERSON.columns(),
+        CONSENT.columns(),
+        REFERRAL.columns(),
+        DECISION.columns(),
+    ] {
+        check(columns);
+    }
+}
+
+/// `cupo facility get -o json` and `csv`: each number stands under its own name.
+#[test]
+fn the_beds_of_a_service_are_told_by_their_names() {
+    let ward = v1::Service {
+        name: "facilities/OCIMB000123/services/general".into(),
+        intake: Some(v1::Intake { sex: 0, reserved_beds: 4, automatic: true }),
+        ..Default::default()
+    };
+    let visits = v1::Service { name: "visits".into(), ..Default::default() };
+    let beds = v1::Capacity {
+        name: ward.name.clone(),
+        available: 7,
+        committed: 2,
+        registered: 30,
+        ..Default::default()
+    };
+    let facility = v1::Facility { services: vec![ward, visits], ..Default::default() };
+    let rows = offers(&facility, &[beds], Moment::ZERO);
+    let told = |row: usize, key: &str| {
+        let at = OFFER
+            .columns()
+            .iter()
+            .position(|column| column.key == key)
+            .expect("there is such a column");
+        rows[row][at].field()
+    };
+    let numbers = ["available", "committed", "registered", "reserved_beds", "automatic"];
+    assert_eq!(numbers.map(|key| told(0, key)), ["7", "2", "30", "4", "true"]);
+    assert_eq!(numbers.map(|key| told(1, key)), [""; 5]);
+}
+
+#[test]
+fn what_a_place_costs_is_told_in_minutes_wherever_it_is_told() {
+    let cost = v1::Cost { total_seconds: 90, ..v1::Cost::default() };
+    let found = v1::Candidate { cost: Some(cost), ..v1::Candidate::default() };
+    let decided = v1::DecisionRow { total_seconds: 90, ..v1::DecisionRow::default() };
+    let minutes = Cell::Decimal { value: 1.5, places: 1 };
+    assert_eq!(place(&found, Moment::ZERO)[10], minutes);
+    assert_eq!(decision_row(&decided)[1], minutes);
+}
+
+/// An evening in Tijuana, which is the next day in UTC and in Mexico City.
+const EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
+
+#[test]
+fn times_stand_in_the_facilitys_own_zone() {
+    #[track_caller]
+    fn check(cell: &Cell, stamp: &str, people: &str) {
+        assert_eq!(cell.json(), stamp);
+        assert_eq!(cell.human(Language::Es), people);
+    }
+    let tijuana = "2027-05-06 23:30:00 America/Tijuana";
+    check(&time(Some(&EVENING), "America/Tijuana"), "2027-05-06T23:30:00-07:00", tijuana);
+    check(&moment(Some(&EVENING), "America/Tijuana"), "2027-05-07T06:30:00Z", tijuana);
+    let capital = "2027-05-07 00:30:00 America/Mexico_City";
+    for zone in [NO_PLACE, "Not/AZone"] {
+        check(&time(Some(&EVENING), zone), "2027-05-07T06:30:00Z", capital);
+    }
+    assert_eq!(time(None, "America/Cancun"), Cell::Nothing);
+}
+
+#[test]
+fn what_a_facility_has_is_told_by_its_clocks_in_every_table() {
+    #[track_caller]
+    fn check(row: &[Cell]) {
+        let times = row.iter().filter(|cell| matches!(cell, Cell::Time { .. }));
+        let told: Vec<_> = times.map(|cell| cell.human(Language::En)).collect();
+        assert!(!told.is_empty(), "it has a time");
+        for time in told {
+            assert_eq!(time, "2027-05-06 23:30:00 America/Tijuana");
+        }
+    }
+    let (at, time_zone) = (Some(EVENING), "America/Tijuana".to_owned());
+    let booked = v1::Commitment {
+        slot_start_time: at,
+        grant_time: at,
+        time_zone: time_zone.clone(),
+        ..Default::default()
+    };
+    check(&commitment(&booked));
+    check(&commitment_among(&booked));
+    let offer = v1::Offer { deadline_time: at, time_zone: time_zone.clone(), ..Default::default() };
+    check(&made_offer(&offer));
+    check(&asked_offer(&v1::AskedOffer { offer: Some(offer), ..Default::default() }));
+    check(&referral(
+        &v1::Referral {
+            request_time: at,
+            expected_time: at,
+            time_zone: time_zone.clone(),
+            ..Default::default()
+        },
+        Language::Es,
+    ));
+    check(&consent_request(&v1::ConsentRequest {
+        through_time: at,
+        deadline_time: at,
+        time_zone: time_zone.clone(),
+        ..Default::default()
+    }));
+    let why = v1::Decision { time: at, ..Default::default() };
+    let change = v1::ReferralChange { decision: Some(why), ..Default::default() };
+    let happening = Some(v1::event::Happening::Referral(change));
+    let told = v1::Event { time: at, time_zone, happening, ..Default::default() };
+    check(&event(&told, ""));
+    check(&event(&told, "America/Tijuana"));
+    check(&seen(&told));
+    check(&decision(&told));
+}
+
+#[test]
+fn a_kind_is_told_in_words() {
+    let bed = v1::BedType {
+        area: v1::BedArea::Intensive.into(),
+        age_group: v1::AgeGroup::Paediatric.into(),
+        isolation: true,
+        ventilator: true,
+        censable: false,
+    };
+    let kind = |kind| words::kind(Some(&v1::ServiceKind { kind: Some(kind) }));
+    let told = kind(v1::service_kind::Kind::Bed(bed));
+    assert_eq!(
+        told.human(Language::Es),
+        "cama, cuidados intensivos, pediátricos, aislamiento, ventilador"
+    );
+    assert_eq!(told.field(), "bed intensive paediatric isolation ventilator");
+    let told = kind(v1::service_kind::Kind::Outpatient(v1::Specialty::Cardiology.into()));
+    assert_eq!(told.human(Language::En), "visit, cardiology");
+}
+
+#[test]
+fn a_need_is_told_in_the_words_of_a_service() {
+    let bed = v1::BedNeed {
+        area: v1::BedArea::Intensive.into(),
+        ventilator: true,
+        ..v1::BedNeed::default()
+    };
+    let kind = Some(v1::need::Kind::Bed(bed));
+    let need = v1::Need { kind, sex: v1::Sex::Female.into(), ..v1::Need::default() };
+    let asked = v1::AskedOffer { need: Some(need), ..v1::AskedOffer::default() };
+    assert_eq!(asked_offer(&asked)[2].field(), "bed intensive ventilator female");
+}
+
+#[test]
+fn an_unknown_number_is_shown_as_one() {
+    assert_eq!(words::commitment_status(999), Cell::Text("999?".into()));
+    let known = words::commitment_status(v1::CommitmentStatus::NoShow.into());
+    let names = i18n::t!("word-commitment-status-no-show");
+    assert_eq!(known, Cell::Word { code: "no_show", names });
+}
+
+#[test]
+fn a_server_that_does_not_answer_keeps_its_row() {
+    let heard = Texts { es: "nadie escucha ahí".to_owned(), en: "nobody listens".to_owned() };
+    let known = v1::Member { id: 2, address: "127.0.0.1:7402".into(), voter: true };
+    let silent = Standing::Silent { member: Some(&known), heard };
+    let row = member("127.0.0.1:7402", &silent, Language::Es);
+    assert_eq!((row[0].field(), row[1].field()), ("2".into(), "127.0.0.1:7402".into()));
+    assert!(row.contains(&Cell::text("nadie escucha ahí")), "{row:?}");
+}
+
+#[test]
+fn a_node_that_was_taken_out_is_told_so() {
+    let status = v1::GetStatusResponse { node_id: 3, revision: 7, ..Default::default() };
+    let row = member("h:3", &Standing::Stranger { status: &status }, Language::En);
+    assert_eq!(row[0].field(), "3");
+    assert_eq!(row[2].field(), "false");
+    assert!(row.iter().any(|cell| cell.field().contains("removed")), "{row:?}");
+}
+
+#[test]
+fn a_triage_rule_that_is_not_known_is_told_by_its_number() {
+    let rule = v1::TriageRule { number: 7, spanish: "sí".into(), ..Default::default() };
+    let spoken = v1::Suggestion { rules: vec![7, 9], reasons: vec![rule], ..Default::default() };
+    let rows = triage_rules(Some(&spoken), Language::Es);
+    assert_eq!((rows[0][2].clone(), rows[1][0].clone()), (Cell::text("sí"), Cell::Number(9)));
+}

@@ -1,0 +1,37 @@
+//! What wards counted, in the columns in which it is counted again.
+
+use super::{times, words};
+use crate::formats::Cell;
+use crate::sheet;
+use i18n::t;
+use wire::names::code;
+use wire::v1;
+
+sheet! {
+    /// The last count of a ward; its time in the facility's zone. `cupo ward report` reads the
+    /// columns up to `available` again.
+    pub WARD ward(beds: &v1::Capacity, zone: &str) {
+        let count = |of: fn(&v1::BedCount) -> u32| {
+            beds.beds.as_ref().map_or(Cell::Nothing, |counted| Cell::Whole(of(counted).into()))
+        };
+        let facility = beds.name.split("/services/").next().unwrap_or_default();
+        "clues" t!("column-ward-clues") => Cell::text(code(facility));
+        "service" t!("column-ward-service") => Cell::text(code(&beds.name));
+        "free" t!("column-ward-free") => count(|beds| beds.free);
+        "occupied" t!("column-ward-occupied") => count(|beds| beds.occupied);
+        "dirty" t!("column-ward-dirty") => count(|beds| beds.dirty);
+        "cleaning" t!("column-ward-cleaning") => count(|beds| beds.cleaning);
+        "out_of_order" t!("column-ward-out-of-order") => count(|beds| beds.out_of_order);
+        "open" t!("column-ward-open") => count(|beds| beds.open);
+        "blocked" t!("column-ward-blocked") => count(|beds| beds.blocked);
+        "surge" t!("column-ward-surge") => count(|beds| beds.surge);
+        "closed" t!("column-ward-closed") => count(|beds| beds.closed);
+        "available" t!("column-ward-available") =>
+            beds.reported_available.map_or(Cell::Nothing, |number| Cell::Whole(number.into()));
+        "bookable" t!("column-ward-bookable") => Cell::Whole(beds.available.into());
+        "committed" t!("column-ward-committed") => Cell::Whole(beds.committed.into());
+        "freshness" t!("column-ward-freshness") => words::freshness(beds.freshness);
+        "last_counted_time" t!("column-ward-last-counted-time") =>
+            times::time(beds.counted_time.as_ref().or(beds.heard_time.as_ref()), zone);
+    }
+}

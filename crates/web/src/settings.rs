@@ -1,0 +1,210 @@
+//! What an operator says about the pages: their look, and how people sign in.
+
+use crate::limits::LOGO_BYTES_MAX;
+use crate::translation::Translation;
+use errors::Exit;
+use errors::{Explain, Explanation};
+use i18n::{Texts, t};
+use identity::{Issuer, PublishedKeys, Spanish, Verifier};
+use serde::Deserialize;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The settings of the pages, with the files that they name read.
+#[derive(Debug, Default)]
+pub struct Settings {
+    pub(crate) said: File,
+    pub(crate) logo: Option<String>,
+    pub(crate) verifier: Option<Arc<Verifier>>,
+    pub(crate) signer: Option<Issuer>,
+    pub(crate) translations: Vec<Translation>,
+}
+
+/// The file, which `README.md` explains. Its paths are seen from its own directory.
+#[derive(Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct File {
+    pub name: String,
+    pub colour: String,
+    pub telephone: String,
+    logo: Option<PathBuf>,
+    translations: Vec<PathBuf>,
+    credential_keys: Option<PathBuf>,
+    credential_signing_key: Option<PathBuf>,
+    pub trial_logins: Option<PathBuf>,
+    pub provider: Vec<Provider>,
+}
+
+/// An institution's OpenID Connect provider.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Provider {
+    pub name: String,
+    pub issuer: String,
+    pub client: String,
+    pub scope: Option<String>,
+    pub resource: Option<String>,
+}
+
+impl Default for File {
+    fn default() -> Self {
+        Self {
+            name: "cupo".to_owned(),
+            colour: "#1f3a4d".to_owned(),
+            telephone: String::new(),
+            logo: None,
+            translations: Vec::new(),
+            credential_keys: None,
+            credential_signing_key: None,
+            trial_logins: None,
+            provider: Vec::new(),
+        }
+    }
+}
+
+/// What is wrong with the settings of the pages, or with a file that they name.
+#[derive(Debug, thiserror::Error)]
+#[error("pages {}: {}", file.display(), problem.en)]
+pub struct SettingsError {
+    file: PathBuf,
+    problem: Texts<String>,
+}
+
+impl Explain for SettingsError {
+    fn explain(&self) -> Explanation {
+        let file = self.file.display();
+        Explanation::new(
+            Exit::Usage,
+            "PAGES",
+            t!("config-pages-cannot-use", file),
+            self.problem.clone(),
+            t!("config-fix-see-crates"),
+        )
+    }
+}
+
+fn wrong(file: &Path, problem: impl Into<Texts<String>>) -> SettingsError {
+    SettingsError { file: file.to_owned(), problem: problem.into() }
+}
+
+fn text(file: &Path) -> Result<String, SettingsError> {
+    std::fs::read_to_string(file).map_err(|error| wrong(file, i18n::io_error(&error)))
+}
+
+impl Settings {
+    /// Reads the file, and those that it names.
+    ///
+    /// # Errors
+    /// One of them cannot be read or is wrong, or white text cannot be read on the colour.
+    pub fn read(file: &Path) -> Result<Self, SettingsError> {
+        let mut said: File = i18n::from_toml(&text(file)?, &[]).map_err(|why| wrong(file, why))?;
+        if contrast(&said.colour).is_none_or(|contrast| contrast < 5.0) {
+            let texts = t!("config-colour-written-1f3a4d-dark");
+            return Err(wrong(file, texts));
+        }
+        let beside = |named: &Option<PathBuf>| named.as_ref().map(|one| file.with_file_name(one));
+        said.trial_logins = beside(&said.trial_logins);
+        let verifier = beside(&said.credential_keys).map(|file| {
+            PublishedKeys::parse(&text(&file)?)
+                .map(|keys| Arc::new(Verifier::new(keys)))
+                .map_err(|e| wrong(&file, e.texts()))
+        });
+        let signer = beside(&said.credential_signing_key).map(|file| {
+            let text = auth::secret_text(&file).map_err(|e| wrong(&file, e.problem.texts()))?;
+            Issuer::parse(&text).map_err(|e| wrong(&file, e.texts()))
+        });
+        let logo = beside(&said.logo).map(|file| logo(&file)).transpose()?;
+        let translations = said.translations.iter().map(|one| file.with_file_name(one));
+        let translations = translations
+            .map(|file| {
+                let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
+                let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };
+                parse(&text(&file)?).map_err(|why| wrong(&file, why))
+            })
+            .collect::<Result<_, _>>()?;
+        Ok(Self {
+            translations,
+            logo,
+            verifier: verifier.transpose()?,
+            signer: signer.transpose()?,
+            said,
+        })
+    }
+
+    /// Contacts every sign-in provider, as the first sign-in would. `file` names these settings.
+    ///
+    /// # Errors
+    /// A provider cannot be reached, has another name, or offers no sign-in page.
+    pub fn check_providers(&self, file: &Path) -> Result<(), SettingsError> {
+        self.said.provider.iter().try_for_each(|one| {
+            let found = auth::Provider::find(&one.issuer, &one.client);
+            let page = found.and_then(|provider| provider.page().map(drop));
+            page.map_err(|error| wrong(file, error.texts()))
+        })
+    }
+
+    /// What checks credentials, where `credential_keys` is set.
+    #[must_use]
+    pub fn verifier(&self) -> Option<Arc<Verifier>> {
+        self.verifier.clone()
+    }
+}
+
+fn logo(file: &Path) -> Result<String, SettingsError> {
+    let bytes = file.metadata().map_err(|error| wrong(file, i18n::io_error(&error)))?.len();
+    let read = (bytes <= LOGO_BYTES_MAX).then(|| text(file).ok()).flatten();
+    read.filter(|text| text.contains("<svg")).ok_or_else(|| {
+        wrong(file, t!("config-logo-svg-most-bytes", logo_bytes_max = LOGO_BYTES_MAX))
+    })
+}
+
+/// The contrast of `#rrggbb` with white, as WCAG 2.2 defines it.
+fn contrast(colour: &str) -> Option<f64> {
+    let is_colour = |all: &&str| all.len() == 6 && all.bytes().all(|one| one.is_ascii_hexdigit());
+    let [_, red, green, blue] =
+        u32::from_str_radix(colour.strip_prefix('#').filter(is_colour)?, 16).ok()?.to_be_bytes();
+    let linear = |part: u8| match f64::from(part) / 255.0 {
+        part if part <= 0.04045 => part / 12.92,
+        part => ((part + 0.055) / 1.055).powf(2.4),
+    };
+    Some(1.05 / (0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue) + 0.05))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_wrong_is_named() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("pages.toml");
+        std::fs::write(folder.path().join("small.svg"), "<svg/>").unwrap();
+        std::fs::write(folder.path().join("large.svg"), "<svg/>".repeat(2_000)).unwrap();
+        for (name, tag, own) in
+            [("good", "qaa", "N {}"), ("tag", "a;b", "N {}"), ("gap", "qaa", "N")]
+        {
+            let text = format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{own}'");
+            std::fs::write(folder.path().join(name), text).unwrap();
+        }
+        let read = |text: &str| {
+            std::fs::write(&file, text).unwrap();
+            Settings::read(&file)
+        };
+        assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
+        let own = &read("translations = ['good']").unwrap().translations[0];
+        assert_eq!([own.of("Folio {}"), own.of("Salir")], [Some("N {}"), None]);
+        for (text, told) in [
+            ("translations = ['tag']", "BCP 47"),
+            ("translations = ['gap']", "Folio {}"),
+            ("colour = '#ffcc00'", "contrast"),
+            ("colour = 'red;}body{display:none'", "is written #"),
+            ("color = '#611232'", "`colour`"),
+            ("logo = 'large.svg'", "8192 bytes"),
+            ("credential_keys = 'none.toml'", "none.toml"),
+            ("[[provider]]\nname = 'IMSS'", "issuer"),
+        ] {
+            let said = read(text).expect_err(text).to_string();
+            assert!(said.contains(told), "{text}: {said}");
+        }
+    }
+}

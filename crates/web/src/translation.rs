@@ -1,0 +1,182 @@
+//! Further languages, which an operator adds without another program.
+
+use crate::visit::capital;
+use i18n::Language;
+use i18n::{Message, Texts, t};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+
+/// The texts of release 01c256d, by which translations in TOML are keyed. Frozen: only the ids
+/// may change.
+const RELEASED_TEXTS: &str = include_str!("released_texts.tsv");
+
+/// The pages in one more language. What it does not have is shown in Spanish.
+#[derive(Debug)]
+pub struct Translation {
+    /// Its tag by BCP 47, such as `nah`.
+    pub tag: String,
+    /// What its speakers call it.
+    pub name: String,
+    /// Its messages, by the ids of the catalogue.
+    pub(crate) bundle: &'static i18n::Bundle,
+    /// The texts of a TOML file, for values that are not messages.
+    texts: BTreeMap<String, &'static str>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    tag: String,
+    name: String,
+    texts: BTreeMap<String, String>,
+}
+
+impl Translation {
+    /// Parses a translation in TOML, keyed by released Spanish texts. Call it once, at start-up:
+    /// the texts are never freed.
+    ///
+    /// # Errors
+    /// What is wrong with the file.
+    pub fn parse(text: &str) -> Result<Self, Texts<String>> {
+        let File { tag, name, texts } = i18n::from_toml(text, &[])?;
+        let gaps = |text: &str| text.matches("{}").count();
+        if let Some((text, _)) = texts.iter().find(|(a, b)| gaps(a) != gaps(b) || b.is_empty()) {
+            return Err(t!("config-translation-empty-other", text));
+        }
+        let bundle = bundle(to_fluent(&texts))?;
+        let texts = texts.into_iter().map(|(spanish, own)| (spanish, &*own.leak())).collect();
+        Self { tag, name, bundle, texts }.checked()
+    }
+
+    /// Parses a translation in Fluent, which has `language-tag`, `language-name` and any messages
+    /// of the catalogue. Unknown ids are ignored, so that one file serves several releases.
+    ///
+    /// # Errors
+    /// What is wrong with the file.
+    pub fn parse_fluent(text: &str) -> Result<Self, Texts<String>> {
+        let bundle = bundle(text.to_owned())?;
+        for message in bundle.ids().filter_map(Message::find) {
+            let (id, known) = (message.id(), message.variables(Language::Es));
+            if let Some(name) = bundle.variables(id).iter().find(|name| !known.contains(name)) {
+                return Err(t!("config-message-no-variable", id, name));
+            }
+        }
+        let [tag, name] = ["language-tag", "language-name"]
+            .map(|id| bundle.text(id).unwrap_or_default().to_owned());
+        Self { tag, name, bundle, texts: BTreeMap::new() }.checked()
+    }
+
+    fn checked(self) -> Result<Self, Texts<String>> {
+        let is_part = |part: &str| {
+            (2..=8).contains(&part.len()) && part.bytes().all(|one| one.is_ascii_alphanumeric())
+        };
+        if !self.tag.split('-').all(is_part)
+            || self.name.trim().is_empty()
+            || Language::of_tag(&self.tag).is_some()
+        {
+            return Err(t!("config-tag-bcp-47-code").into());
+        }
+        let months = self.bundle.text(t!("web-january-february-march").id());
+        if months.is_some_and(|months| months.split(' ').count() != 12) {
+            return Err(t!("config-months-twelve-words").into());
+        }
+        Ok(self)
+    }
+
+    /// What stands for a Spanish text.
+    pub fn of(&self, spanish: &str) -> Option<&'static str> {
+        self.texts.get(spanish).copied()
+    }
+}
+
+fn bundle(source: String) -> Result<&'static i18n::Bundle, Texts<String>> {
+    let bundle = i18n::Bundle::parse(source).map_err(|error| match error {
+        i18n::SyntaxError::Line(line) => t!("config-line-not-valid-fluent", line),
+        i18n::SyntaxError::Duplicate(id) => t!("config-message-defined-twice", id),
+    })?;
+    Ok(Box::leak(Box::new(bundle)))
+}
+
+/// The rows of [`RELEASED_TEXTS`]: a Spanish text, its message, and the variable of each `{}`.
+fn released_texts() -> impl Iterator<Item = (&'static str, &'static str, Vec<&'static str>)> {
+    RELEASED_TEXTS.lines().filter(|line| !line.starts_with('#')).filter_map(|line| {
+        let mut cells = line.split('\t');
+        Some((cells.next()?, cells.next()?, cells.collect()))
+    })
+}
+
+/// Converts translations that are keyed by released Spanish texts to Fluent source.
+fn to_fluent(texts: &BTreeMap<String, String>) -> String {
+    let mut messages = BTreeMap::new();
+    for (spanish, id, variables) in released_texts() {
+        // A word is also found under its capitalized form, in which most pages show it.
+        let capitalized = || texts.get(&capital(spanish)).filter(|_| id.starts_with("word-"));
+        let Some(translated) = texts.get(spanish).or_else(capitalized) else { continue };
+        let mut variables = variables.into_iter();
+        let parts = translated.split("{}").map(|part| {
+            let escaped = part.replace('\\', "\\\\").replace('"', "\\\"");
+            let escaped = escaped.replace('\n', "\\u000A").replace('\r', "\\u000D");
+            let variable = variables.next().map(|name| format!("{{${name}}}"));
+            format!("{{\"{escaped}\"}}{}", variable.unwrap_or_default())
+        });
+        messages.insert(id, format!("{id} = {}\n", parts.collect::<String>()));
+    }
+    messages.into_values().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn toml(texts: &str) -> Translation {
+        Translation::parse(&format!("tag = 'nah'\nname = 'Náhuatl'\n[texts]\n{texts}")).unwrap()
+    }
+
+    fn fluent(messages: &str) -> Result<Translation, Texts<String>> {
+        let head = "language-tag = nah\nlanguage-name = Náhuatl";
+        Translation::parse_fluent(&format!("{head}\n{messages}\n"))
+    }
+
+    #[test]
+    fn every_released_text_maps_to_a_message_with_the_same_variables() {
+        assert_eq!(released_texts().count(), 1025, "the table is frozen");
+        for (spanish, id, mut variables) in released_texts() {
+            let message = Message::find(id).unwrap_or_else(|| panic!("{id} does not exist"));
+            assert_eq!(spanish.matches("{}").count(), variables.len(), "{id}");
+            variables.sort_unstable();
+            assert_eq!(variables, message.variables(Language::Es), "{id}");
+        }
+    }
+
+    #[test]
+    fn a_toml_translation_is_keyed_by_released_texts() {
+        let own = toml("'Folio {}' = \" \\\"N\\\" {\\\\} {}\\n\"\nApartado = 'Tlapia'");
+        let folio =
+            own.bundle.format(t!("web-auditor-booking-id").id(), &[("id", &7)], Language::Es);
+        assert_eq!(folio.unwrap(), " \"N\" {\\} 7\n");
+        assert_eq!(own.bundle.text("word-commitment-status-held"), Some("Tlapia"));
+        assert_eq!(own.bundle.text("word-commitment-status-booked"), None);
+    }
+
+    #[test]
+    fn a_fluent_translation_is_keyed_by_ids() {
+        let id = t!("web-auditor-booking-id").id();
+        let own = fluent(&format!("{id} = N {{ $id }}\nfrom-another-release = x")).unwrap();
+        assert_eq!((&*own.tag, &*own.name), ("nah", "Náhuatl"));
+        assert_eq!(own.bundle.format(id, &[("id", &7)], Language::Es).unwrap(), "N 7");
+    }
+
+    #[test]
+    fn an_invalid_fluent_translation_is_rejected() {
+        for (messages, expected) in [
+            (format!("{} = {{ $other }}", t!("web-auditor-booking-id").id()), "$other"),
+            (format!("{} = one two", t!("web-january-february-march").id()), "twelve"),
+            ("not Fluent".to_owned(), "line 3"),
+            ("language-tag = yua".to_owned(), "language-tag"),
+        ] {
+            let error = fluent(&messages).unwrap_err().en;
+            assert!(error.contains(expected), "{error}");
+        }
+        assert!(Translation::parse_fluent("").unwrap_err().en.contains("BCP 47"));
+    }
+}
