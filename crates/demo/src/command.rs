@@ -19,7 +19,6 @@ use errors::Exit;
 use i18n::t;
 use i18n::{Language, Texts};
 use ledger::model::{Clues, Moment, PersonId};
-use output::tables;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU128;
 use std::sync::Arc;

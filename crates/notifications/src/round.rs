@@ -20,6 +20,7 @@ use wire::names::code;
 use wire::v1::{ErrorReason, Facility, GetBookingResponse, TailEventsResponse};
 
 /// The clock, the cluster and the channel.
+#[allow(async_fn_in_trait, reason = "a round runs on one thread, so no future must be `Send`")]
 pub trait Environment {
     /// The current time.
     fn now(&self) -> Moment;

@@ -14,7 +14,7 @@ use uuid::Uuid;
 /// The messages. `{when}` is the day, time and number of the visit, `{was}` those that the
 /// patient knew, and `{how}` a sentence about the modality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Text {
+pub(crate) enum Text {
     Reminder,
     Confirm,
     Offer,
@@ -113,7 +113,7 @@ pub struct Reminder {
     pub text_es: String,
     /// The same in English.
     pub text_en: String,
-    /// See [`Text::kind`].
+    /// The kind of message, such as `reminder`, `offer` or `cancelled`.
     pub kind: &'static str,
     /// `in_person`, `video` or `telephone`; absent if the visit will not take place.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -134,7 +134,7 @@ pub struct Wording<'a> {
 
 impl Wording<'_> {
     /// Writes a message; `None` if the booking has no valid person or time.
-    pub fn reminder(&self, text: Text, id: String) -> Option<Reminder> {
+    pub(crate) fn reminder(&self, text: Text, id: String) -> Option<Reminder> {
         let (facts, booking) = (&self.visit.facts, &self.visit.first().booking);
         let modality = match facts.mode {
             Mode::Video | Mode::VideoAtUnit => "video",

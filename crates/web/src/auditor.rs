@@ -1,14 +1,14 @@
 //! An auditor's pages: one search, and who saw or decided what.
 
-use crate::calls::{Directory, reference};
-use crate::cases::Case;
-use crate::failure::{Answer, Failure};
-use crate::fields::{Fields, with};
-use crate::forms::{self, Line};
+use crate::components::forms::{self, Line};
+use crate::components::{card, consent, events, frame, receipt, when};
 use crate::limits::EVENTS_SHOWN;
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{card, consent, events, frame, receipt, when};
+use crate::request::calls::{Directory, reference};
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::{Fields, with};
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use calendar::Zone;
 use i18n::t;
 use input::values;
@@ -72,7 +72,7 @@ async fn search(visit: &Visit<'_>) -> Answer {
 async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
     let short = what.trim().to_lowercase();
     if let Ok(id) = values::commitment(short.trim_start_matches("folio ")) {
-        return Ok(crate::booking::address(id));
+        return Ok(crate::components::booking::address(id));
     } else if let Ok(clues) = values::clues(what.trim()) {
         return Ok(with("facility", clues).to("journal"));
     } else if let Ok(author) = values::author(&short.replace(' ', ":")) {
@@ -255,7 +255,7 @@ async fn close_dispute(visit: &Visit<'_>) -> Answer {
 }
 
 fn booking_link(visit: &Visit<'_>, id: u64) -> Markup {
-    html! { a href=(crate::booking::address(id)) { (t!(visit, "web-auditor-booking-id", id)) } }
+    html! { a href=(crate::components::booking::address(id)) { (t!(visit, "web-auditor-booking-id", id)) } }
 }
 
 /// A citizen's number would name them, so it is in no address.

@@ -11,39 +11,20 @@
 //! Absent: rules about places, the replica, requests from the browser to any other host.
 
 #[macro_use]
-mod calls;
+mod request;
 
 mod auditor;
-mod booking;
-mod card;
-mod cases;
 mod citizen;
-mod consent;
+mod components;
 mod desk;
-mod events;
-mod failure;
-mod fields;
-mod forms;
-mod frame;
-mod hours;
-mod icalendar;
 mod limits;
-mod live;
-mod operations;
-mod places;
-mod providers;
-mod receipt;
-mod remote;
-mod representatives;
+mod login;
+mod operator;
+mod routes;
 mod settings;
-mod sign_in;
-mod site;
-mod subscription;
+mod state;
 mod translation;
-mod visit;
 mod ward;
-mod when;
-mod workplace;
 
 pub use settings::{Settings, SettingsError};
-pub use site::Pages;
+pub use state::Pages;

@@ -1,6 +1,6 @@
 //! Further languages, which an operator adds without another program.
 
-use crate::visit::capital;
+use crate::request::visit::capital;
 use i18n::Language;
 use i18n::{Message, Texts, t};
 use serde::Deserialize;

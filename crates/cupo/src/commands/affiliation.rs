@@ -5,7 +5,6 @@ use clap::{Args, Subcommand};
 use errors::Exit;
 use i18n::say;
 use i18n::t;
-use input::files;
 use input::import::read_feed;
 use input::values::choices;
 use ledger::limits::FEED_LINES_MAX;

@@ -79,6 +79,15 @@ pub enum Failure {
     Output(#[from] io::Error),
 }
 
+impl From<notifications::Error> for Failure {
+    fn from(error: notifications::Error) -> Self {
+        match error {
+            notifications::Error::Client(error) => Self::Client(error),
+            notifications::Error::Local(error) => Self::People(error),
+        }
+    }
+}
+
 impl Failure {
     /// Whether whoever read the data has simply gone, as `head` does.
     #[must_use]

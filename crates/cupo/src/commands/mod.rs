@@ -255,6 +255,6 @@ async fn ask(context: &Context, question: Question) -> Result<Exit, Failure> {
         Question::Envelope(about) => envelope::run(context, &about).await,
         Question::Watch(wanted) => watch::everything(context, &wanted).await,
         Question::Snapshot(wanted) => snapshot::run(context, wanted).await,
-        Question::Audit(wanted) => crate::commands::audit::run(context, wanted).await,
+        Question::Audit(wanted) => audit::run(context, wanted).await,
     }
 }

@@ -3,6 +3,7 @@
 use crate::commands::{Context, Failure};
 use i18n::t;
 use input::files::unreadable;
+use input::table;
 use input::table::{TableError, Warnings};
 use std::fs;
 use std::io::{self, Read};

@@ -13,7 +13,6 @@ use i18n::say;
 use i18n::t;
 use input::counts::Numbers;
 use input::counts::{self, Count, is_as_before};
-use input::files;
 use input::values;
 use input::values::time::{self, Time};
 use input::values::{ValueError, wrong};

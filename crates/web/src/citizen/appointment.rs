@@ -1,11 +1,11 @@
 //! One appointment: its slip, and what its person can do with it.
 
-use crate::booking::{self, Booking};
-use crate::failure::Answer;
-use crate::fields::with;
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{consent, forms, frame, remote};
+use crate::components::booking::{self, Booking};
+use crate::components::{consent, forms, frame, remote};
+use crate::request::failure::Answer;
+use crate::request::fields::with;
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
 use wire::names::code;
@@ -68,7 +68,7 @@ fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
                     }
                 }
                 a.button.main[it.stranded] href=(to) { (t!(visit, "web-citizen-move-appointment")) }
-                @let start = crate::when::moment(it.slot_start_time).seconds();
+                @let start = crate::components::when::moment(it.slot_start_time).seconds();
                 a.button href={ (to) "&part=0&before=" (start) } { (t!(visit, "web-citizen-look-earlier")) }
             }
             @if let Some(at) = booking.there().position.filter(|_| !is_remote) {

@@ -1,14 +1,14 @@
 //! Booking, one question a page. The answers so far are the address, so Back and links work.
 
-use crate::booking::{self, Booking};
-use crate::calls::only;
-use crate::failure::{Answer, Failure};
-use crate::fields::{Fields, with};
-use crate::hours::{self, Part};
+use crate::components::booking::{self, Booking};
+use crate::components::hours::{self, Part};
+use crate::components::when::{self, DAY_SECONDS};
+use crate::components::{forms, frame, places};
 use crate::limits::{AHEAD_DAYS, PLACES_SHOWN};
-use crate::visit::Visit;
-use crate::when::{self, DAY_SECONDS};
-use crate::{forms, frame, places};
+use crate::request::calls::only;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::{Fields, with};
+use crate::request::visit::Visit;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::words;
@@ -298,7 +298,7 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
     let then = Fields::read(visit.fields.text("then").as_bytes()).with("second", 1);
     frame::see(&match (then.has("start"), visit.fields.has("second")) {
         (true, _) => then.to("check"),
-        (false, true) => crate::workplace::HOME.to_owned(),
+        (false, true) => crate::request::workplace::HOME.to_owned(),
         (false, false) => booked,
     })
 }

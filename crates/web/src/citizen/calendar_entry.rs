@@ -1,9 +1,9 @@
 //! One appointment as a file for a telephone's calendar.
 
-use crate::booking::Booking;
-use crate::failure::{Answer, Failure};
-use crate::visit::Visit;
-use crate::{frame, icalendar};
+use crate::components::booking::Booking;
+use crate::components::{frame, icalendar};
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::Visit;
 use i18n::t;
 use wire::v1::CommitmentStatus;
 

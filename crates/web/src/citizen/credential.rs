@@ -1,9 +1,9 @@
 //! The credential on a telephone's screen.
 
-use crate::calls::numbered;
-use crate::failure::{Answer, Failure};
-use crate::visit::Visit;
-use crate::{card, frame, places};
+use crate::components::{card, frame, places};
+use crate::request::calls::numbered;
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::Visit;
 use i18n::{Message, t};
 use identity::{Credential, Day, SignedCredential};
 use maud::html;

@@ -1,11 +1,11 @@
 //! Acting for a child, a parent or a ward: the citizen's own pages, under `for-KEY/`.
 
 use super::credential;
-use crate::failure::{Answer, Failure};
-use crate::fields::Fields;
-use crate::representatives::{self as told, key};
-use crate::visit::Visit;
-use crate::{forms, frame, sign_in};
+use crate::components::representatives::{self as told, key};
+use crate::components::{forms, frame};
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::Fields;
+use crate::request::visit::Visit;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use uuid::Uuid;
@@ -64,7 +64,7 @@ pub async fn whom(visit: &Visit<'_>) -> Answer {
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let for_you = credential::person(visit).await?.representatives;
     // That read has everything acknowledged, and so has this one after it.
-    let for_others = sign_in::caller(visit, &visit.token).await?.represents;
+    let for_others = crate::request::caller::caller(visit, &visit.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
             h2 { (visit.say(title)) }

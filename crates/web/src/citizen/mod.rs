@@ -10,11 +10,11 @@ mod waiting;
 
 pub use family::act_for;
 
-use crate::booking::{self, Booking};
-use crate::calls::numbered;
-use crate::failure::{Answer, Failure};
-use crate::visit::{Visit, capital};
-use crate::{consent, forms, receipt, remote, when};
+use crate::components::booking::{self, Booking};
+use crate::components::{consent, forms, receipt, remote, when};
+use crate::request::calls::numbered;
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::{Visit, capital};
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::words;
@@ -35,8 +35,8 @@ routes! {
     POST "attend" => appointment::attend;
     GET "booking" => appointment::page;
     GET "calendar" => calendar_entry::download;
-    GET "subscription" => crate::subscription::page;
-    POST "subscription" => crate::subscription::change;
+    GET "subscription" => crate::components::subscription::page;
+    POST "subscription" => crate::components::subscription::change;
     POST "decide" => appointment::decide;
     POST "answer" => consent::answer;
     POST "confirm" => booking::confirm;

@@ -1,11 +1,11 @@
 //! What a person has permitted, and who looked at them.
 
-use crate::failure::Answer;
-use crate::fields::with;
+use crate::components::{consent, events, forms, frame};
 use crate::limits::EVENTS_SHOWN;
-use crate::visit::{Visit, capital};
-use crate::workplace::HOME;
-use crate::{consent, events, forms, frame};
+use crate::request::failure::Answer;
+use crate::request::fields::with;
+use crate::request::visit::{Visit, capital};
+use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
 use std::cmp::Reverse;

@@ -1,12 +1,12 @@
 //! Waiting lists. A place that is offered is a hold, and stands on the first page as any other.
 
 use super::{book, credential};
-use crate::calls::newest;
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
+use crate::components::{booking, forms, frame, places};
 use crate::limits::PLACES_SHOWN;
-use crate::visit::Visit;
-use crate::{booking, forms, frame, places};
+use crate::request::calls::newest;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
 use geography::STATES;
 use i18n::t;
 use maud::{Markup, html};

@@ -1,15 +1,15 @@
 //! One patient at the desk: who they are, what they need, and where there is room.
 
-use crate::booking::Booking;
-use crate::calls::{at_least, newest, numbered, only, reference};
-use crate::cases::Case;
-use crate::failure::{Answer, Failure, if_permitted};
-use crate::fields::{Fields, with};
-use crate::forms::{self, Line};
+use crate::components::booking::Booking;
+use crate::components::forms::{self, Line};
+use crate::components::{card, frame, hours, places};
 use crate::limits::PLACES_SHOWN;
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{card, frame, hours, places};
+use crate::request::calls::{at_least, newest, numbered, only, reference};
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure, if_permitted};
+use crate::request::fields::{Fields, with};
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::words;
@@ -38,7 +38,7 @@ pub async fn open(visit: &Visit<'_>) -> Answer {
 /// or the booking if the desk has no such referral.
 async fn by_number(visit: &Visit<'_>, typed: &str) -> Option<String> {
     if let Some(number) = typed.to_lowercase().strip_prefix("folio") {
-        return number.trim().parse::<u64>().ok().map(crate::booking::address);
+        return number.trim().parse::<u64>().ok().map(crate::components::booking::address);
     }
     let id = typed.parse::<u64>().ok()?;
     let (name, consistency) = (format!("referrals/{id}"), newest());
@@ -182,7 +182,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         @if case.0.text("card") == "void" { (forms::alarm(t!(visit, "web-desk-credential-no-longer-good"))) }
         @if case.0.text("card") == "unchecked" { p { (t!(visit, "web-desk-whether-credential-replaced")) } }
         @for id in beds {
-            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::booking::address(id));
+            @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::address(id));
             p.done { a href=(to) { (t!(visit, "web-desk-bed-already-number", id)) } }
         }
         @if let Some(to) = made(&case) {

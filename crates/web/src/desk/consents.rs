@@ -1,14 +1,14 @@
 //! Consents at the desk: record one that opens the patient's records, countersign a colleague's,
 //! and withdraw one.
 
-use crate::calls::numbered;
-use crate::cases::Case;
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
-use crate::forms::{self, Line};
-use crate::visit::Visit;
-use crate::when::DAY_SECONDS;
-use crate::{consent, frame, places};
+use crate::components::forms::{self, Line};
+use crate::components::when::DAY_SECONDS;
+use crate::components::{consent, frame, places};
+use crate::request::calls::numbered;
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
 use i18n::t;
 use maud::{Markup, html};
 use uuid::Uuid;

@@ -1,13 +1,13 @@
 //! A place that the desk has kept or booked, and why an emergency left no time to ask.
 
-use crate::booking::{self, Booking};
-use crate::calls::{facility_of, numbered};
-use crate::cases::Case;
-use crate::failure::{Answer, Failure, if_permitted};
-use crate::fields::{Fields, with};
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{consent, forms, frame, hours, remote, when};
+use crate::components::booking::{self, Booking};
+use crate::components::{consent, forms, frame, hours, remote, when};
+use crate::request::calls::{facility_of, numbered};
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure, if_permitted};
+use crate::request::fields::{Fields, with};
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
@@ -63,7 +63,7 @@ pub fn whose(visit: &Visit<'_>, person: &[u8]) -> Markup {
     let case = Case::all(visit).into_iter().find(|case| case.person() == person);
     html! { @if !person.is_empty() { p { strong {
         @if let Some(case) = case { (case.0.text("mark")) }
-        @else { (t!(visit, "web-desk-person-mark", mark = crate::card::mark(person))) }
+        @else { (t!(visit, "web-desk-person-mark", mark = crate::components::card::mark(person))) }
     } } } }
 }
 

@@ -1,11 +1,11 @@
 //! One referral: where it stands, who was asked, and what the desk does next.
 
-use crate::calls::{Directory, newest};
-use crate::cases::Case;
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
-use crate::visit::Visit;
-use crate::{booking, forms, frame, places, when};
+use crate::components::{booking, forms, frame, places, when};
+use crate::request::calls::{Directory, newest};
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
 use i18n::t;
 use maud::{Markup, html};
 use output::tables::words;

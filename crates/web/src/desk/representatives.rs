@@ -1,10 +1,10 @@
 //! Recording who acts for the person at the desk, on seeing the proof.
 
-use crate::calls::{numbered, reference};
-use crate::cases::Case;
-use crate::failure::{Answer, Failure};
-use crate::visit::Visit;
-use crate::{card, forms, frame, representatives as told};
+use crate::components::{card, forms, frame, representatives as told};
+use crate::request::calls::{numbered, reference};
+use crate::request::cases::Case;
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::Visit;
 use i18n::t;
 use maud::html;
 use wire::v1::person_reference::Person;

@@ -1,10 +1,10 @@
 //! Several places at once: a teleconsultation with a room and a station here, or a series.
 
 use super::case;
-use crate::failure::{Answer, Failure};
-use crate::visit::{Visit, capital};
-use crate::workplace::HOME;
-use crate::{booking, forms, hours, places, when};
+use crate::components::{booking, forms, hours, places, when};
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::{Visit, capital};
+use crate::request::workplace::HOME;
 use i18n::t;
 use input::shifts;
 use ledger::limits::SERIES_VISITS_MAX;

@@ -1,11 +1,11 @@
 //! One appointment at this facility, and its exchange with another.
 
-use crate::booking::{self, Booking};
-use crate::failure::Answer;
-use crate::fields::with;
-use crate::forms::Line;
-use crate::visit::Visit;
-use crate::{forms, remote};
+use crate::components::booking::{self, Booking};
+use crate::components::forms::Line;
+use crate::components::{forms, remote};
+use crate::request::failure::Answer;
+use crate::request::fields::with;
+use crate::request::visit::Visit;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use wire::v1::CommitmentStatus as Status;

@@ -1,12 +1,12 @@
 //! Reporting beds: one tap a bed, six numbers, or all as before.
 
 use super::count::{Count, Heap};
-use crate::calls::{at_least, newest};
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{forms, frame};
+use crate::components::{forms, frame};
+use crate::request::calls::{at_least, newest};
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use i18n::{Message, t};
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
@@ -72,7 +72,9 @@ fn card(visit: &Visit<'_>, ward: &v1::Capacity, bookings: &[v1::Commitment]) -> 
 /// A ward and its beds, with everything that was acknowledged.
 pub async fn standing(visit: &Visit<'_>, name: &str) -> Result<(v1::Capacity, Count), Failure> {
     // The arrivals that are read are this facility's.
-    if crate::calls::facility_of(name) != visit.facility(&visit.caller.facility).await?.name {
+    if crate::request::calls::facility_of(name)
+        != visit.facility(&visit.caller.facility).await?.name
+    {
         return Err(Failure::NoPage);
     }
     let (name, consistency) = (name.to_owned(), newest());

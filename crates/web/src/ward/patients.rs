@@ -2,12 +2,12 @@
 
 use super::beds;
 use super::count::is_counted;
-use crate::booking::{self, Booking};
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
-use crate::visit::Visit;
-use crate::workplace::HOME;
-use crate::{forms, frame, places, when};
+use crate::components::booking::{self, Booking};
+use crate::components::{forms, frame, places, when};
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
+use crate::request::workplace::HOME;
 use i18n::{Message, t};
 use maud::{Markup, html};
 use output::tables::{schedules, words};

@@ -1,9 +1,9 @@
 //! One practitioner's appointments on one day, in all services of the facility.
 
 use super::patients;
-use crate::failure::{Answer, Failure};
-use crate::visit::Visit;
-use crate::{booking, forms, when};
+use crate::components::{booking, forms, when};
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::Visit;
 use i18n::t;
 use input::shifts::number;
 use maud::{Markup, html};

@@ -2,11 +2,12 @@
 
 use super::shifts::{self, CLOSURE, EXTRA, SHIFT};
 use super::stranded;
-use crate::calls::newest;
-use crate::failure::{Answer, Failure};
-use crate::fields::with;
-use crate::visit::Visit;
-use crate::{calls, forms, frame, places, when};
+use crate::components::{forms, frame, places, when};
+use crate::request::calls;
+use crate::request::calls::newest;
+use crate::request::failure::{Answer, Failure};
+use crate::request::fields::with;
+use crate::request::visit::Visit;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use calendar::{DAY_MINUTES, LocalDate};
 use i18n::t;

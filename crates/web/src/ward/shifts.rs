@@ -1,9 +1,9 @@
 //! The forms in which a clinic says a shift, a closure or an extra session.
 
-use crate::failure::Failure;
-use crate::fields::{Fields, with};
-use crate::forms;
-use crate::visit::Visit;
+use crate::components::forms;
+use crate::request::failure::Failure;
+use crate::request::fields::{Fields, with};
+use crate::request::visit::Visit;
 use i18n::{Message, t};
 use input::shifts::{Cells, Column};
 use input::table::Column as _;

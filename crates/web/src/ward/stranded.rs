@@ -2,9 +2,10 @@
 
 use super::patients::named;
 use super::schedule::address;
-use crate::failure::{Answer, Failure};
-use crate::visit::Visit;
-use crate::{calls, forms, frame};
+use crate::components::{forms, frame};
+use crate::request::calls;
+use crate::request::failure::{Answer, Failure};
+use crate::request::visit::Visit;
 use i18n::t;
 use maud::{Markup, html};
 use wire::v1;

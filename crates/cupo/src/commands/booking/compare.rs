@@ -305,7 +305,8 @@ mod tests {
             ("{\"id\":", "EOF"),
         ];
         for (text, expected) in rows {
-            let [spanish, problem] = read(text.as_bytes()).expect_err("it is no list");
+            let Texts { es: spanish, en: problem } =
+                read(text.as_bytes()).expect_err("it is no list");
             assert_ne!(spanish, problem);
             assert!(problem.contains(expected), "{problem}");
         }

@@ -6,6 +6,7 @@ use crate::commands::context::Page;
 use crate::commands::{Context, Failure};
 use bytes::Bytes;
 use calendar::{LocalDate, Zone};
+use client::ClientError;
 use client::limits;
 use errors::Exit;
 use ledger::model::Clues;
@@ -76,7 +77,7 @@ pub async fn of_day(
 ///
 /// # Errors
 /// Nobody says.
-pub async fn ended(context: &Context, id: u64) -> Result<Commitment, Failure> {
+pub async fn ended(context: &Context, id: u64) -> Result<Commitment, ClientError> {
     let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
     let found = ask(context, By::Name(format!("bookings/{id}")), &page).await?;
     Ok(found.histories.first().map(as_told).unwrap_or_default())
@@ -86,7 +87,7 @@ async fn ask(
     context: &Context,
     by: By,
     page: &Page,
-) -> Result<ListBookingHistoryResponse, Failure> {
+) -> Result<ListBookingHistoryResponse, ClientError> {
     let request = ListBookingHistoryRequest {
         by: Some(by),
         page_size: page.page_size.min(limits::HISTORY_PAGE_MAX),

@@ -13,7 +13,7 @@ use identity::limits::{
     CREDENTIAL_TEXT_CHARACTERS_MAX, KEY_BYTES, KEY_FILE_BYTES_MAX, REVOCATION_LIST_BYTES_MAX,
 };
 use identity::{
-    Credential, Day, Fresh, Issuer, Midnight, PictureError, Presented, PublishedKey, PublishedKeys,
+    Credential, Day, Fresh, Issuer, Midnight, Presented, PublishedKey, PublishedKeys,
     PublishedKeysError, RevocationList, RevocationsKnown, SignedCredential, Spanish, Verified,
     Verifier,
 };
@@ -22,6 +22,7 @@ use input::values;
 use ledger::model::PersonId;
 use output::Cell;
 use output::drawing::Picture;
+use output::drawing::PictureError;
 use output::sheet;
 use std::io::Write;
 use std::num::NonZeroU128;

@@ -6,7 +6,6 @@ use errors::Exit;
 use i18n::say;
 use i18n::t;
 use i18n::{Language, Texts};
-use input::files;
 use input::import::{
     BATCH_ROWS, Catalogue, Finding, Known, Problem, Refusal, Remark, import_batch, known_profile,
     put_institutions,

@@ -139,7 +139,7 @@ impl Environment for Live<'_> {
         facility: String,
         first: u64,
         mut apply: impl FnMut(&TailEventsResponse) -> Result<(), PeopleError>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), notifications::Error> {
         let session = &self.context.session;
         let asked_by = session.author();
         let request = TailEventsRequest { first, facility, asked_by, ..Default::default() };
@@ -151,7 +151,7 @@ impl Environment for Live<'_> {
         Ok(())
     }
 
-    async fn booking(&self, id: u64) -> Result<GetBookingResponse, Failure> {
+    async fn booking(&self, id: u64) -> Result<GetBookingResponse, notifications::Error> {
         let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
         let request = GetBookingRequest { name: format!("bookings/{id}"), consistency };
         match asked!(self.context, read, BookingServiceClient::get_booking, request) {
@@ -163,7 +163,7 @@ impl Environment for Live<'_> {
         }
     }
 
-    async fn facility(&self, clues: Clues) -> Result<Facility, Failure> {
+    async fn facility(&self, clues: Clues) -> Result<Facility, notifications::Error> {
         Ok(self.context.facility(clues).await?)
     }
 

@@ -8,7 +8,6 @@ use client::limits::PAGE_SIZE_MAX;
 use errors::Exit;
 use i18n::say;
 use i18n::{Texts, t};
-use input::files;
 use input::holidays;
 use input::values::{self, choices};
 use ledger::model::Clues;

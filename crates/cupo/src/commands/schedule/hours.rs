@@ -12,7 +12,7 @@ use i18n::say;
 use i18n::{Texts, t};
 use input::{shifts, values};
 use ledger::model::Clues;
-use output::tables::{self, schedules};
+use output::tables::schedules;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use uuid::Uuid;

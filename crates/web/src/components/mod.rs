@@ -1,0 +1,18 @@
+//! Page parts that several portals share.
+
+pub(crate) mod booking;
+pub(crate) mod card;
+pub(crate) mod consent;
+pub(crate) mod error_page;
+pub(crate) mod events;
+pub(crate) mod forms;
+pub(crate) mod frame;
+pub(crate) mod hours;
+pub(crate) mod icalendar;
+pub(crate) mod live;
+pub(crate) mod places;
+pub(crate) mod receipt;
+pub(crate) mod remote;
+pub(crate) mod representatives;
+pub(crate) mod subscription;
+pub(crate) mod when;

@@ -1,0 +1,106 @@
+//! Facilities, needs and urgency in words.
+
+use crate::components::{forms, when};
+use crate::request::visit::Visit;
+use i18n::t;
+use maud::{Markup, html};
+use output::Cell;
+use output::tables::words;
+use wire::v1;
+use wire::v1::need::Kind as Needed;
+use wire::v1::service_kind::Kind;
+
+/// What people call an institution, by its three letters or its resource name.
+pub fn institution(name: &str) -> &str {
+    match wire::names::code(name) {
+        "IMS" => "IMSS",
+        "IST" => "ISSSTE",
+        "IMB" => "IMSS-Bienestar",
+        letters => input::import::institution_name(letters),
+    }
+}
+
+/// Several of them.
+pub fn institutions(codes: &[String]) -> String {
+    codes.iter().map(|code| institution(code)).collect::<Vec<_>>().join(", ")
+}
+
+/// What kind of service a facility has under this name.
+pub fn kind_at(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
+    let code = wire::names::code(service);
+    facility.services.iter().find(|one| wire::names::code(&one.name) == code)?.kind
+}
+
+/// Whether nobody travels to a service.
+pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
+    matches!(kind.and_then(|kind| kind.kind), Some(Kind::Teleconsultation(_)))
+}
+
+/// A facility with its institution and telephone.
+pub fn named(facility: &v1::Facility) -> Markup {
+    html! {
+        (facility.display_name) " · " (institution(&facility.institution))
+        @if !facility.telephone.is_empty() { " · " (forms::telephone(&facility.telephone)) }
+    }
+}
+
+impl Visit<'_> {
+    /// A kind of service.
+    pub fn kind(&self, kind: Option<v1::ServiceKind>) -> String {
+        match kind.and_then(|kind| kind.kind) {
+            None => String::new(),
+            Some(Kind::Outpatient(specialty)) => self.title(words::specialty(specialty)),
+            Some(Kind::Teleconsultation(specialty)) => {
+                t!(self, "web-title-remote", title = self.title(words::specialty(specialty)))
+            }
+            Some(Kind::Bed(bed)) => self
+                .title(Cell::List([vec![words::area(bed.area)], words::attributes(&bed)].concat())),
+        }
+    }
+
+    /// What somebody needs.
+    pub fn need(&self, need: Option<&v1::Need>) -> String {
+        let kind = need.and_then(|need| need.kind).map(|kind| match kind {
+            Needed::Outpatient(slot) => Kind::Outpatient(slot.specialty),
+            Needed::Teleconsultation(slot) => Kind::Teleconsultation(slot.specialty),
+            Needed::Bed(v1::BedNeed { area, age_group, isolation, ventilator }) => {
+                Kind::Bed(v1::BedType { area, age_group, isolation, ventilator, censable: false })
+            }
+        });
+        self.kind(Some(v1::ServiceKind { kind }))
+    }
+
+    /// A level of triage, by colour and word.
+    pub fn triage(&self, level: i32) -> Markup {
+        let word = words::triage(level);
+        html! {
+            span class={ "triage " (word.field()) } {
+                @if level == 0 { (t!(self, "web-no-triage")) } @else { (self.word(word)) }
+            }
+        }
+    }
+
+    /// How far a place is.
+    pub fn way(&self, place: &v1::Candidate) -> String {
+        if is_remote(place.kind) {
+            return t!(self, "web-no-travel").to_owned();
+        }
+        let time = when::length(place.cost.unwrap_or_default().way_seconds.div_ceil(60));
+        let metres = place.distance_metres.unwrap_or_default().into();
+        t!(self, "web-time-away-word", time, distance = self.word(Cell::Distance { metres }))
+    }
+
+    /// How old a ward's last report is, as an alarm where it is late.
+    pub fn heard(&self, time: Option<prost_types::Timestamp>, freshness: v1::Freshness) -> Markup {
+        html! {
+            @if time.is_none() {
+                span.late { (t!(self, "web-never-reported")) }
+            } @else {
+                (self.since(|age| t!(self, "web-reported-ago", age), time))
+                @if freshness != v1::Freshness::Fresh {
+                    " " span.late { (self.word(words::freshness(freshness.into()))) }
+                }
+            }
+        }
+    }
+}

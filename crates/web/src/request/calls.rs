@@ -1,0 +1,181 @@
+//! Calls of the services in this process, with the visitor's login and from their connection.
+
+use crate::request::failure::Failure;
+use crate::request::visit::Visit;
+use http::{HeaderMap, HeaderValue, header};
+use prost::bytes::Bytes;
+use std::collections::{BTreeMap, BTreeSet};
+use tonic::metadata::MetadataMap;
+use uuid::Uuid;
+use wire::v1;
+pub use wire::v1::access_service_client::AccessServiceClient as Access;
+pub use wire::v1::audit_service_client::AuditServiceClient as Audit;
+pub use wire::v1::booking_service_client::BookingServiceClient as Bookings;
+pub use wire::v1::capacity_service_client::CapacityServiceClient as Capacities;
+pub use wire::v1::catalogue_service_client::CatalogueServiceClient as Catalogue;
+pub use wire::v1::cluster_service_client::ClusterServiceClient as Cluster;
+pub use wire::v1::consent_service_client::ConsentServiceClient as Consents;
+use wire::v1::consistency::Want;
+pub use wire::v1::people_service_client::PeopleServiceClient as People;
+pub use wire::v1::policy_service_client::PolicyServiceClient as Policies;
+pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
+
+/// Calls a method, and waits for its answer. Fields that are not named are left out.
+macro_rules! ask {
+    ($visit:expr, $service:ident.$method:ident($request:ident {
+        $($name:ident $(: $value:expr)?),* $(,)?
+    })) => {{
+        #[allow(clippy::needless_update, reason = "messages get more fields")]
+        let message = wire::v1::$request { $($name $(: $value)?,)* ..Default::default() };
+        let mut client = $crate::request::calls::$service::new($visit.services.clone());
+        let answer = Box::pin(client.$method($visit.call(&$visit.token, message))).await;
+        answer.map(tonic::Response::into_inner).map_err($crate::request::failure::Failure::Refused)
+    }};
+}
+
+/// The same for a change, under the identity that its form was given.
+macro_rules! change {
+    ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
+        ask!($visit, $service.$method($request { request_id: $visit.request_id(0)?, $($fields)* }))
+    };
+}
+
+/// The same for a list: all its pages, or the first failure is returned.
+macro_rules! list {
+    ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
+        let (mut all, mut page_token) = (Vec::new(), String::new());
+        // The most that every list takes.
+        let page_size = client::limits::HISTORY_PAGE_MAX;
+        for read in 1.. {
+            let page =
+                ask!($visit, $service.$method($request { page_size, page_token, $($fields)* }))?;
+            all.extend(page.$list);
+            page_token = page.next_page_token;
+            if page_token.is_empty() {
+                break;
+            } else if read == $crate::limits::PAGES_MAX {
+                return Err($crate::request::failure::Failure::TooLong);
+            }
+        }
+        all
+    }};
+}
+
+/// Makes `route`, which gives a visit to the function of its page.
+macro_rules! routes {
+    ($($method:ident $page:literal => $answer:path;)*) => {
+        /// Answers for this workplace.
+        pub fn route<'a>(visit: &'a Visit<'_>) -> futures::future::BoxFuture<'a, Answer> {
+            match (if visit.posts() { "POST" } else { "GET" }, visit.page.as_str()) {
+                $((stringify!($method), $page) => Box::pin($answer(visit)),)*
+                _ => Box::pin(async { Err($crate::request::failure::Failure::NoPage) }),
+            }
+        }
+    };
+}
+
+impl Visit<'_> {
+    /// A message as a call with this token. Of the browser's headers only those go with it that
+    /// say where it is.
+    pub fn call<T>(&self, token: &str, message: T) -> tonic::Request<T> {
+        tonic::Request::from_parts(self.metadata(token), self.head.extensions.clone(), message)
+    }
+
+    fn metadata(&self, token: &str) -> MetadataMap {
+        let mut headers = HeaderMap::new();
+        for name in ["x-forwarded-for", "forwarded"] {
+            for value in self.head.headers.get_all(name) {
+                headers.append(name, value.clone());
+            }
+        }
+        headers.insert(header::ACCEPT_LANGUAGE, HeaderValue::from_static(self.language.tag()));
+        if !token.is_empty() {
+            let bearer = HeaderValue::try_from(format!("Bearer {token}"));
+            let malformed = HeaderValue::from_static("Bearer");
+            headers.insert(header::AUTHORIZATION, bearer.unwrap_or(malformed));
+        }
+        if let Some(Ok(person)) = self.present.get().map(|one| one.to_string().try_into()) {
+            headers.insert("x-cupo-person", person);
+        }
+        MetadataMap::from_headers(headers)
+    }
+
+    /// The identity of a form's change, by its number among those that the form makes.
+    pub fn request_id(&self, step: u32) -> Result<String, Failure> {
+        let form = self.needs::<Uuid>("request")?.as_u128();
+        Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
+    }
+
+    /// How fresh a read must be: after a change the address says its revision.
+    pub fn fresh(&self) -> Option<v1::Consistency> {
+        self.fields.parsed("at").and_then(at_least)
+    }
+
+    /// The facility that a resource name begins with.
+    pub async fn facility(&self, name: &str) -> Result<v1::Facility, Failure> {
+        let (name, consistency) = (facility_of(name).to_owned(), last_known());
+        let found = ask!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
+        Ok(found.facility.unwrap_or_default())
+    }
+
+    /// The facilities that these resource names begin with.
+    pub async fn directory(&self, names: Vec<&String>) -> Result<Directory, Failure> {
+        let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_of(name)).collect();
+        names.remove("");
+        let mut found = Directory::default();
+        for name in names {
+            found.known.insert(name.to_owned(), self.facility(name).await?);
+        }
+        Ok(found)
+    }
+}
+
+/// Facilities that a page speaks of.
+#[derive(Default)]
+pub struct Directory {
+    known: BTreeMap<String, v1::Facility>,
+    none: v1::Facility,
+}
+
+impl Directory {
+    /// The facility that a resource name begins with; an empty one for an empty name.
+    pub fn of(&self, name: &str) -> &v1::Facility {
+        self.known.get(facility_of(name)).unwrap_or(&self.none)
+    }
+}
+
+/// `facilities/{clues}` of a name that begins so.
+pub fn facility_of(name: &str) -> &str {
+    name.match_indices('/').nth(1).map_or(name, |(end, _)| &name[..end])
+}
+
+/// A read that has this revision.
+pub const fn at_least(revision: u64) -> Option<v1::Consistency> {
+    Some(v1::Consistency { want: Some(Want::MinRevision(revision)) })
+}
+
+/// A read that has everything acknowledged.
+pub const fn newest() -> Option<v1::Consistency> {
+    Some(v1::Consistency { want: Some(Want::Linearizable(true)) })
+}
+
+/// A read that is answered for an hour without a majority too.
+pub const fn last_known() -> Option<v1::Consistency> {
+    let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
+    Some(v1::Consistency { want: Some(Want::MaxStaleness(hour)) })
+}
+
+/// Somebody as requests name them.
+pub fn reference(person: v1::person_reference::Person) -> Option<v1::PersonReference> {
+    Some(v1::PersonReference { person: Some(person), ..Default::default() })
+}
+
+/// Somebody by their number.
+pub fn numbered(number: &Bytes) -> Option<v1::PersonReference> {
+    reference(v1::person_reference::Person::Number(number.clone()))
+}
+
+/// One place, and no other instead.
+pub fn only(place: &str) -> Vec<v1::Place> {
+    vec![v1::Place { place: Some(v1::place::Place::Name(place.to_owned())) }]
+}

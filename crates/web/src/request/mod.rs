@@ -1,0 +1,11 @@
+//! One browser request: its fields, its caller, its calls to the services and its errors.
+
+#[macro_use]
+pub(crate) mod calls;
+
+pub(crate) mod caller;
+pub(crate) mod cases;
+pub(crate) mod failure;
+pub(crate) mod fields;
+pub(crate) mod visit;
+pub(crate) mod workplace;

@@ -1,0 +1,51 @@
+//! State that all requests to one server share.
+
+pub(crate) mod beds;
+pub(crate) mod providers;
+
+use crate::settings::Settings;
+use futures::stream::BoxStream;
+use ledger::model::Moment;
+use sha2::{Digest, Sha256};
+
+pub(crate) const STYLE: &str = include_str!("../../assets/cupo.css");
+pub(crate) const SCRIPT: &str = include_str!("../../assets/cupo.js");
+pub(crate) const ICON: &str = include_str!("../../assets/icon.svg");
+
+pub(crate) type Changes = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
+
+/// The pages of one server.
+pub struct Pages {
+    pub(crate) settings: Settings,
+    pub(crate) clock: Box<dyn Fn() -> Moment + Send + Sync>,
+    pub(crate) changes: Box<Changes>,
+    pub(crate) providers: providers::Known,
+    pub(crate) country: beds::Shared,
+    /// Names the present style, script and logo, so that browsers may keep them for good.
+    pub(crate) version: String,
+    pub(crate) style: String,
+}
+
+impl Pages {
+    /// Pages that tell the time by the cluster's `clock`. `changes` yields whenever what has a
+    /// resource name changed, or gives nothing if there is no room for another stream.
+    pub fn new(
+        settings: Settings,
+        clock: impl Fn() -> Moment + Send + Sync + 'static,
+        changes: impl Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync + 'static,
+    ) -> Self {
+        let style: String = STYLE.lines().map(str::trim).collect();
+        let style = format!("{style}:root{{--own:{}}}", settings.said.colour);
+        let logo = settings.logo.as_deref().unwrap_or(ICON);
+        let digest = Sha256::digest([style.as_str(), SCRIPT, logo].concat());
+        Self {
+            version: digest[..4].iter().map(|byte| format!("{byte:02x}")).collect(),
+            providers: providers::Known::new(settings.said.provider.len()),
+            country: beds::Shared::default(),
+            clock: Box::new(clock),
+            changes: Box::new(changes),
+            settings,
+            style,
+        }
+    }
+}
