@@ -12,6 +12,7 @@ mod key_check;
 mod key_mismatch;
 mod keys;
 pub mod limits;
+mod logging;
 mod node;
 mod notice;
 mod rate_limits;
@@ -28,14 +29,13 @@ pub use error::StartError;
 use configuration::Configuration;
 use errors::Exit;
 use std::io::{self, IsTerminal};
-use tracing_subscriber::EnvFilter;
 
 /// Serves until asked to stop.
 ///
 /// # Errors
 /// Why the server did not start.
 pub fn run(read: &Configuration) -> Result<Exit, StartError> {
-    write_log(read);
+    logging::init(&read.node.log);
     let threads = usize::try_from(read.node.worker_threads).unwrap_or(1);
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(threads)
@@ -47,14 +47,4 @@ pub fn run(read: &Configuration) -> Result<Exit, StartError> {
     // Whatever still runs has had its time.
     runtime.shutdown_background();
     Ok(exit)
-}
-
-/// Sends the log to stderr; a terminal gets colours unless `NO_COLOR` says otherwise.
-fn write_log(read: &Configuration) {
-    let colours = io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-    tracing_subscriber::fmt()
-        .with_env_filter(EnvFilter::new(&read.node.log))
-        .with_ansi(colours)
-        .with_writer(io::stderr)
-        .init();
 }

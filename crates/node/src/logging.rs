@@ -1,0 +1,42 @@
+//! Sets up a server's log.
+
+use std::io::{self, IsTerminal};
+use tracing_subscriber::EnvFilter;
+
+/// Log targets of released versions, each with the target that logs those events today.
+const MOVED_TARGETS: [(&str, &str); 3] =
+    [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
+
+/// Logs to stderr with the `log` setting as filter. A terminal gets colours unless `NO_COLOR` is
+/// set.
+pub(crate) fn init(setting: &str) {
+    let colours = io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
+    tracing_subscriber::fmt()
+        .with_env_filter(EnvFilter::new(with_moved_targets(setting)))
+        .with_ansi(colours)
+        .with_writer(io::stderr)
+        .init();
+}
+
+/// Repeats each directive for a moved target under its current name. The copies come first, so a
+/// directive that names the current target overrides them.
+fn with_moved_targets(setting: &str) -> String {
+    let copies = setting.split(',').filter_map(|directive| {
+        let (target, level) = directive.split_at(directive.find('=').unwrap_or(directive.len()));
+        let (_, current) = MOVED_TARGETS.iter().find(|(released, _)| *released == target)?;
+        Some(format!("{current}{level},"))
+    });
+    copies.chain([setting.to_owned()]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn released_targets_also_select_their_current_crates() {
+        assert_eq!(with_moved_targets("info,replica=debug"), "info,replica=debug");
+        assert_eq!(with_moved_targets("warn,access=debug"), "auth=debug,warn,access=debug");
+        assert_eq!(with_moved_targets("pages,gateway=off"), "web,workers=off,pages,gateway=off");
+    }
+}
