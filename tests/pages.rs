@@ -84,33 +84,58 @@ impl Drop for Demo {
 }
 
 #[tokio::test]
-async fn the_page_of_the_command_line_can_be_typed_from_top_to_bottom() {
+async fn tutorial_commands_succeed() {
+    let count = run_pages(&["crates/cupo/docs/tutorial.md".to_owned()]).await;
+    assert!(count > 10, "only {count} commands were found");
+}
+
+/// The guides in the order of the manual's index. Later guides use records from earlier ones.
+#[tokio::test]
+async fn guide_commands_succeed() {
+    let index = std::fs::read_to_string(root().join("crates/cupo/README.md")).expect("an index");
+    let names = index.split("](docs/guides/").skip(1).filter_map(|rest| rest.split(')').next());
+    let guides: Vec<String> = names.map(|name| format!("crates/cupo/docs/guides/{name}")).collect();
+    let files = std::fs::read_dir(root().join("crates/cupo/docs/guides")).expect("a directory");
+    assert_eq!(guides.len(), files.count(), "the index lists every guide once");
+    let count = run_pages(&guides).await;
+    assert!(count > 80, "only {count} commands were found");
+}
+
+/// Runs the commands of these pages against one demo, and returns their number. Each page starts
+/// in an empty directory, with only the tutorial's cluster and language variables set.
+async fn run_pages(pages: &[String]) -> usize {
     let _turn = turn().await;
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let data = folder.path().join("demo");
     let _demo = Demo::start(&data);
     let program = cupo(&[]).get_program().to_owned();
     let beside = Path::new(&program).parent().expect("a program lies in a folder").display();
-    let home = folder.path().display();
-    let mut session =
-        format!("unset ${{!CUPO_@}}; export PATH={beside}:$PATH XDG_CONFIG_HOME={home}/contexts\n");
     let mut numbers = Numbers::default();
     let mut count = 0;
-    for typed in typed("crates/cupo/README.md") {
-        let command = typed.command.replace("/tmp/demo", &data.display().to_string());
-        let command = numbers.put_into(&command);
-        if command.starts_with("export ") {
-            session.push_str(&format!("{command}\n"));
-        } else if !command.starts_with("cupo demo") {
-            let mut shell = Command::new("bash");
-            shell.args(["-c", &format!("{session}{command}")]).current_dir(folder.path());
-            let said = Said::from(shell.output().expect("there is a bash"));
-            assert_eq!(said.code, Some(0), "{command}\n{}{}", said.out, said.err);
-            numbers.learn(&typed, &said.out);
-            count += 1;
+    for page in pages {
+        let home = tempfile::tempdir().expect("a temporary directory");
+        let mut session = format!(
+            "unset ${{!CUPO_@}}; export PATH={beside}:$PATH XDG_CONFIG_HOME={}/contexts\n\
+             export CUPO_CLUSTER={}/cluster.toml CUPO_LANG=en\n",
+            home.path().display(),
+            data.display(),
+        );
+        for typed in typed(page) {
+            let command = numbers.put_into(&typed.command);
+            let command = command.replace("/tmp/demo", &data.display().to_string());
+            if command.starts_with("export ") {
+                session.push_str(&format!("{command}\n"));
+            } else if !command.starts_with("cupo demo") {
+                let mut shell = Command::new("bash");
+                shell.args(["-c", &format!("{session}{command}")]).current_dir(home.path());
+                let said = Said::from(shell.output().expect("there is a bash"));
+                assert_eq!(said.code, Some(0), "{page}: {command}\n{}{}", said.out, said.err);
+                numbers.learn(&typed, &said.out);
+                count += 1;
+            }
         }
     }
-    assert!(count > 50, "only {count} commands were found");
+    count
 }
 
 /// The blocks of a page in one language.
