@@ -201,14 +201,14 @@ async fn browsers_get_the_public_certificate_and_other_callers_the_nodes() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_machines_are_set_up_as_the_page_says() {
     let mut terminal = Terminal::open().await;
-    let page = fs::read_to_string(root().join("cluster/README.md")).expect("it is a page");
+    let page = fs::read_to_string(root().join("cluster/docs/install.md")).expect("it is a page");
     let keys = page.lines().filter_map(|line| line.strip_prefix("$ "));
     for line in keys.take_while(|line| !line.starts_with("export CUPO_NODE_IDENTITY_KEYS")) {
         if line.contains("data") {
             terminal.types(line).done();
         }
     }
-    terminal.follows(&Section::of_cluster_page("## Several machines"));
+    terminal.follows(&Section::of_cluster_page("install.md", "## Run on several machines"));
     let until = Instant::now() + SEEN_WITHIN;
     let ask = "cupo --cluster cluster/machines/cluster.toml cluster status -o csv \
                --authority certificates/authority.pem --certificate certificates/operator-1.pem";
@@ -216,8 +216,8 @@ async fn three_machines_are_set_up_as_the_page_says() {
         assert!(Instant::now() < until, "{}", terminal.log());
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
-    terminal.follows(&Section::of_cluster_page("### Found it and call it"));
-    terminal.follows(&Section::of_cluster_page("### Renew and revoke certificates"));
+    terminal.follows(&Section::of_cluster_page("install.md", "### Initialise and connect"));
+    terminal.follows(&Section::of_cluster_page("security.md", "### Renew and revoke"));
     let shown = terminal.types("cupo certificate show -o csv").done();
     assert!(shown.contains("facility/OCIMB000011") && shown.contains(",revoked,"), "{shown}");
 }

@@ -1,4 +1,4 @@
-//! The worst day: nodes are lost with their disks, and `cluster/README.md` is followed word by word.
+//! The worst day: nodes are lost with their disks, and `cluster/docs/backup.md` is followed word by word.
 
 use crate::support::Client;
 use crate::support::nation::{self, Nation};
@@ -154,7 +154,9 @@ async fn two_of_three_nodes_are_lost_and_the_page_is_followed() {
         let part = story.terminal.folder().join("data/three/node-3").join(part);
         std::fs::remove_dir_all(part).expect("it is there");
     }
-    story.terminal.follows(&Section::of_cluster_page("### Two of three nodes"));
+    story
+        .terminal
+        .follows(&Section::of_cluster_page("backup.md", "## Restore after losing a quorum"));
     let missing = story.booked[8..].to_vec();
     story.judge(&missing);
     story.is_noticed().await;
@@ -168,7 +170,9 @@ async fn all_nodes_are_lost_and_the_page_is_followed() {
     story.book(3);
     story.list();
     (1..=3).for_each(|node| story.terminal.lose(node));
-    story.terminal.follows(&Section::of_cluster_page("### All nodes"));
+    story
+        .terminal
+        .follows(&Section::of_cluster_page("backup.md", "## Restore after losing all nodes"));
     let missing = story.booked[4..].to_vec();
     story.judge(&missing);
     story.is_noticed().await;
@@ -180,7 +184,7 @@ async fn one_of_three_nodes_is_lost_and_the_page_is_followed() {
     story.book(4);
     story.list();
     story.terminal.lose(3);
-    story.terminal.follows(&Section::of_cluster_page("### Replace a node"));
+    story.terminal.follows(&Section::of_cluster_page("maintenance.md", "## Replace a node"));
     story.judge(&[]);
 }
 

@@ -165,9 +165,9 @@ pub struct Section {
 }
 
 impl Section {
-    /// Those of `cluster/README.md` under this heading, up to the next one.
-    pub fn of_cluster_page(heading: &str) -> Self {
-        let page = fs::read_to_string(root().join("cluster/README.md")).expect("there is a page");
+    /// Reads the commands of a page in `cluster/docs/`, from this heading up to the next one.
+    pub fn of_cluster_page(file: &str, heading: &str) -> Self {
+        let page = fs::read_to_string(root().join("cluster/docs").join(file)).expect(file);
         let mut lines = page.lines().skip_while(|line| *line != heading).skip(1);
         let (mut typed, mut is_code, mut reason) = (Vec::new(), false, None);
         for line in lines.by_ref().take_while(|line| !line.starts_with('#')) {
@@ -177,7 +177,7 @@ impl Section {
                 // `# …` says what it is for.
                 let line = command.split("  #").next().unwrap_or(command).trim_end().to_owned();
                 typed.push(Typed { line, reason: reason.take() });
-            } else if let Some((_, rest)) = line.split_once("ends with `") {
+            } else if let Some((_, rest)) = line.split_once("fails with `") {
                 reason = rest.split_once('`').map(|(reason, _)| reason.to_owned());
             }
         }

@@ -34,8 +34,12 @@ fn the_manual_is_written_in_this_grammar() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let (mut count, person) = (0, "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11");
-    for page in ["README.md", "cluster/README.md", "crates/cupo/README.md", "tests/README.md"] {
-        let text = std::fs::read_to_string(root.join(page)).expect("the page is there");
+    let folders = ["", "cluster/docs", "crates/cupo/docs", "crates/cupo/docs/guides", "tests"];
+    let entries = folders.iter().flat_map(|name| root.join(name).read_dir().expect("a directory"));
+    let paths = entries.map(|entry| entry.expect("a directory entry").path());
+    for path in paths.filter(|path| path.extension().is_some_and(|extension| extension == "md")) {
+        let page = path.display();
+        let text = std::fs::read_to_string(&path).expect("the page is there");
         let blocks = text.split("```console\n").skip(1);
         let lines = blocks.flat_map(|block| block.lines().take_while(|line| *line != "```"));
         for line in lines.filter_map(|line| line.strip_prefix("$ cupo ")) {
