@@ -23,6 +23,7 @@ mod network;
 mod pages;
 mod people;
 mod quorum;
+mod reference;
 mod referral;
 mod refusals;
 mod released;
