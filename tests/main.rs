@@ -18,6 +18,7 @@ mod idle;
 mod kill;
 mod links;
 mod lost_disks;
+mod markdown;
 mod members;
 mod network;
 mod pages;

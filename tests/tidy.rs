@@ -220,21 +220,9 @@ fn every_room_is_on_the_map() {
         let folder = manifest.parent().expect("a manifest lies in a folder");
         let name = folder.file_name().and_then(|name| name.to_str()).unwrap_or_default();
         let is_room = folder.parent().is_some_and(|parent| parent.ends_with("crates"));
-        assert!(!is_room || map.contains(&format!("`{name}`")), "{name} is not on the map");
+        let is_listed = map.contains(&format!("`{name}/src/"));
+        assert!(!is_room || is_listed, "{name} is not on the map");
     }
-    for (number, path) in map.match_indices('`').collect::<Vec<_>>().chunks(2).enumerate() {
-        let [(from, _), (to, _)] = path else { continue };
-        let text = &map[from + 1..*to];
-        let is_path = text.contains('/') && text.ends_with(".rs");
-        assert!(
-            !is_path || exists(text),
-            "the map's item {number} names {text}, which is not there"
-        );
-    }
-}
-
-fn exists(path: &str) -> bool {
-    root().join(path).exists() || root().join("crates").join(path).exists()
 }
 
 fn problems(path: &Path, text: &str) -> Vec<String> {
