@@ -8,5 +8,7 @@ mod compatibility;
 mod faults;
 mod lint;
 mod operations;
+mod markdown;
 mod pages;
+mod reference;
 mod security;
