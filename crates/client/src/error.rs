@@ -127,10 +127,7 @@ impl ClientError {
             },
             Self::Late { .. } => slow(),
             Self::Refused { status, .. } => heard(status),
-            Self::Unsecured { why, .. } => {
-                let texts = why.texts();
-                texts
-            }
+            Self::Unsecured { why, .. } => why.texts(),
             _ => self.explain().what,
         }
     }

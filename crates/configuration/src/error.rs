@@ -48,9 +48,9 @@ pub enum ConfigurationError {
         /// Who said it.
         origin: Origin,
         /// What they said.
-        found: Texts<String>,
+        found: Box<Texts<String>>,
         /// What it takes.
-        expected: Texts<String>,
+        expected: Box<Texts<String>>,
     },
     /// A value out of its bounds.
     #[error("{key}: {value} is not within {}", bound.en)]

@@ -31,8 +31,8 @@ impl Explain for ConfigurationError {
             Self::WrongType { key, origin, found, expected } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_TYPE",
-                t!("config-not-take", key, origin, found),
-                t!("config-expected", expected),
+                t!("config-not-take", key, origin, found = **found),
+                t!("config-expected", expected = **expected),
                 CORRECT,
             ),
             Self::OutOfBounds { key, value, bound } => Explanation::new(

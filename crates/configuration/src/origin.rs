@@ -152,8 +152,8 @@ fn wrong_type(
     ConfigurationError::WrongType {
         key: key.clone(),
         origin: origins.get(key).cloned().unwrap_or_else(|| Origin::File(file.to_owned())),
-        found: Texts { en: unexpected.to_string(), ..found(values.get(key)) },
-        expected: i18n::expected_type(expected),
+        found: Box::new(Texts { en: unexpected.to_string(), ..found(values.get(key)) }),
+        expected: Box::new(i18n::expected_type(expected)),
     }
 }
 

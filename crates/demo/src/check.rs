@@ -237,7 +237,7 @@ impl Broken {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match self {
+        match self {
             Self::Lost { id } => t!("demo-bookings-acknowledged-not", id),
             Self::Moved { id } => t!("demo-bookings-another-place", id),
             Self::Doubled { ids } => t!("demo-request-made-several", ids = format!("{ids:?}")),
@@ -245,8 +245,7 @@ impl Broken {
             Self::Undead { id } => t!("demo-bookings-cancelled-lives", id),
             Self::Shared { id } => t!("demo-bookings-answer-two", id),
             Self::Overfull { place, live, room } => t!("demo-commitments-room", place, live, room),
-        };
-        texts
+        }
     }
 }
 

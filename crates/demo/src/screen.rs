@@ -191,12 +191,11 @@ fn lines(picture: &Picture, language: Language) -> Vec<String> {
 }
 
 fn happened(happening: &Happening) -> Texts<String> {
-    let texts = match happening {
+    match happening {
         Happening::Died { node, how } => t!("demo-node-ended", node, how),
         Happening::Restarted { node, process } => t!("demo-node-started-again-pid", node, process),
         Happening::Unstartable { node, why } => t!("demo-node-not-start", node, why),
-    };
-    texts
+    }
 }
 
 #[cfg(test)]

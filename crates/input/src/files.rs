@@ -96,7 +96,7 @@ pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
 
 /// That a file is not what it is given as, in Spanish and in English.
 pub fn wrong(file: &Path, problem: Texts<String>) -> PeopleError {
-    ill(file, problem.into())
+    ill(file, problem)
 }
 
 /// The same, of texts that name their languages.

@@ -21,7 +21,7 @@ use wire::v1::Author;
 /// Certificates by which nodes, hospitals' systems and programs prove who they are.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Certificates {
-    #[command(about = say(t!("help-certificate-certificates-authority")))]
+    #[command(about = say(t!("help-certificate-authority")))]
     Authority {
         #[arg(value_name = "CLUSTER", value_parser = cluster_name,
             help = say(t!("help-certificate-authority-cluster")))]
@@ -30,7 +30,7 @@ pub enum Certificates {
         #[command(flatten)]
         place: Place,
     },
-    #[command(about = say(t!("help-certificate-certificates-node")))]
+    #[command(about = say(t!("help-certificate-node")))]
     Node {
         #[arg(value_name = "N", value_parser = clap::value_parser!(u64).range(1..),
             help = say(t!("help-certificate-node-node")))]
@@ -42,7 +42,7 @@ pub enum Certificates {
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say(t!("help-certificate-certificates-facility")))]
+    #[command(about = say(t!("help-certificate-facility")))]
     Facility {
         #[arg(value_name = "CLUES", value_parser = values::clues,
             help = say(t!("help-certificate-facility-clues")))]
@@ -51,7 +51,7 @@ pub enum Certificates {
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say(t!("help-certificate-certificates-author")))]
+    #[command(about = say(t!("help-certificate-author")))]
     Author {
         #[arg(value_name = "ROLE:N", value_parser = values::author,
             help = say(t!("help-certificate-author-author")))]
@@ -60,7 +60,7 @@ pub enum Certificates {
         #[command(flatten)]
         term: Term,
     },
-    #[command(about = say(t!("help-certificate-certificates-revoke")))]
+    #[command(about = say(t!("help-certificate-revoke")))]
     Revoke {
         #[arg(value_name = "WHO",
             help = say(t!("help-certificate-revoke-whose")))]
@@ -69,7 +69,7 @@ pub enum Certificates {
         #[command(flatten)]
         place: Place,
     },
-    #[command(about = say(t!("help-certificate-certificates-show")))]
+    #[command(about = say(t!("help-certificate-show")))]
     Show {
         #[arg(value_name = "FILE",
             help = say(t!("help-certificate-show-file")))]
@@ -193,12 +193,12 @@ fn until(seconds: u64) -> Cell {
 }
 
 fn state(proven: &Certificate, is_revoked: bool) -> Cell {
-    let (code, texts) = if is_revoked {
+    let (code, names) = if is_revoked {
         ("revoked", t!("cli-revoked"))
     } else if proven.until < tables::now().seconds() {
         ("expired", t!("cli-expired"))
     } else {
         ("valid", t!("cli-valid"))
     };
-    Cell::Word { code, names: texts }
+    Cell::Word { code, names }
 }

@@ -26,51 +26,51 @@ use wire::v1::Author;
 #[derive(Clone, Debug, Args)]
 pub struct Common {
     #[arg(short, long, global = true, value_enum, default_value_t, hide_default_value = true,
-        help = say(t!("help-context-common-output")), hide_possible_values = true,
+        help = say(t!("help-common-output")), hide_possible_values = true,
         value_name = "table|json|ndjson|csv")]
     pub output: Format,
     #[arg(long, global = true, value_parser = ["es", "en"], hide_possible_values = true,
         value_name = "es|en",
-        help = say(t!("help-context-common-lang")))]
+        help = say(t!("help-common-lang")))]
     pub lang: Option<String>,
     #[arg(long, global = true, value_parser = values::duration, default_value = "10s",
         hide_default_value = true, value_name = "10s",
-        help = say(t!("help-context-common-timeout")))]
+        help = say(t!("help-common-timeout")))]
     pub timeout: Duration,
     #[arg(long, global = true, value_parser = values::request_id, value_name = "UUID",
-        help = say(t!("help-context-common-request-id")))]
+        help = say(t!("help-common-request-id")))]
     pub request_id: Option<Uuid>,
     #[arg(long, global = true, env = "CUPO_CONTEXT", hide_env = true, value_name = "NAME",
-        help = say(t!("help-context-common-context")))]
+        help = say(t!("help-common-context")))]
     pub context: Option<String>,
     #[arg(long, global = true, env = "CUPO_CLUSTER", hide_env = true,
         value_name = "HOST:PORT,…|FILE",
-        help = say(t!("help-context-common-cluster")))]
+        help = say(t!("help-common-cluster")))]
     pub cluster: Option<String>,
     #[arg(long, global = true, env = "CUPO_AUTHORITY", hide_env = true, value_name = "FILE",
-        help = say(t!("help-context-common-authority")))]
+        help = say(t!("help-common-authority")))]
     pub authority: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_CERTIFICATE", hide_env = true, value_name = "FILE",
-        help = say(t!("help-context-common-certificate")))]
+        help = say(t!("help-common-certificate")))]
     pub certificate: Option<PathBuf>,
     #[arg(long, global = true, env = "CUPO_AUTHOR", hide_env = true, value_parser = values::author,
         value_name = "ROLE:N",
-        help = say(t!("help-context-common-author")))]
+        help = say(t!("help-common-author")))]
     pub author: Option<Author>,
     #[arg(long, global = true, env = "CUPO_INSTITUTION", hide_env = true, value_name = "IMS",
         value_parser = choices::institution,
-        help = say(t!("help-context-common-on-behalf-of")))]
+        help = say(t!("help-common-on-behalf-of")))]
     pub on_behalf_of: Option<String>,
     #[arg(long, global = true, env = "CUPO_FACILITY", hide_env = true, value_name = "CLUES",
         value_parser = values::clues,
-        help = say(t!("help-context-common-at-facility")))]
+        help = say(t!("help-common-at-facility")))]
     pub at_facility: Option<Clues>,
     #[arg(long, global = true, env = "CUPO_PERSON", hide_env = true, value_name = "UUID",
         value_parser = values::person,
-        help = say(t!("help-context-common-for-person")))]
+        help = say(t!("help-common-for-person")))]
     pub for_person: Option<Uuid>,
     #[arg(short, long, global = true, action = ArgAction::Help,
-        help = say(t!("help-context-common-help")))]
+        help = say(t!("help-common-help")))]
     pub help: Option<bool>,
 }
 

@@ -157,7 +157,7 @@ fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError
 
 /// The tokens of whoever confirms the provider's code in a browser.
 fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
-    let refused = |error: auth::SignInError| PeopleError::NotSignedIn(error.texts().into());
+    let refused = |error: auth::SignInError| PeopleError::NotSignedIn(error.texts());
     let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
     let (resource, pkce) = (wanted.resource.as_deref(), Pkce::new(rand::random()));
     let invitation = provider.invite(&wanted.scope, resource, &pkce).map_err(refused)?;

@@ -91,35 +91,35 @@ use output::tables::now;
 /// What is to be done.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    #[command(about = say(t!("help-demo")))]
+    #[command(about = say(t!("help-demo-about")))]
     Demo(demo::Demo),
     /// Measurements.
     #[command(subcommand, about = say(t!("help-bench-measure-how-fast")))]
     Bench(bench::Bench),
-    #[command(subcommand, about = say(t!("help-server")))]
+    #[command(subcommand, about = say(t!("help-server-about")))]
     Server(Server),
     /// What is asked of a cluster.
     #[command(flatten)]
     Online(Question),
-    #[command(subcommand, about = say(t!("help-config")))]
+    #[command(subcommand, about = say(t!("help-config-about")))]
     Config(Config),
-    #[command(about = say(t!("help-login")))]
+    #[command(about = say(t!("help-login-about")))]
     Login(Login),
-    #[command(about = say(t!("help-logout")))]
+    #[command(about = say(t!("help-logout-about")))]
     Logout,
-    #[command(subcommand, about = say(t!("help-context")))]
+    #[command(subcommand, about = say(t!("help-context-about")))]
     Context(Contextual),
-    #[command(subcommand, about = say(t!("help-token")))]
+    #[command(subcommand, about = say(t!("help-token-about")))]
     Token(Token),
-    #[command(subcommand, about = say(t!("help-certificate")))]
+    #[command(subcommand, about = say(t!("help-certificate-about")))]
     Certificate(Certificates),
-    #[command(about = say(t!("help-remind")))]
+    #[command(about = say(t!("help-remind-about")))]
     Remind(remind::Remind),
-    #[command(about = say(t!("help-version-2")))]
+    #[command(about = say(t!("help-version-about")))]
     Version,
-    #[command(about = say(t!("help-completions")))]
+    #[command(about = say(t!("help-completions-about")))]
     Completions(Completions),
-    #[command(about = say(t!("help-help")))]
+    #[command(about = say(t!("help-help-about")))]
     Help {
         #[arg(value_name = "COMMAND",
             help = say(t!("help-help-words")))]
@@ -130,62 +130,62 @@ pub enum Command {
 /// What is asked of a cluster.
 #[derive(Debug, Subcommand)]
 pub enum Question {
-    #[command(about = say(t!("help-question-whoami")))]
+    #[command(about = say(t!("help-whoami-about")))]
     Whoami,
-    #[command(subcommand, about = say(t!("help-question-access")))]
+    #[command(subcommand, about = say(t!("help-access-about")))]
     Access(Access),
-    #[command(subcommand, about = say(t!("help-question-cluster")))]
+    #[command(subcommand, about = say(t!("help-cluster-about")))]
     Cluster(Cluster),
-    #[command(subcommand, about = say(t!("help-question-facility")))]
+    #[command(subcommand, about = say(t!("help-facility-about")))]
     Facility(Facility),
-    #[command(subcommand, about = say(t!("help-question-ward")))]
+    #[command(subcommand, about = say(t!("help-ward-about")))]
     Ward(Ward),
-    #[command(subcommand, about = say(t!("help-question-place")))]
+    #[command(subcommand, about = say(t!("help-place-about")))]
     Place(Place),
-    #[command(subcommand, about = say(t!("help-question-schedule")))]
+    #[command(subcommand, about = say(t!("help-schedule-about")))]
     Schedule(Schedule),
     #[command(subcommand,
-        about = say(t!("help-question-hold")))]
+        about = say(t!("help-hold-about")))]
     Hold(Hold),
-    #[command(subcommand, about = say(t!("help-question-booking")))]
+    #[command(subcommand, about = say(t!("help-booking-about")))]
     Booking(Booking),
-    #[command(subcommand, about = say(t!("help-question-calendar")))]
+    #[command(subcommand, about = say(t!("help-calendar-about")))]
     Calendar(schedule::subscription::Calendar),
     #[command(subcommand,
-        about = say(t!("help-question-referral")))]
+        about = say(t!("help-referral-about")))]
     Referral(Referral),
-    #[command(about = say(t!("help-question-explain")))]
+    #[command(about = say(t!("help-explain-about")))]
     Explain {
         #[arg(value_parser = explain::explained, value_name = "REFERRAL|bookings/N",
             help = say(t!("help-explain-of")))]
         of: Explained,
     },
-    #[command(subcommand, about = say(t!("help-question-person")))]
+    #[command(subcommand, about = say(t!("help-person-about")))]
     Person(Person),
-    #[command(subcommand, about = say(t!("help-question-affiliation")))]
+    #[command(subcommand, about = say(t!("help-affiliation-about")))]
     Affiliation(Affiliation),
-    #[command(subcommand, about = say(t!("help-question-credential")))]
+    #[command(subcommand, about = say(t!("help-credential-about")))]
     Credential(Credential),
     #[command(subcommand,
-        about = say(t!("help-question-consent")))]
+        about = say(t!("help-consent-about")))]
     Consent(Consent),
     #[command(subcommand,
-        about = say(t!("help-question-policy")))]
+        about = say(t!("help-policy-about")))]
     Policy(Policy),
-    #[command(subcommand, about = say(t!("help-question-order")))]
+    #[command(subcommand, about = say(t!("help-order-about")))]
     Order(Order),
     #[command(subcommand,
-        about = say(t!("help-question-justification")))]
+        about = say(t!("help-justification-about")))]
     Justification(Justification),
     #[command(subcommand,
-        about = say(t!("help-question-envelope")))]
+        about = say(t!("help-envelope-about")))]
     Envelope(Envelope),
-    #[command(about = say(t!("help-question-watch")))]
+    #[command(about = say(t!("help-watch-about")))]
     Watch(Watch),
-    #[command(subcommand, about = say(t!("help-question-snapshot")))]
+    #[command(subcommand, about = say(t!("help-snapshot-about")))]
     Snapshot(Snapshot),
     #[command(subcommand,
-        about = say(t!("help-question-audit")))]
+        about = say(t!("help-audit-about")))]
     Audit(Audit),
 }
 

@@ -110,7 +110,7 @@ fn right(answer: &VerifyResponse) -> Texts<String> {
         BasisKind::Emergency => t!("cli-emergency-justified-policy", policy),
         _ => t!(
             "cli-name-reference-since",
-            name = Texts::each(|language| name(language)),
+            name = Texts::each(name),
             reference = basis.reference,
             since,
             policy

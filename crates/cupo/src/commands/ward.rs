@@ -306,7 +306,8 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     // Who confirms the last count confirms what was too much in it.
     let beyond = (kept > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(beyond);
-    let texts = if outcome.proposed_beds.is_some() {
+
+    if outcome.proposed_beds.is_some() {
         t!("cli-nothing-booked-until", confirm)
     } else if let Some(registered) = held_above {
         t!("cli-beds-registered", registered, confirm)
@@ -316,6 +317,5 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
         t!("cli-kept-patients-way", kept)
     } else {
         Default::default()
-    };
-    texts
+    }
 }

@@ -50,14 +50,14 @@ fn given(text: &str) -> Cell {
 }
 
 fn proof(proof: v1::CallerProof) -> Cell {
-    let (code, texts) = match proof {
+    let (code, names) = match proof {
         v1::CallerProof::Unspecified => return Cell::Nothing,
         v1::CallerProof::Nothing => ("nothing", t!("cli-nothing-not-signed")),
         v1::CallerProof::Word => ("word", t!("cli-word")),
         v1::CallerProof::Certificate => ("certificate", t!("cli-certificate")),
         v1::CallerProof::Token => ("token", t!("cli-login")),
     };
-    Cell::Word { code, names: texts }
+    Cell::Word { code, names }
 }
 
 /// Shows for whom the cluster takes whoever asks.

@@ -176,7 +176,7 @@ impl Notice {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match self {
+        match self {
             Self::NothingFound => t!("notice-none").into(),
             Self::NoPlace { nowhere } => no_place(*nowhere),
             Self::Unchanged { signer_known } => unchanged(*signer_known),
@@ -218,8 +218,7 @@ impl Notice {
             Self::NotRenewed(error) => not_renewed(error),
             Self::Watching { revision } => watching(*revision),
             Self::Stranded { clues, count } => stranded(*clues, *count),
-        };
-        texts
+        }
     }
 
     /// Prints it to stderr in this language.

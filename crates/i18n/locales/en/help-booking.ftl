@@ -14,19 +14,19 @@ help-booking-compare = Look up the bookings of your own list, and show those tha
 help-booking-compare-file = The list, as booking list -o csv|json|ndjson prints it; - is stdin. One column name, id or request_id will do
 help-booking-transfer = Move a booking to another place, in one step
 
-help-booking-change-confirm = Turn a hold into a booking
-help-booking-change-cancel = Cancel a booking
+help-booking-confirm = Turn a hold into a booking
+help-booking-cancel = Cancel a booking
 help-booking-cancel-following = Also the following visits of its series
-help-booking-change-exchange = Let two patients exchange beds or appointments, even where all is full
+help-booking-exchange = Let two patients exchange beds or appointments, even where all is full
 help-booking-exchange-with = The number of the other's booking
-help-booking-change-arrive = Record the patient's arrival
-help-booking-change-discharge = Record the patient's discharge
-help-booking-change-fulfil = Record that the appointment took place
-help-booking-change-no-show = Record that the patient did not come
-help-booking-change-correct = Correct what was recorded by mistake: the booking stands again as it did
+help-booking-arrive = Record the patient's arrival
+help-booking-discharge = Record the patient's discharge
+help-booking-fulfil = Record that the appointment took place
+help-booking-no-show = Record that the patient did not come
+help-booking-correct = Correct what was recorded by mistake: the booking stands again as it did
 help-booking-correct-recorded = What was recorded by mistake
 help-booking-correct-reason = Why, without names
-help-booking-change-dispute = Dispute a booking, with a reason
+help-booking-dispute = Dispute a booking, with a reason
 help-booking-dispute-reason = Why
 
 help-booking-keeping-attend = Confirm that the patient will come to their appointment
@@ -49,3 +49,5 @@ help-booking-series-best-effort = Leave out those without room [default: all or 
 
 help-booking-list-day = Of this day (YYYY-MM-DD), in the facility's local time
 help-booking-list-practitioner = One day's appointments of this staff number, in all services [without --day: today]
+
+help-booking-about = Bookings

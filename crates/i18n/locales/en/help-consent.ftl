@@ -26,3 +26,5 @@ help-consent-dispute-bookings = What happens to bookings that need it [default: 
 help-consent-review-disputes = List the disputed consents that wait for an auditor
 help-consent-review-close-dispute = Close the dispute of a consent
 help-consent-numbered-id = The consent's number
+
+help-consent-about = People's consent

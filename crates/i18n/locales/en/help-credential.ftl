@@ -6,13 +6,13 @@ help-credential-verify = Verify a credential, without a server
 help-credential-picture = Draw a credential
 help-credential-list = Sign the list of revoked credentials
 help-credential-list-next = When the next list is due
-help-credential-change-issue = Issue the first credential, according to the calendar
+help-credential-issue = Issue the first credential, according to the calendar
 help-credential-issue-birth-year = Year of birth, if the person is given by number; it is not stored
-help-credential-change-renew = Issue a new one because the last one expires
-help-credential-change-replace = Issue a new one because the last one was lost
-help-credential-change-suspend = Suspend a credential
-help-credential-change-reinstate = Reactivate a suspended credential
-help-credential-change-revoke = Revoke a credential
+help-credential-renew = Issue a new one because the last one expires
+help-credential-replace = Issue a new one because the last one was lost
+help-credential-suspend = Suspend a credential
+help-credential-reinstate = Reactivate a suspended credential
+help-credential-revoke = Revoke a credential
 
 help-credential-verify-keys = The file of the public keys
 help-credential-verify-list = The signed list of revoked credentials
@@ -29,3 +29,5 @@ help-credential-publish-honoured-until = Until which day its signatures are vali
 help-credential-pictures-svg = The card, as SVG
 help-credential-pictures-png = The QR code, as PNG
 help-credential-pictures-pdf = The card on a sheet, as PDF
+
+help-credential-about = Credentials

@@ -34,3 +34,5 @@ help-facility-import-file = The catalogue, .xlsx or CSV; - for stdin
 help-facility-import-dry-run = Check without changing anything
 
 help-facility-list-closed = Include closed and merged ones
+
+help-facility-about = The facilities

@@ -1,5 +1,7 @@
 ### Help of `cupo place`.
 
+help-place-about = Free places
+
 help-place-find = Find places, ranked by travel time, wait and load
 help-place-slots = Show the next days with room of a service, or the hours of one day
 help-place-sheet = Write a printable list of free beds, for work without a network

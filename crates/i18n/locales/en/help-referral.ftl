@@ -2,6 +2,8 @@
 
 help-referral-number = The referral's number
 
+help-referral-about = Referrals, from the request to the patient's return
+
 help-referral-request = Request a place for a patient
 help-referral-triage = Set the triage level
 help-referral-suggest = Show the level that the triage rules suggest

@@ -1,5 +1,7 @@
 ### Help of `cupo schedule`.
 
+help-schedule-about = The hours of a service with appointments
+
 help-schedule-close = Close the slots that a day has now; except enters a closure in the hours
 help-schedule-close-preview = Change nothing: only show who is booked there
 help-schedule-open = Open a day or some hours again that were closed

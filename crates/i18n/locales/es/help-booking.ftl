@@ -14,19 +14,19 @@ help-booking-compare = Busca en el clúster las reservas de tu propia lista, y m
 help-booking-compare-file = La lista, como la da booking list -o csv|json|ndjson; - es stdin. Basta una columna name, id o request_id
 help-booking-transfer = Cambia una reserva a otro lugar, en un solo paso
 
-help-booking-change-confirm = Convierte un apartado en reserva
-help-booking-change-cancel = Cancela una reserva
+help-booking-confirm = Convierte un apartado en reserva
+help-booking-cancel = Cancela una reserva
 help-booking-cancel-following = También las citas siguientes de su serie
-help-booking-change-exchange = Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno
+help-booking-exchange = Intercambia las camas o las citas de dos pacientes, aunque todo esté lleno
 help-booking-exchange-with = Número de la reserva del otro
-help-booking-change-arrive = Registra el ingreso del paciente
-help-booking-change-discharge = Registra el egreso del paciente
-help-booking-change-fulfil = Registra que la consulta se dio
-help-booking-change-no-show = Registra que el paciente no se presentó
-help-booking-change-correct = Corrige lo que se registró por error: la reserva vuelve a quedar como estaba
+help-booking-arrive = Registra el ingreso del paciente
+help-booking-discharge = Registra el egreso del paciente
+help-booking-fulfil = Registra que la consulta se dio
+help-booking-no-show = Registra que el paciente no se presentó
+help-booking-correct = Corrige lo que se registró por error: la reserva vuelve a quedar como estaba
 help-booking-correct-recorded = Lo que se registró por error
 help-booking-correct-reason = Por qué, sin nombres
-help-booking-change-dispute = Impugna una reserva, con la razón
+help-booking-dispute = Impugna una reserva, con la razón
 help-booking-dispute-reason = Por qué
 
 help-booking-keeping-attend = Confirma que el paciente asistirá a su cita
@@ -49,3 +49,5 @@ help-booking-series-best-effort = Omite las que no tengan lugar [si falta: todas
 
 help-booking-list-day = De este día (AAAA-MM-DD), en la hora local del establecimiento
 help-booking-list-practitioner = Las citas de un día de esta matrícula, en todos los servicios [sin --day: hoy]
+
+help-booking-about = Reservas

@@ -26,3 +26,5 @@ help-consent-dispute-bookings = Qué pasa con las reservas que dependen de él [
 help-consent-review-disputes = Lista los consentimientos no reconocidos que esperan a auditoría
 help-consent-review-close-dispute = Cierra el reporte de un consentimiento no reconocido
 help-consent-numbered-id = Número del consentimiento
+
+help-consent-about = Consentimiento de las personas

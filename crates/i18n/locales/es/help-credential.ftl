@@ -6,13 +6,13 @@ help-credential-verify = Verifica una credencial, sin servidor
 help-credential-picture = Dibuja una credencial
 help-credential-list = Firma la lista de credenciales anuladas
 help-credential-list-next = Cuándo saldrá la siguiente lista
-help-credential-change-issue = Expide la primera credencial, según el calendario
+help-credential-issue = Expide la primera credencial, según el calendario
 help-credential-issue-birth-year = Año de nacimiento, si se identifica por número; no se guarda
-help-credential-change-renew = Expide una nueva porque la última vence
-help-credential-change-replace = Expide una nueva porque la última se perdió
-help-credential-change-suspend = Suspende una credencial
-help-credential-change-reinstate = Reactiva una credencial suspendida
-help-credential-change-revoke = Anula una credencial
+help-credential-renew = Expide una nueva porque la última vence
+help-credential-replace = Expide una nueva porque la última se perdió
+help-credential-suspend = Suspende una credencial
+help-credential-reinstate = Reactiva una credencial suspendida
+help-credential-revoke = Anula una credencial
 
 help-credential-verify-keys = Archivo de las llaves públicas
 help-credential-verify-list = Lista firmada de credenciales anuladas
@@ -29,3 +29,5 @@ help-credential-publish-honoured-until = Hasta qué día es válido lo que firm�
 help-credential-pictures-svg = La tarjeta, en SVG
 help-credential-pictures-png = El código QR, en PNG
 help-credential-pictures-pdf = La tarjeta en una hoja, en PDF
+
+help-credential-about = Credenciales

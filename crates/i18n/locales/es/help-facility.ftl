@@ -34,3 +34,5 @@ help-facility-import-file = El catálogo, .xlsx o CSV; - para stdin
 help-facility-import-dry-run = Revisa sin cambiar nada
 
 help-facility-list-closed = Incluye los cerrados y los unidos a otro
+
+help-facility-about = Los establecimientos

@@ -1,5 +1,7 @@
 ### Help of `cupo place`.
 
+help-place-about = Lugares libres
+
 help-place-find = Busca lugares, ordenados por tiempo de traslado, espera y ocupación
 help-place-slots = Muestra los próximos días con lugares de un servicio, o las horas de un día
 help-place-sheet = Escribe una lista para imprimir de camas libres, para trabajar sin red

@@ -2,6 +2,8 @@
 
 help-referral-number = Número de la referencia
 
+help-referral-about = Referencias, de la solicitud a la contrarreferencia
+
 help-referral-request = Solicita un lugar para un paciente
 help-referral-triage = Asigna el nivel de triage
 help-referral-suggest = Muestra el nivel que sugieren las reglas de triage

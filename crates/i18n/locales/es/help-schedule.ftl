@@ -1,5 +1,7 @@
 ### Help of `cupo schedule`.
 
+help-schedule-about = Los horarios de un servicio con citas
+
 help-schedule-close = Cierra las citas que hoy tiene un día; except anota un cierre en el horario
 help-schedule-close-preview = No cambia nada: solo muestra quién tiene cita ahí
 help-schedule-open = Abre de nuevo un día o unas horas que se cerraron

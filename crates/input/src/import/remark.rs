@@ -178,7 +178,7 @@ impl Warning {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match self {
+        match self {
             Self::CheckDigit { expected } => t!("import-check-digit-clues-should", expected),
             Self::FormerCheckDigit { code } => t!("import-check-digit-former-code", code),
             Self::FormerMalformed { text } => t!("import-former-code-no-clues", text),
@@ -197,8 +197,7 @@ impl Warning {
             }
             Self::TelephoneUnreadable { text } => t!("import-telephone-not-ten-digits", text),
             Self::ServiceClosed { name } => t!("import-closed-stays", name),
-        };
-        texts
+        }
     }
 }
 
@@ -218,7 +217,7 @@ impl Skip {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match self {
+        match self {
             Self::OutOfOperation => t!("import-out-operation").into(),
             Self::NotYetOpen => t!("import-not-yet-open").into(),
             Self::NotCare { what } => {
@@ -226,8 +225,7 @@ impl Skip {
             }
             Self::Closed => t!("import-closed-stays-cupo").into(),
             Self::GivenUp { present } => t!("import-code-former", present),
-        };
-        texts
+        }
     }
 }
 
@@ -268,8 +266,8 @@ impl Refusal {
     /// Its text, without the column.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match &self.problem {
-            Problem::Line(broken) => return broken.texts(),
+        match &self.problem {
+            Problem::Line(broken) => broken.texts(),
             Problem::Missing => t!("import-empty").into(),
             Problem::BadClues(error) => bad_clues(*error),
             Problem::NotANumber { text } => {
@@ -285,8 +283,7 @@ impl Refusal {
             Problem::BadText(error) => bad_text(*error),
             Problem::Duplicate { line } => t!("import-same-code-line", line),
             Problem::Cluster { reason, details } => by_cluster(*reason, details),
-        };
-        texts
+        }
     }
 }
 
@@ -295,12 +292,7 @@ fn by_cluster(reason: ErrorReason, details: &[(String, String)]) -> Texts<String
     let (row, facts) = (wire::reason::row(reason), details.iter().cloned().collect());
     let texts = row.remedy_here(&facts);
     let what = |language| row.what(&facts, language);
-    t!(
-        "import-cluster-refused",
-        name = row.name,
-        what = Texts::each(|language| what(language)),
-        detail = texts
-    )
+    t!("import-cluster-refused", name = row.name, what = Texts::each(what), detail = texts)
 }
 
 fn bad_clues(error: CluesError) -> Texts<String> {

@@ -170,13 +170,12 @@ impl Broken {
     /// Its text.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
-        let texts = match self {
+        match self {
             Self::FieldCount { expected, found } => t!("import-fields-heading", found, expected),
             Self::OpenQuote { line } => t!("import-line-quotation-mark-opened", line),
             Self::Damaged { column, text } => t!("import-damaged-letters", column, text),
             Self::Formula { column, text } => t!("import-formula-error", column, text),
-        };
-        texts
+        }
     }
 }
 

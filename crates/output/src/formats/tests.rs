@@ -84,7 +84,7 @@ fn a_table_that_is_wider_than_the_terminal_is_read_downwards() {
         String::from_utf8(out).expect("the printer writes UTF-8")
     };
     assert_eq!(told(Some(80)), told(None));
-    assert_eq!(told(Some(9)), "name   A\nother  1\n\nname   B\nother  2\n");
+    assert_eq!(told(Some(9)), "name   A\nstate  1\n\nname   B\nstate  2\n");
 }
 
 #[test]

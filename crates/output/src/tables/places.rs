@@ -60,8 +60,8 @@ pub fn remedies(found: &v1::Remedies) -> Vec<Row<REMEDY>> {
         ("neither", t!("output-neither-isolation-nor"), &found.without_both),
         ("no-ventilator", t!("output-no-ventilator"), &found.without_ventilator),
     ];
-    let some = all.into_iter().filter_map(|(code, texts, place)| {
-        Some(remedy(Cell::Word { code, names: texts }, place.as_ref()?))
+    let some = all.into_iter().filter_map(|(code, names, place)| {
+        Some(remedy(Cell::Word { code, names }, place.as_ref()?))
     });
     some.collect()
 }

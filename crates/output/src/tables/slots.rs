@@ -50,7 +50,7 @@ sheet! {
 /// A day of the week.
 #[must_use]
 pub fn weekday(number: i32) -> Cell {
-    let (code, texts) = match v1::Weekday::try_from(number).unwrap_or_default() {
+    let (code, names) = match v1::Weekday::try_from(number).unwrap_or_default() {
         v1::Weekday::Unspecified => return Cell::Nothing,
         v1::Weekday::Monday => ("monday", t!("output-monday")),
         v1::Weekday::Tuesday => ("tuesday", t!("output-tuesday")),
@@ -60,5 +60,5 @@ pub fn weekday(number: i32) -> Cell {
         v1::Weekday::Saturday => ("saturday", t!("output-saturday")),
         v1::Weekday::Sunday => ("sunday", t!("output-sunday")),
     };
-    Cell::Word { code, names: texts }
+    Cell::Word { code, names }
 }

@@ -350,7 +350,7 @@ words! {
 #[must_use]
 pub fn kind(kind: Option<&v1::ServiceKind>) -> Cell {
     use v1::service_kind::Kind;
-    let word = |code, texts| Cell::Word { code, names: texts };
+    let word = |code, names| Cell::Word { code, names };
     match kind.and_then(|kind| kind.kind.as_ref()) {
         None => Cell::Nothing,
         Some(Kind::Outpatient(number)) => {
@@ -365,7 +365,7 @@ pub fn kind(kind: Option<&v1::ServiceKind>) -> Cell {
 }
 
 fn bed_words(bed: &v1::BedType) -> Vec<Cell> {
-    let word = |code, texts| Cell::Word { code, names: texts };
+    let word = |code, names| Cell::Word { code, names };
     let mut words = vec![word("bed", t!("output-bed")), area(bed.area)];
     words.extend(attributes(bed));
     if bed.censable {
@@ -377,7 +377,7 @@ fn bed_words(bed: &v1::BedType) -> Vec<Cell> {
 /// For whom a bed is fit, and what it has.
 #[must_use]
 pub fn attributes(bed: &v1::BedType) -> Vec<Cell> {
-    let word = |code, texts| Cell::Word { code, names: texts };
+    let word = |code, names| Cell::Word { code, names };
     let mut words = Vec::new();
     match v1::AgeGroup::try_from(bed.age_group) {
         Ok(v1::AgeGroup::Adult) => words.push(word("adult", t!("output-adult"))),

@@ -188,7 +188,13 @@ fn reasons_are_all_rules_that_spoke_and_only_of_this_version() {
 
 #[test]
 fn a_changed_table_has_another_version() {
-    let table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
+    let mut table = format!("{RULES:?}{BANDS:?}{SATURATION:?}");
+    // The fingerprint covers what a rule says, not the id of its message.
+    for rule in &RULES[..] {
+        let i18n::Texts { es, en } = rule.words.texts();
+        let texts = format!("Words {{ es: {es:?}, en: {en:?} }}");
+        table = table.replace(&format!("{:?}", rule.words), &texts);
+    }
     // FNV-1a.
     let fingerprint = table.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

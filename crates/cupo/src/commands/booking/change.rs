@@ -21,9 +21,9 @@ use wire::v1::{
 /// What becomes of a booking; none of it has more to say than that it was done.
 #[derive(Clone, Debug, Subcommand)]
 pub enum BookingChange {
-    #[command(about = say(t!("help-booking-change-confirm")))]
+    #[command(about = say(t!("help-booking-confirm")))]
     Confirm(Fenced),
-    #[command(about = say(t!("help-booking-change-cancel")))]
+    #[command(about = say(t!("help-booking-cancel")))]
     Cancel {
         /// Which.
         #[command(flatten)]
@@ -31,7 +31,7 @@ pub enum BookingChange {
         #[arg(long, help = say(t!("help-booking-cancel-following")))]
         following: bool,
     },
-    #[command(about = say(t!("help-booking-change-exchange")))]
+    #[command(about = say(t!("help-booking-exchange")))]
     Exchange {
         /// The one.
         #[command(flatten)]
@@ -40,15 +40,15 @@ pub enum BookingChange {
             help = say(t!("help-booking-exchange-with")))]
         with: u64,
     },
-    #[command(about = say(t!("help-booking-change-arrive")))]
+    #[command(about = say(t!("help-booking-arrive")))]
     Arrive(Booked),
-    #[command(about = say(t!("help-booking-change-discharge")))]
+    #[command(about = say(t!("help-booking-discharge")))]
     Discharge(Booked),
-    #[command(about = say(t!("help-booking-change-fulfil")))]
+    #[command(about = say(t!("help-booking-fulfil")))]
     Fulfil(Booked),
-    #[command(about = say(t!("help-booking-change-no-show")))]
+    #[command(about = say(t!("help-booking-no-show")))]
     NoShow(Booked),
-    #[command(about = say(t!("help-booking-change-correct")))]
+    #[command(about = say(t!("help-booking-correct")))]
     Correct {
         /// Which.
         #[command(flatten)]
@@ -61,7 +61,7 @@ pub enum BookingChange {
             help = say(t!("help-booking-correct-reason")))]
         reason: String,
     },
-    #[command(about = say(t!("help-booking-change-dispute")))]
+    #[command(about = say(t!("help-booking-dispute")))]
     Dispute {
         /// Which.
         #[command(flatten)]

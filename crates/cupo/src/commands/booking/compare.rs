@@ -239,10 +239,7 @@ fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<Stri
             warnings.add(t!("cli-file-empty-nothing"));
             Ok(Vec::new())
         }
-        read => read.map_err(|error| {
-            let texts = error.explain().why;
-            texts
-        }),
+        read => read.map_err(|error| error.explain().why),
     }
 }
 

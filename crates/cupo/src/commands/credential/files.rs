@@ -225,7 +225,7 @@ pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit
     let at_seconds = output::tables::now().seconds();
     let presented = Presented { day: day_or_today(shown.on)?, at_seconds };
     let held = verifier.verify(&signed(&shown.text)?, presented);
-    let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts().into() })?;
+    let held = held.map_err(|error| PeopleError::NotGood { problem: error.texts() })?;
     context.thing(&HOLDS, &holds(&held))?;
     match held.revocations {
         RevocationsKnown::Nothing => Notice::NoRevocations.tell(context.language),

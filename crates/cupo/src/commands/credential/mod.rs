@@ -49,7 +49,7 @@ pub enum Credential {
 /// What becomes of somebody's credential.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialChange {
-    #[command(about = say(t!("help-credential-change-issue")))]
+    #[command(about = say(t!("help-credential-issue")))]
     Issue {
         /// Whose.
         #[command(flatten)]
@@ -59,15 +59,15 @@ pub enum CredentialChange {
             help = say(t!("help-credential-issue-birth-year")))]
         birth_year: u32,
     },
-    #[command(about = say(t!("help-credential-change-renew")))]
+    #[command(about = say(t!("help-credential-renew")))]
     Renew(Named),
-    #[command(about = say(t!("help-credential-change-replace")))]
+    #[command(about = say(t!("help-credential-replace")))]
     Replace(Named),
-    #[command(about = say(t!("help-credential-change-suspend")))]
+    #[command(about = say(t!("help-credential-suspend")))]
     Suspend(Named),
-    #[command(about = say(t!("help-credential-change-reinstate")))]
+    #[command(about = say(t!("help-credential-reinstate")))]
     Reinstate(Named),
-    #[command(about = say(t!("help-credential-change-revoke")))]
+    #[command(about = say(t!("help-credential-revoke")))]
     Revoke(Named),
 }
 

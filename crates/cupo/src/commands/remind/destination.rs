@@ -55,7 +55,7 @@ impl Destination {
                 let login = self.secret.as_deref().map(secret_text).transpose();
                 let login = login.map_err(ClientError::from)?;
                 let mail = mail(server, login.as_ref().map(|text| text.as_str()), from, to);
-                Ok(mail.map_err(|why| PeopleError::impossible(why))?)
+                Ok(mail.map_err(PeopleError::impossible)?)
             }
             _ => {
                 let ways = t!("cli-say-where-go");
