@@ -1,4 +1,6 @@
 //! Checks of the source tree and its dependencies.
 
 mod dependencies;
+mod layers;
+mod modules;
 mod tidy;

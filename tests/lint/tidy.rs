@@ -1,6 +1,5 @@
 //! The house rules that a machine can hold: what is not checked is not a rule.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
@@ -21,156 +20,6 @@ const BANNED: [(&str, &str); 6] = [
     (concat!("should_", "panic"), "say which outcome the caller gets"),
     (concat!("mod ut", "ils"), "name the thing it is about"),
     (concat!("mod com", "mon"), "name the thing it is about"),
-];
-
-/// What each room may import of the others, and what must be absent from it.
-const FENCES: [(&str, &[&str], &[&str]); 27] = [
-    ("i18n", &[], &["tokio", "tonic", "prost", "clap"]),
-    ("reasons", &["i18n"], &["tokio", "tonic", "prost", "clap"]),
-    ("audit", &[], &["tokio", "tonic", "openraft", "sled", "chrono", "rand", "prost"]),
-    ("ledger-derive", &[], &[]),
-    (
-        "ledger",
-        &["ledger-derive"],
-        &["chrono", "tokio", "rand", "tracing", "serde_json", "prost", "openraft"],
-    ),
-    ("calendar", &["ledger"], &["tokio", "tonic", "openraft", "sled"]),
-    (
-        "identity",
-        &["i18n", "ledger"],
-        &["chrono", "tokio", "tonic", "openraft", "sled", "prost", "rand", "tracing"],
-    ),
-    ("access", &["i18n", "ledger"], &["tonic", "openraft", "sled", "clap", "prost"]),
-    (
-        "triage",
-        &["i18n", "ledger"],
-        &["chrono", "tokio", "tonic", "openraft", "sled", "prost", "rand", "tracing", "serde"],
-    ),
-    ("router", &["ledger"], &["chrono", "tokio", "tonic", "openraft", "sled", "prost"]),
-    ("nation", &["calendar", "ledger"], &["tokio", "tonic", "openraft", "sled", "prost", "chrono"]),
-    ("store", &[], &["openraft", "tonic", "tokio", "prost", "chrono"]),
-    (
-        "replica",
-        &["audit", "ledger", "store"],
-        &["sled", "tonic", "chrono", "chrono-tz", "governor"],
-    ),
-    (
-        "wire",
-        &["i18n", "ledger", "reasons", "triage"],
-        &["openraft", "sled", "tokio", "axum", "chrono"],
-    ),
-    (
-        "gateway",
-        &[
-            "access", "audit", "calendar", "i18n", "identity", "ledger", "reasons", "replica",
-            "router", "wire",
-        ],
-        &["openraft", "sled", "store", "chrono-tz", "clap"],
-    ),
-    ("terminal", &["i18n", "reasons"], &["tonic", "tokio", "prost"]),
-    ("configuration", &["audit", "i18n", "terminal"], &["tonic", "tokio", "openraft", "sled"]),
-    (
-        "client",
-        &[
-            "access",
-            "audit",
-            "calendar",
-            "configuration",
-            "i18n",
-            "ledger",
-            "reasons",
-            "terminal",
-            "wire",
-        ],
-        &["openraft", "sled", "clap"],
-    ),
-    (
-        "written",
-        &[
-            "audit", "calendar", "client", "i18n", "identity", "ledger", "nation", "terminal",
-            "wire",
-        ],
-        &["openraft", "sled", "tokio"],
-    ),
-    (
-        "pages",
-        &[
-            "access", "calendar", "client", "i18n", "identity", "ledger", "nation", "terminal",
-            "wire", "written",
-        ],
-        &["openraft", "sled", "governor", "clap"],
-    ),
-    (
-        "node",
-        &[
-            "access",
-            "audit",
-            "configuration",
-            "gateway",
-            "i18n",
-            "identity",
-            "pages",
-            "replica",
-            "router",
-            "store",
-            "terminal",
-            "wire",
-            "written",
-        ],
-        &["openraft", "sled", "governor", "clap"],
-    ),
-    (
-        "demo",
-        &[
-            "access",
-            "calendar",
-            "client",
-            "configuration",
-            "i18n",
-            "identity",
-            "ledger",
-            "nation",
-            "store",
-            "terminal",
-            "wire",
-            "written",
-        ],
-        &["openraft", "sled"],
-    ),
-    (
-        "bench",
-        &["client", "demo", "i18n", "identity", "ledger", "nation", "terminal", "wire", "written"],
-        &["openraft", "sled"],
-    ),
-    (
-        "cupo",
-        &[
-            "access",
-            "audit",
-            "bench",
-            "calendar",
-            "client",
-            "configuration",
-            "demo",
-            "i18n",
-            "identity",
-            "ledger",
-            "node",
-            "replica",
-            "store",
-            "terminal",
-            "wire",
-            "written",
-        ],
-        &["openraft", "sled", "governor"],
-    ),
-    (
-        "simulations",
-        &["calendar", "identity", "ledger", "nation", "replica", "router", "store"],
-        &["openraft", "sled", "tonic", "chrono"],
-    ),
-    ("tests", &["access", "identity", "wire"], &["openraft", "sled"]),
-    ("fuzz", &["ledger", "replica", "store", "wire"], &["openraft", "sled", "tokio"]),
 ];
 
 #[test]
@@ -204,33 +53,6 @@ fn every_ignored_test_names_a_requirement_that_the_runner_checks() {
             assert!(known, "{}: {line}: name a requirement of tests/run.sh", path.display());
         }
     }
-}
-
-#[test]
-fn rooms_keep_their_fences() {
-    let rooms: BTreeMap<_, _> =
-        FENCES.iter().map(|(room, may, not)| (*room, (*may, *not))).collect();
-    let mut seen = BTreeSet::new();
-    for manifest in manifests() {
-        let text = std::fs::read_to_string(&manifest).expect("a manifest is text");
-        let table: toml::Table = text.parse().expect("a manifest is TOML");
-        let Some(room) = table.get("package").and_then(|package| package["name"].as_str()) else {
-            continue;
-        };
-        let (may, not) = rooms.get(room).unwrap_or_else(|| panic!("{room} has no fence"));
-        seen.insert(room.to_string());
-        let uses: BTreeSet<&str> = ["dependencies", "build-dependencies"]
-            .iter()
-            .filter_map(|kind| table.get(*kind)?.as_table())
-            .flat_map(|dependencies| dependencies.keys().map(String::as_str))
-            .collect();
-        for used in &uses {
-            let fits = !rooms.contains_key(used) || may.contains(used);
-            assert!(fits, "{room} must not use {used}: it may use {may:?}");
-            assert!(!not.contains(used), "{used} must be absent from {room}");
-        }
-    }
-    assert_eq!(seen.len(), rooms.len(), "every fence belongs to a room");
 }
 
 #[test]
@@ -277,7 +99,7 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
 }
 
 /// Lines before the tests that stand at a file's end; a file of tests may be named anywhere.
-fn own_lines(text: &str) -> usize {
+pub(super) fn own_lines(text: &str) -> usize {
     let lines: Vec<&str> = text.lines().collect();
     let begins = |pair: &[&str]| {
         pair[0] == "#[cfg(test)]" && pair[1].starts_with("mod ") && pair[1].ends_with('{')
@@ -311,11 +133,11 @@ fn long_functions(text: &str) -> Vec<String> {
     found
 }
 
-fn sources() -> Vec<PathBuf> {
+pub(super) fn sources() -> Vec<PathBuf> {
     files(&root(), &|path| path.extension().is_some_and(|extension| extension == "rs"))
 }
 
-fn manifests() -> Vec<PathBuf> {
+pub(super) fn manifests() -> Vec<PathBuf> {
     let all = files(&root(), &|path| path.ends_with("Cargo.toml"));
     all.into_iter().filter(|path| *path != root().join("Cargo.toml")).collect()
 }
@@ -339,6 +161,6 @@ fn files(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
     found
 }
 
-fn root() -> PathBuf {
+pub(super) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the project is above").to_path_buf()
 }

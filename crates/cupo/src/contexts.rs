@@ -1,11 +1,12 @@
 //! Named contexts: what a person says of themself and of a cluster once, and not in each command.
 //! They are in a file that only its user may read, since it holds their logins.
 
-use crate::commands::{PeopleError, replace};
 use crate::messages::Notice;
 use auth::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
+use errors::PeopleError;
 use i18n::process;
 use i18n::t;
+use input::files::replace;
 use input::values::{self, choices};
 use ledger::model::Clues;
 use serde::{Deserialize, Serialize};

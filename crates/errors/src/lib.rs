@@ -14,7 +14,6 @@ mod exit;
 mod explanation;
 mod local;
 mod reason;
-mod table;
 
 pub use code::Code;
 pub use exit::Exit;

@@ -28,7 +28,6 @@ pub use error::StartError;
 
 use configuration::Configuration;
 use errors::Exit;
-use std::io::{self, IsTerminal};
 
 /// Serves until asked to stop.
 ///

@@ -1,6 +1,5 @@
 //! Further languages, which an operator adds without another program.
 
-use crate::request::visit::capital;
 use i18n::Language;
 use i18n::{Message, Texts, t};
 use serde::Deserialize;
@@ -122,6 +121,12 @@ fn to_fluent(texts: &BTreeMap<String, String>) -> String {
         messages.insert(id, format!("{id} = {}\n", parts.collect::<String>()));
     }
     messages.into_values().collect()
+}
+
+/// A text that begins with a capital.
+pub fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
 #[cfg(test)]

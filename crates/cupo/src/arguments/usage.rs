@@ -1,12 +1,12 @@
 //! What is wrong with a command line, in the language of the process.
 
 use super::mistake::Mistake;
-use crate::commands::unrepeated;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use errors::Exit;
 use errors::{Explain, Explanation};
 use i18n::t;
 use i18n::{Language, Texts};
+use input::files::unrepeated;
 
 /// The help with the few words of the parser's own in this language.
 #[must_use]

@@ -1,10 +1,11 @@
 //! `cupo envelope`.
 
 use super::credential::files::fresh;
-use super::{Context, Failure, PeopleError};
+use super::{Context, Failure};
 use clap::{Args, Subcommand};
 use client::ClientError;
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use identity::limits::{

@@ -1,6 +1,5 @@
 //! Why a command was not done.
 
-use super::PeopleError;
 use super::audit::file::ExportError;
 use super::place::sheet::SheetError;
 use super::snapshot::copy::CopyError;
@@ -9,6 +8,7 @@ use client::ClientError;
 use configuration::ConfigurationError;
 use demo::DemoError;
 use errors::Exit;
+use errors::PeopleError;
 use errors::{Explain, Explanation};
 use i18n::t;
 use input::policy::PolicyFileError;

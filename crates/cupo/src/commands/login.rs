@@ -1,13 +1,14 @@
 //! `cupo login`, `cupo logout` and `cupo context`: who somebody is, said once.
 
+use super::Failure;
 use super::context::Common;
-use super::{Failure, PeopleError};
 use crate::contexts::{Contexts, Kept, SignedIn};
 use crate::messages::Notice;
 use auth::limits::TOKEN_BYTES_MAX;
 use auth::{Pkce, Provider, Said, Tokens};
 use clap::{Args, Subcommand};
 use errors::Exit;
+use errors::PeopleError;
 use i18n::t;
 use i18n::{process, say};
 use input::files;

@@ -1,9 +1,10 @@
 //! `cupo policy`.
 
-use super::{Context, Failure, PeopleError};
+use super::{Context, Failure};
 use crate::messages::Notice;
 use clap::Subcommand;
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use input::files;

@@ -1,13 +1,14 @@
 //! `cupo token`: cupo's own issuer, for whoever has no provider at hand.
 
+use super::Failure;
 use super::context::Common;
 use super::login::{self, until};
-use super::{Failure, PeopleError};
 use crate::contexts::Contexts;
 use auth::limits::{ANSWER_BYTES_MAX, TOKEN_BYTES_MAX, TOKEN_SECONDS_MAX};
 use auth::{Issuer, IssuerError, Login, Said, binding};
 use clap::{Args, Subcommand};
 use errors::Exit;
+use errors::PeopleError;
 use i18n::t;
 use i18n::{process, say};
 use input::files;

@@ -1,13 +1,14 @@
 //! `cupo ward`.
 
 use super::facility::get;
-use super::{Context, Failure, PeopleError};
+use super::{Context, Failure};
 use crate::messages::Notice;
 use calendar::{Zone, rfc3339};
 use clap::{Args, Subcommand};
 use client::limits::COUNTS_MAX;
 use errors::Exit;
 use errors::Explain;
+use errors::PeopleError;
 use i18n::Texts;
 use i18n::say;
 use i18n::t;

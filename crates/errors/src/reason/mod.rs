@@ -1,6 +1,8 @@
 //! One row of the table, and the sentences made of it.
 
-use crate::{Code, Exit, table};
+pub(crate) mod table;
+
+use crate::{Code, Exit};
 use i18n::{Language, Texts};
 use i18n::{Localize, Message};
 use std::collections::BTreeMap;

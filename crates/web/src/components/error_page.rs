@@ -2,7 +2,8 @@
 
 use crate::components::forms;
 use crate::request::failure::Failure;
-use crate::request::visit::{Visit, capital};
+use crate::request::visit::Visit;
+use crate::translation::capital;
 use http::Response;
 use i18n::t;
 use maud::html;

@@ -3,8 +3,9 @@
 use super::case;
 use crate::components::{booking, forms, hours, places, when};
 use crate::request::failure::{Answer, Failure};
-use crate::request::visit::{Visit, capital};
+use crate::request::visit::Visit;
 use crate::request::workplace::HOME;
+use crate::translation::capital;
 use i18n::t;
 use input::shifts;
 use ledger::limits::SERIES_VISITS_MAX;

@@ -6,6 +6,7 @@ use crate::request::fields::Fields;
 use crate::request::workplace::{ROOT, Workplace};
 use crate::state::Pages;
 use crate::translation::Translation;
+use crate::translation::capital;
 use http::request::Parts;
 use http::uri::Authority;
 use http::{HeaderValue, Method, header};
@@ -244,10 +245,4 @@ impl Localize for Visit<'_> {
             .and_then(|own| own.bundle.format(message.id(), arguments, self.language));
         translated.unwrap_or_else(|| self.language.localize_with(message, arguments))
     }
-}
-
-/// A text that begins with a capital.
-pub fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

@@ -1,11 +1,12 @@
 //! `cupo booking get` and `slip`.
 
 use crate::commands::referral::sheet;
-use crate::commands::{Context, Failure, PeopleError};
+use crate::commands::{Context, Failure};
 use crate::messages::Notice;
 use clap::Args;
 use client::ClientError;
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use input::files;

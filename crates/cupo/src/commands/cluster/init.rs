@@ -3,11 +3,12 @@
 //! without it, and one that was cut short between the two goes on where it stopped.
 
 use super::upgrade;
-use crate::commands::{Context, Failure, PeopleError, policy};
+use crate::commands::{Context, Failure, policy};
 use crate::messages::Notice;
 use client::{Asked, ClientError, Purpose, call};
 use configuration::check_addresses;
 use errors::Exit;
+use errors::PeopleError;
 use errors::{Explain, Explanation};
 use i18n::{Texts, t};
 use input::values::MemberValue;

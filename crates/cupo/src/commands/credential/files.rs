@@ -1,12 +1,13 @@
 //! `cupo credential key`, `sign`, `verify`, `picture` and `list`: what is made of files.
 
 use crate::commands::options::named::{Named, reference};
-use crate::commands::{Context, Failure, PeopleError};
+use crate::commands::{Context, Failure};
 use crate::messages::Notice;
 use bytes::Bytes;
 use calendar::LocalDate;
 use clap::{Args, Subcommand};
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use identity::limits::{

@@ -1,8 +1,8 @@
 //! Somebody, as the command line names them and requests carry them.
 
-use crate::commands::PeopleError;
 use bytes::Bytes;
 use clap::Args;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use input::files;

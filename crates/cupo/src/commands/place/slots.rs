@@ -2,10 +2,11 @@
 
 use crate::commands::context::Page;
 use crate::commands::schedule::holidays;
-use crate::commands::{Context, Failure, PeopleError};
+use crate::commands::{Context, Failure};
 use calendar::{LocalDate, Zone};
 use clap::Args;
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::t;
 use input::values;

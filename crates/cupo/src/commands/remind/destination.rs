@@ -1,9 +1,10 @@
 //! The options that choose a delivery channel.
 
-use crate::commands::{Failure, PeopleError};
+use crate::commands::Failure;
 use auth::secret_text;
 use clap::Args;
 use client::ClientError;
+use errors::PeopleError;
 use i18n::say;
 use i18n::{Message, t};
 use notifications::channels::Mail;

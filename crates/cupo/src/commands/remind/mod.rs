@@ -3,12 +3,13 @@
 pub(crate) mod destination;
 
 use super::booking::history;
-use super::{Common, Context, Failure, PeopleError};
+use super::{Common, Context, Failure};
 use clap::Args;
 use client::{ClientError, call};
 use destination::Destination;
 use errors::Exit;
 use errors::Explain;
+use errors::PeopleError;
 use i18n::Texts;
 use i18n::t;
 use i18n::{process, say};

@@ -2,12 +2,13 @@
 
 use super::file;
 use super::quotas::Quotas;
-use crate::commands::{Context, Failure, PeopleError};
+use crate::commands::{Context, Failure};
 use crate::messages::Notice;
 use calendar::LocalDate;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, Subcommand};
 use errors::Exit;
+use errors::PeopleError;
 use i18n::say;
 use i18n::{Texts, t};
 use input::{shifts, values};

@@ -9,7 +9,7 @@ pub type Word = (&'static str, &'static str, Message);
 macro_rules! words {
     ($($key:literal $value:literal: $message:expr;)*) => {
         /// The words of this file.
-        pub const WORDS: &[crate::table::words::Word] =
+        pub const WORDS: &[crate::reason::table::words::Word] =
             &[$(($key, $value, $message)),*];
     };
 }

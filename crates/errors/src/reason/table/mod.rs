@@ -19,7 +19,7 @@ use std::time::Duration;
 macro_rules! rows {
     ($($number:literal $name:ident: $code:ident, $exit:ident, $(again $milliseconds:literal,)?
         t!($what:literal), $remedy:expr $(, $command:literal)?;)*) => {
-        pub(super) const ROWS: &[Reason] = &[$(Reason {
+        pub(crate) const ROWS: &[Reason] = &[$(Reason {
             number: $number,
             name: stringify!($name),
             code: Code::$code,

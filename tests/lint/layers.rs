@@ -1,0 +1,92 @@
+//! Checks that crates depend downward only.
+
+use super::tidy::manifests;
+use std::collections::BTreeSet;
+
+/// Each crate, the project's crates that it may use, and the libraries that it must not use.
+const LAYERS: [(&str, &str, &str); 30] = [
+    ("i18n", "", "tokio tonic prost clap"),
+    ("errors", "i18n", "tokio tonic prost clap"),
+    ("audit", "", "tokio tonic openraft sled chrono rand prost"),
+    ("geography", "", "tokio tonic prost chrono rand"),
+    ("ledger-derive", "", ""),
+    ("ledger", "ledger-derive", "chrono tokio rand tracing serde_json prost openraft"),
+    ("calendar", "ledger", "tokio tonic openraft sled"),
+    ("identity", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing"),
+    ("auth", "i18n ledger", "tonic openraft sled clap prost lettre"),
+    ("triage", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing serde"),
+    ("router", "ledger", "chrono tokio tonic openraft sled prost"),
+    ("synthetic", "calendar geography ledger", "tokio tonic openraft sled prost chrono"),
+    ("store", "", "openraft tonic tokio prost chrono"),
+    ("replica", "audit ledger store", "sled tonic chrono chrono-tz governor"),
+    ("wire", "errors i18n ledger triage", "openraft sled tokio axum chrono"),
+    ("workers", "calendar ledger replica router wire", "openraft sled tonic"),
+    (
+        "gateway",
+        "audit auth calendar errors i18n identity ledger replica router wire workers",
+        "openraft sled chrono-tz clap",
+    ),
+    ("configuration", "audit errors i18n", "tonic tokio openraft sled"),
+    ("client", "audit auth calendar configuration errors i18n ledger wire", "openraft sled clap"),
+    ("output", "audit calendar errors i18n identity ledger wire", "tonic tokio"),
+    (
+        "input",
+        "audit calendar client errors geography i18n identity ledger output wire",
+        "openraft sled tokio",
+    ),
+    (
+        "notifications",
+        "auth calendar client errors i18n input ledger output wire",
+        "openraft sled clap",
+    ),
+    (
+        "web",
+        "auth calendar client errors geography i18n identity input ledger output wire",
+        "openraft sled governor clap",
+    ),
+    (
+        "node",
+        "audit auth configuration errors gateway i18n identity input output replica router store web wire",
+        "openraft sled governor clap",
+    ),
+    (
+        "demo",
+        "auth calendar client configuration errors geography i18n identity input ledger output store synthetic wire",
+        "openraft sled",
+    ),
+    ("bench", "client demo errors i18n identity input ledger synthetic wire", "openraft sled"),
+    (
+        "cupo",
+        "audit auth bench calendar client configuration demo errors i18n identity input ledger node notifications output replica store wire",
+        "openraft sled governor",
+    ),
+    (
+        "simulations",
+        "calendar geography identity ledger replica router store synthetic workers",
+        "openraft sled tonic chrono",
+    ),
+    ("tests", "auth identity wire", "openraft sled"),
+    ("fuzz", "ledger replica store wire", "openraft sled tokio"),
+];
+
+#[test]
+fn crates_use_only_their_allowed_dependencies() {
+    let rule = |name: &str| LAYERS.iter().find(|(listed, ..)| *listed == name);
+    let lists = |names: &str, name: &str| names.split(' ').any(|listed| listed == name);
+    let mut seen = BTreeSet::new();
+    for path in manifests() {
+        let text = std::fs::read_to_string(&path).expect("a manifest is text");
+        let manifest: toml::Table = text.parse().expect("a manifest is TOML");
+        let name = manifest["package"]["name"].as_str().expect("a crate has a name");
+        let (_, allowed, forbidden) = rule(name).unwrap_or_else(|| panic!("add {name} to LAYERS"));
+        seen.insert(name.to_owned());
+        let sections = ["dependencies", "build-dependencies"].into_iter();
+        let tables = sections.filter_map(|section| manifest.get(section)?.as_table());
+        for dependency in tables.flat_map(toml::Table::keys) {
+            let is_allowed = rule(dependency).is_none() || lists(allowed, dependency);
+            assert!(is_allowed, "{name} must not use {dependency}; it may use: {allowed}");
+            assert!(!lists(forbidden, dependency), "{name} must not use {dependency}");
+        }
+    }
+    assert_eq!(seen.len(), LAYERS.len(), "LAYERS lists a crate that does not exist");
+}

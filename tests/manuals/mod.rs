@@ -1,0 +1,5 @@
+//! The manuals: their commands run, their links resolve, and the generated pages are current.
+
+mod examples;
+mod links;
+mod reference;
