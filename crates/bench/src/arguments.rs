@@ -82,7 +82,8 @@ pub struct BenchUnary {
     pub scale: BenchScale,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64,256", value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=65_536), help = say(t!("help-bench-calls-flight")))]
+        value_parser = clap::value_parser!(u32).range(1..=65_536),
+        help = say(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
     /// Calls per second; without it each call waits for one to end.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
@@ -104,11 +105,13 @@ pub struct BenchAppointments {
     pub seconds: Duration,
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 30, value_name = "N",
-        value_parser = clap::value_parser!(u16).range(14..=365), help = say(t!("help-bench-how-many-days-ahead")))]
+        value_parser = clap::value_parser!(u16).range(14..=365),
+        help = say(t!("help-bench-how-many-days-ahead")))]
     pub days: u16,
     /// Bookings a second.
     #[arg(long, default_value_t = 330, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=10_000), help = say(t!("help-bench-bookings-second-ten")))]
+        value_parser = clap::value_parser!(u32).range(1..=10_000),
+        help = say(t!("help-bench-bookings-second-ten")))]
     pub rate: u32,
 }
 
@@ -125,7 +128,8 @@ pub struct BenchPeople {
     pub people: u32,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64", value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=65_536), help = say(t!("help-bench-calls-flight")))]
+        value_parser = clap::value_parser!(u32).range(1..=65_536),
+        help = say(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
     /// Calls per second; without it each call waits for one to end.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
@@ -141,7 +145,8 @@ pub struct BenchBulk {
     pub scale: BenchScale,
     /// Streams.
     #[arg(long, default_value_t = 8, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=256), help = say(t!("help-bench-how-many-streams")))]
+        value_parser = clap::value_parser!(u32).range(1..=256),
+        help = say(t!("help-bench-how-many-streams")))]
     pub streams: u32,
     /// Operations per message.
     #[arg(long, default_value_t = 64, value_name = "N",
@@ -150,7 +155,8 @@ pub struct BenchBulk {
     pub per_message: u32,
     /// Messages of a stream in flight.
     #[arg(long, default_value_t = 4, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=64), help = say(t!("help-bench-messages-sent-ahead")))]
+        value_parser = clap::value_parser!(u32).range(1..=64),
+        help = say(t!("help-bench-messages-sent-ahead")))]
     pub ahead: u32,
     /// How often to say what the servers keep on disk; without it never.
     #[arg(long, value_parser = values::duration, value_name = "30s",
@@ -168,6 +174,7 @@ pub struct BenchFailover {
     pub facilities: u32,
     /// How many deaths.
     #[arg(long, default_value_t = 20, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=10_000), help = say(t!("help-bench-how-many-deaths")))]
+        value_parser = clap::value_parser!(u32).range(1..=10_000),
+        help = say(t!("help-bench-how-many-deaths")))]
     pub kills: u32,
 }

@@ -19,7 +19,8 @@ pub struct Demo {
     pub seed: u64,
     /// Bookings per second.
     #[arg(long, default_value_t = 100, value_name = "N",
-        value_parser = clap::value_parser!(u32).range(1..=100_000), help = say(t!("help-demo-bookings-per-second")))]
+        value_parser = clap::value_parser!(u32).range(1..=100_000),
+        help = say(t!("help-demo-bookings-per-second")))]
     pub rate: u32,
     /// Where the data go; by default a temporary directory.
     #[arg(long, value_name = "DIR", help = say(t!("help-demo-directory-data")))]

@@ -205,7 +205,8 @@ async fn owed(visit: &Visit<'_>) -> Answer {
         } } } }
         @if !page.next_page_token.is_empty() {
             p {
-                a href=(with("from", &page.next_page_token).to("owed")) { (t!(visit, "web-auditor-see-more")) }
+                a href=(with("from",
+                    &page.next_page_token).to("owed")) { (t!(visit, "web-auditor-see-more")) }
             }
         }
     };
@@ -237,7 +238,8 @@ async fn disputes(visit: &Visit<'_>) -> Answer {
             div.actions {
                 @let person = uuid::Uuid::from_slice(&one.person).unwrap_or_default();
                 (forms::button(HOME, with("what", person), t!(visit, "web-auditor-see-person")))
-                (forms::button("disputes", with("id", one.id), t!(visit, "web-auditor-mark-examined")))
+                (forms::button("disputes", with("id", one.id),
+                    t!(visit, "web-auditor-mark-examined")))
             }
         } }
         @if !page.next_page_token.is_empty() {
@@ -285,7 +287,8 @@ async fn table(
     Ok(html! {
         @if all.is_empty() { p { (t!(visit, "web-auditor-nothing-found")) } } @else {
             @let rows = html! { @for one in all { (row(visit, one, &directory)) } };
-            (forms::table(t!(visit, "web-auditor-newest-first"), &headings.map(|text| visit.say(text)), rows))
+            (forms::table(t!(visit, "web-auditor-newest-first"),
+                &headings.map(|text| visit.say(text)), rows))
         }
         @if let Some(older) = older {
             p { a href=(older.to(&visit.page)) { (t!(visit, "web-auditor-see-older-ones")) } }

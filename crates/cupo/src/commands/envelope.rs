@@ -105,7 +105,8 @@ pub struct EnvelopeOf {
 pub enum EnvelopeKey {
     #[command(about = say(t!("help-envelope-key-new")))]
     New {
-        #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(long, value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         facility: Clues,
         #[arg(long, value_name = "FILE", help = say(t!("help-new-output-file-readable")))]
         to: PathBuf,

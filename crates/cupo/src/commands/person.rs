@@ -34,7 +34,8 @@ pub enum Person {
         /// The identifier.
         #[command(flatten)]
         identifier: Named,
-        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person-number")))]
+        #[arg(long, value_parser = values::person, value_name = "UUID",
+            help = say(t!("help-person-number")))]
         to: Uuid,
     },
     #[command(about = say(t!("help-person-unlink")))]
@@ -42,7 +43,8 @@ pub enum Person {
         /// The identifier.
         #[command(flatten)]
         identifier: Named,
-        #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-person-number")))]
+        #[arg(long, value_parser = values::person, value_name = "UUID",
+            help = say(t!("help-person-number")))]
         from: Uuid,
     },
     #[command(about = say(t!("help-person-merge")))]
@@ -80,9 +82,11 @@ pub struct Represent {
         help = say(t!("help-person-represent-by")))]
     by: Uuid,
     #[arg(long = "as", value_parser = choices::representation_kind,
-        value_name = "parent|guardian|helper", required_unless_present = "end", help = say(t!("help-person-represent-kind")))]
+        value_name = "parent|guardian|helper", required_unless_present = "end",
+        help = say(t!("help-person-represent-kind")))]
     kind: Option<i32>,
-    #[arg(long, value_parser = values::day, value_name = "DATE", help = say(t!("help-person-represent-until")))]
+    #[arg(long, value_parser = values::day, value_name = "DATE",
+        help = say(t!("help-person-represent-until")))]
     until: Option<LocalDate>,
     #[arg(long, conflicts_with_all = ["kind", "until"],
         help = say(t!("help-person-represent-end")))]

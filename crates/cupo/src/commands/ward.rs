@@ -39,7 +39,8 @@ pub enum Ward {
     Report(WardReport),
     #[command(about = say(t!("help-ward-list")))]
     List {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
     },
 }

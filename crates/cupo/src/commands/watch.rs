@@ -25,7 +25,8 @@ use wire::v1::{
 pub struct Watch {
     #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
     pub after_revision: Option<u64>,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility")))]
     pub facility: Option<Clues>,
 }
 

@@ -16,7 +16,8 @@ sheet! {
         "id" t!("column-grant-id") => Cell::Number(granted.id);
         "fencing" t!("column-grant-fencing") => Cell::Number(answer.fencing);
         "place" t!("column-grant-place") => Cell::text(&granted.place);
-        "expire_time" t!("column-grant-expire-time") => times::time(answer.expire_time.as_ref(), zone);
+        "expire_time" t!("column-grant-expire-time") =>
+            times::time(answer.expire_time.as_ref(), zone);
         "revision" t!("column-grant-revision") => Cell::Number(answer.revision);
         "in_the_way" t!("column-grant-in-the-way") => named(&answer.in_the_way);
     }
@@ -47,7 +48,8 @@ sheet! {
         "status" t!("column-commitment-status") => words::commitment_status(commitment.status);
         "place" t!("column-commitment-place") => Cell::text(&commitment.place);
         "overdue" t!("column-commitment-overdue") => Cell::Flag(commitment.overdue);
-        "slot_start_time" t!("column-commitment-slot-start-time") => time(&commitment.slot_start_time);
+        "slot_start_time" t!("column-commitment-slot-start-time") =>
+            time(&commitment.slot_start_time);
         "slot_end_time" t!("column-commitment-slot-end-time") => time(&commitment.slot_end_time);
         "deadline_time" t!("column-commitment-deadline-time") => time(&commitment.deadline_time);
         "grant_time" t!("column-commitment-grant-time") => time(&commitment.grant_time);
@@ -55,7 +57,8 @@ sheet! {
         "person" t!("column-commitment-person") => person(&commitment.person);
         "overcapacity_reason" t!("column-commitment-overcapacity-reason") =>
             Cell::text(&commitment.overcapacity_reason);
-        "dispute_reason" t!("column-commitment-dispute-reason") => Cell::text(&commitment.dispute_reason);
+        "dispute_reason" t!("column-commitment-dispute-reason") =>
+            Cell::text(&commitment.dispute_reason);
         "fencing" t!("column-commitment-fencing") =>
             if commitment.fencing == 0 { Cell::Nothing } else { Cell::Number(commitment.fencing) };
         "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
@@ -68,9 +71,11 @@ sheet! {
         "attending_time" t!("column-commitment-attending-time") =>
             time(&commitment.attending_time);
         "modality" t!("column-commitment-modality") => given(modality, commitment.modality);
-        "practitioner" t!("column-commitment-practitioner") => practitioner(commitment.practitioner);
+        "practitioner" t!("column-commitment-practitioner") =>
+            practitioner(commitment.practitioner);
         "series" t!("column-commitment-series") => Cell::text(&commitment.series);
-        "transferred_to" t!("column-commitment-transferred-to") => Cell::text(&commitment.transferred_to);
+        "transferred_to" t!("column-commitment-transferred-to") =>
+            Cell::text(&commitment.transferred_to);
     }
 }
 
@@ -82,7 +87,8 @@ sheet! {
         let next = one.places.first();
         let time = |time: Option<&Timestamp>| times::time(time, &booking.time_zone);
         "name" t!("column-stranded-name") => Cell::text(&booking.name);
-        "slot_start_time" t!("column-stranded-slot-start-time") => time(booking.slot_start_time.as_ref());
+        "slot_start_time" t!("column-stranded-slot-start-time") =>
+            time(booking.slot_start_time.as_ref());
         "person" t!("column-stranded-person") => person(&booking.person);
         "next_place" t!("column-stranded-next-place") =>
             next.map_or(Cell::Nothing, |slot| Cell::text(&slot.name));

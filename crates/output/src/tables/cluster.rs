@@ -75,7 +75,8 @@ sheet! {
         "problem" t!("column-member-problem") =>
             problem.map_or(Cell::Nothing, |texts| Cell::text(texts.into_language(language)));
         // Servers of the first release say nothing of levels.
-        "level" t!("column-member-level") => told(|status| Cell::Number(status.level.max(1).into()));
+        "level" t!("column-member-level") =>
+            told(|status| Cell::Number(status.level.max(1).into()));
         "known_level" t!("column-member-known-level") =>
             told(|status| Cell::Number(status.known_level.max(1).into()));
     }

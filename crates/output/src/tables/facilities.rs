@@ -20,7 +20,8 @@ sheet! {
         "institution" t!("column-facility-institution") => Cell::text(code(&facility.institution));
         "level" t!("column-facility-level") => words::level(facility.level);
         "status" t!("column-facility-status") => words::facility_status(facility.status);
-        "service_count" t!("column-facility-service-count") => Cell::Whole(facility.services.len() as u64);
+        "service_count" t!("column-facility-service-count") =>
+            Cell::Whole(facility.services.len() as u64);
         "latitude" t!("column-facility-latitude") => degrees(|at| at.latitude);
         "longitude" t!("column-facility-longitude") => degrees(|at| at.longitude);
         "time_zone" t!("column-facility-time-zone") => Cell::text(&facility.time_zone);
@@ -43,7 +44,8 @@ sheet! {
     /// Whether a service takes commitments. Its row may stand beside its facility's, which has a
     /// status too.
     STATUS status(service: &v1::Service) {
-        "service_status" t!("column-status-service-status") => words::service_status(service.status);
+        "service_status" t!("column-status-service-status") =>
+            words::service_status(service.status);
     }
 }
 

@@ -65,7 +65,8 @@ pub fn person_number(bytes: &[u8]) -> Cell {
 sheet! {
     /// An affiliation.
     AFFILIATION affiliation(said: &v1::Affiliation) {
-        "institution_code" t!("column-affiliation-institution-code") => Cell::text(&said.institution_code);
+        "institution_code" t!("column-affiliation-institution-code") =>
+            Cell::text(&said.institution_code);
         "coverage" t!("column-affiliation-coverage") => words::coverage(said.coverage);
         "from_date" t!("column-affiliation-from-date") => Cell::text(&said.from_date);
         "until_date" t!("column-affiliation-until-date") => Cell::text(&said.until_date);
@@ -109,7 +110,8 @@ sheet! {
             said(answer.credential, words::credential_status);
         "credential_good" t!("column-verified-person-credential-good") =>
             Cell::Flag(answer.credential_good);
-        "institution_codes" t!("column-verified-person-institution-codes") => texts(&answer.institution_codes);
+        "institution_codes" t!("column-verified-person-institution-codes") =>
+            texts(&answer.institution_codes);
         "number" t!("column-verified-person-number") => bookings::person(&answer.number);
         "revision" t!("column-verified-person-revision") => Cell::Number(answer.revision);
         "staleness_milliseconds" t!("column-verified-person-staleness-milliseconds") =>

@@ -41,9 +41,11 @@ sheet! {
         "id" t!("column-consent-dispute-id") => Cell::Number(consent.id);
         "person" t!("column-consent-dispute-person") => bookings::person(&consent.person);
         "evidence" t!("column-consent-dispute-evidence") => words::evidence(consent.evidence);
-        "recorded_by" t!("column-consent-dispute-recorded-by") => author(consent.recorded_by.as_ref());
+        "recorded_by" t!("column-consent-dispute-recorded-by") =>
+            author(consent.recorded_by.as_ref());
         "recorded_at" t!("column-consent-dispute-recorded-at") => Cell::text(&consent.recorded_at);
-        "witness" t!("column-consent-dispute-witness") => witness.map_or(Cell::Nothing, Cell::Number);
+        "witness" t!("column-consent-dispute-witness") =>
+            witness.map_or(Cell::Nothing, Cell::Number);
         "countersigned_by" t!("column-consent-dispute-countersigned-by") =>
             author(consent.countersigned_by.as_ref());
         "grant_time" t!("column-consent-dispute-grant-time") =>
@@ -58,7 +60,8 @@ sheet! {
     pub CONSENT_REQUEST consent_request(asked: &v1::ConsentRequest) {
         "id" t!("column-consent-request-id") => Cell::Number(asked.id);
         "purposes" t!("column-consent-request-purposes") => purposes(&asked.purposes);
-        "institution_codes" t!("column-consent-request-institution-codes") => texts(&asked.institution_codes);
+        "institution_codes" t!("column-consent-request-institution-codes") =>
+            texts(&asked.institution_codes);
         "through_time" t!("column-consent-request-through-time") =>
             times::moment(asked.through_time.as_ref(), &asked.time_zone);
         "deadline_time" t!("column-consent-request-deadline-time") =>
@@ -82,7 +85,8 @@ sheet! {
         "entered_by" t!("column-order-entered-by") => author(order.entered_by.as_ref());
         "countersigned_by" t!("column-order-countersigned-by") =>
             author(order.countersigned_by.as_ref());
-        "end_time" t!("column-order-end-time") => times::moment(order.end_time.as_ref(), times::NO_PLACE);
+        "end_time" t!("column-order-end-time") =>
+            times::moment(order.end_time.as_ref(), times::NO_PLACE);
     }
 }
 
@@ -94,7 +98,8 @@ sheet! {
         "commitment_id" t!("column-justification-commitment-id") =>
             Cell::Number(owed.commitment_id);
         "author" t!("column-justification-author") => author(owed.author.as_ref());
-        "due_time" t!("column-justification-due-time") => times::moment(owed.due_time.as_ref(), times::NO_PLACE);
+        "due_time" t!("column-justification-due-time") =>
+            times::moment(owed.due_time.as_ref(), times::NO_PLACE);
         "overdue" t!("column-justification-overdue") => Cell::Flag(owed.overdue);
     }
 }

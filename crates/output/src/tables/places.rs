@@ -22,7 +22,8 @@ sheet! {
         "load_minutes" t!("column-cost-load-minutes") => minutes(cost.load_seconds);
         "age_minutes" t!("column-cost-age-minutes") => minutes(cost.age_seconds);
         "broken_minutes" t!("column-cost-broken-minutes") => minutes(cost.broken_seconds);
-        "divergence_minutes" t!("column-cost-divergence-minutes") => minutes(cost.divergence_seconds);
+        "divergence_minutes" t!("column-cost-divergence-minutes") =>
+            minutes(cost.divergence_seconds);
         "crossing_minutes" t!("column-cost-crossing-minutes") => minutes(cost.crossing_seconds);
         "newcomer_minutes" t!("column-cost-newcomer-minutes") => minutes(cost.newcomer_seconds);
     }
@@ -83,7 +84,8 @@ sheet! {
             if slot { Cell::Nothing } else { words::freshness(found.freshness) };
         "start_time" t!("column-place-start-time") =>
             times::time(found.start_time.as_ref(), &found.time_zone);
-        "end_time" t!("column-place-end-time") => times::time(found.end_time.as_ref(), &found.time_zone);
+        "end_time" t!("column-place-end-time") =>
+            times::time(found.end_time.as_ref(), &found.time_zone);
         "cost_minutes" t!("column-place-cost-minutes") =>
             minutes(found.cost.unwrap_or_default().total_seconds);
         "basis" t!("column-place-basis") =>

@@ -26,7 +26,8 @@ sheet! {
             rules_version(found.suggestion.as_ref());
         "urgency" t!("column-referral-urgency") => said(found.urgency, words::triage);
         "owner" t!("column-referral-owner") => said(found.owner, words::referral_owner);
-        "owner_facility" t!("column-referral-owner-facility") => Cell::text(code(&found.owner_facility));
+        "owner_facility" t!("column-referral-owner-facility") =>
+            Cell::text(code(&found.owner_facility));
         "origin" t!("column-referral-origin") => Cell::text(code(&found.origin));
         "person" t!("column-referral-person") => bookings::person(&found.person);
         "known_at" t!("column-referral-known-at") => Cell::text(code(&found.known_at));
@@ -40,7 +41,8 @@ sheet! {
             found.queue_position.map_or(Cell::Nothing, Cell::Whole);
         "waits_for" t!("column-referral-waits-for") => Cell::text(&found.waits_for);
         "round" t!("column-referral-round") => Cell::Number(found.round.into());
-        "offers" t!("column-referral-offers") => records(&MADE_OFFER, found.offers.iter().map(made_offer));
+        "offers" t!("column-referral-offers") =>
+            records(&MADE_OFFER, found.offers.iter().map(made_offer));
         "within_minutes" t!("column-referral-within-minutes") => within(&why);
         "candidates" t!("column-referral-candidates") =>
             records(&DECISION_ROW, why.rows.iter().map(decision_row));
@@ -203,7 +205,8 @@ sheet! {
             Cell::Distance { metres: row.distance_metres.into() };
         "way_minutes" t!("column-decision-row-way-minutes") => minutes(row.way_seconds);
         "wait_minutes" t!("column-decision-row-wait-minutes") => minutes(row.wait_seconds);
-        "load_permille" t!("column-decision-row-load-permille") => Cell::Whole(row.load_permille.into());
+        "load_permille" t!("column-decision-row-load-permille") =>
+            Cell::Whole(row.load_permille.into());
         "heard_seconds" t!("column-decision-row-heard-seconds") =>
             Cell::Age { seconds: row.heard_seconds.into() };
         "broken" t!("column-decision-row-broken") => Cell::Whole(row.broken.into());

@@ -96,9 +96,12 @@ sheet! {
         "modality" t!("column-connection-modality") => given(modality, of.modality);
         "services" t!("column-connection-services") =>
             Cell::List(it.sides.iter().map(|side| Cell::text(&side.service)).collect());
-        "start_times" t!("column-connection-start-times") => Cell::List(it.sides.iter().map(start).collect());
-        "open_time" t!("column-connection-open-time") => times::time(it.open_time.as_ref(), &of.time_zone);
-        "close_time" t!("column-connection-close-time") => times::time(it.close_time.as_ref(), &of.time_zone);
+        "start_times" t!("column-connection-start-times") =>
+            Cell::List(it.sides.iter().map(start).collect());
+        "open_time" t!("column-connection-open-time") =>
+            times::time(it.open_time.as_ref(), &of.time_zone);
+        "close_time" t!("column-connection-close-time") =>
+            times::time(it.close_time.as_ref(), &of.time_zone);
         "video_link" t!("column-connection-video-link") => Cell::text(&it.video_link);
         "telephone" t!("column-connection-telephone") => Cell::text(&it.telephone);
     }
@@ -192,7 +195,8 @@ sheet! {
         "open_date" t!("column-change-open-date") => Cell::text(&hours.open_date);
         "release_time" t!("column-change-release-time") =>
             times::time(hours.release_time.as_ref(), &hours.time_zone);
-        "affected_total" t!("column-change-affected-total") => Cell::Whole(answer.affected_total.into());
+        "affected_total" t!("column-change-affected-total") =>
+            Cell::Whole(answer.affected_total.into());
         "affected" t!("column-change-affected") => bookings::named(&affected);
     }
 }
@@ -245,7 +249,8 @@ sheet! {
 sheet! {
     /// An appointment after an exchange or a move.
     pub EXCHANGED exchanged(one: &v1::Commitment) {
-        "transferred_from" t!("column-exchanged-transferred-from") => Cell::text(&one.transferred_from);
+        "transferred_from" t!("column-exchanged-transferred-from") =>
+            Cell::text(&one.transferred_from);
         "name" t!("column-exchanged-name") => Cell::text(&one.name);
         "slot_start_time" t!("column-exchanged-slot-start-time") =>
             times::time(one.slot_start_time.as_ref(), &one.time_zone);
@@ -257,11 +262,13 @@ sheet! {
     /// An appointment in a practitioner's day.
     pub PRACTITIONER_VISIT practitioner_visit(one: &v1::Commitment) {
         let time = |time: &Option<Timestamp>| times::time(time.as_ref(), &one.time_zone);
-        "slot_start_time" t!("column-practitioner-visit-slot-start-time") => time(&one.slot_start_time);
+        "slot_start_time" t!("column-practitioner-visit-slot-start-time") =>
+            time(&one.slot_start_time);
         "slot_end_time" t!("column-practitioner-visit-slot-end-time") => time(&one.slot_end_time);
         "service" t!("column-practitioner-visit-service") => Cell::text(code(&one.service));
         "name" t!("column-practitioner-visit-name") => Cell::text(&one.name);
-        "status" t!("column-practitioner-visit-status") => super::words::commitment_status(one.status);
+        "status" t!("column-practitioner-visit-status") =>
+            super::words::commitment_status(one.status);
         "person" t!("column-practitioner-visit-person") => bookings::person(&one.person);
         "modality" t!("column-practitioner-visit-modality") => given(modality, one.modality);
         "stranded" t!("column-practitioner-visit-stranded") => Cell::Flag(one.stranded);

@@ -13,7 +13,8 @@ sheet! {
         "date" t!("column-free-day-date") => Cell::text(&day.date);
         "weekday" t!("column-free-day-weekday") => weekday(times::weekday(&day.date));
         "free" t!("column-free-day-free") => Cell::Whole(day.free.into());
-        "start_time" t!("column-free-day-start-time") => times::time(day.start_time.as_ref(), &day.time_zone);
+        "start_time" t!("column-free-day-start-time") =>
+            times::time(day.start_time.as_ref(), &day.time_zone);
         "place" t!("column-free-day-place") => Cell::text(&day.place);
     }
 }

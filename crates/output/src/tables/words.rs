@@ -204,7 +204,8 @@ words! {
         FacilityReopened: "facility_reopened", t!("word-catalogue-change-facility-reopened");
         ServiceReopened: "service_reopened", t!("word-catalogue-change-service-reopened");
         IntakeSet: "intake_set", t!("word-catalogue-change-intake-set");
-        EnvelopeKeyPublished: "envelope_key_published", t!("word-catalogue-change-envelope-key-published");
+        EnvelopeKeyPublished: "envelope_key_published",
+            t!("word-catalogue-change-envelope-key-published");
     }
 
     /// How beds change.
@@ -322,7 +323,8 @@ words! {
         ConsentCountersigned: "consent_countersigned",
             t!("word-person-change-consent-countersigned");
         ConsentDisputed: "consent_disputed", t!("word-person-change-consent-disputed");
-        ConsentDisputeClosed: "consent_dispute_closed", t!("word-person-change-consent-dispute-closed");
+        ConsentDisputeClosed: "consent_dispute_closed",
+            t!("word-person-change-consent-dispute-closed");
         ConsentRequested: "consent_requested", t!("word-person-change-consent-requested");
         ConsentAnswered: "consent_answered", t!("word-person-change-consent-answered");
         ConsentRequestExpired: "consent_request_expired",

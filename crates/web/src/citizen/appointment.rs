@@ -32,7 +32,8 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             @let due = visit.when(times.min_by_key(|time| time.seconds), booking.zone());
             (forms::alarm(&t!(visit, "web-citizen-permission-coverage-booking", due)))
             div.actions {
-                (forms::main_button("decide", id.clone().with("keep", 1), t!(visit, "web-citizen-i-keep")))
+                (forms::main_button("decide", id.clone().with("keep", 1),
+                    t!(visit, "web-citizen-i-keep")))
                 (forms::button("decide", id.clone(), t!(visit, "web-citizen-i-give-up")))
             }
         }
@@ -42,7 +43,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         @if it.status() == Status::Held && booking.question().is_none() { (booking.decide(visit)) }
         @if it.status() == Status::Booked { (actions(visit, &booking)) }
         @if super::family::is_offered(visit, "receipt") {
-            p.screen { a href=(id.to("receipt")) { (t!(visit, "web-citizen-download-signed-receipt")) } }
+            p.screen {
+                a href=(id.to("receipt")) { (t!(visit, "web-citizen-download-signed-receipt")) }
+            }
         }
         p.screen { a href=(HOME) { (t!(visit, "web-citizen-back-my-appointments")) } }
     };
@@ -64,17 +67,21 @@ fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
                 @if !it.stranded {
                     a.button.main href=(calendar) { (t!(visit, "web-citizen-add-my-calendar")) }
                     @if it.attending_time.is_none() {
-                        (forms::button("attend", with("id", it.id), t!(visit, "web-citizen-say-i-come")))
+                        (forms::button("attend", with("id", it.id),
+                            t!(visit, "web-citizen-say-i-come")))
                     }
                 }
                 a.button.main[it.stranded] href=(to) { (t!(visit, "web-citizen-move-appointment")) }
                 @let start = crate::components::when::moment(it.slot_start_time).seconds();
-                a.button href={ (to) "&part=0&before=" (start) } { (t!(visit, "web-citizen-look-earlier")) }
+                a.button href={ (to) "&part=0&before=" (start) } {
+                    (t!(visit, "web-citizen-look-earlier"))
+                }
             }
             @if let Some(at) = booking.there().position.filter(|_| !is_remote) {
                 // A link that they choose to follow; it tells the map nothing but the place.
                 @let map = with("mlat", at.latitude).with("mlon", at.longitude).with("zoom", 16);
-                a.button href=(map.to("https://www.openstreetmap.org/")) { (t!(visit, "web-citizen-way-map")) }
+                a.button href=(map.to("https://www.openstreetmap.org/")) { (t!(visit,
+                    "web-citizen-way-map")) }
             }
             (booking.print_or_cancel(visit))
         }

@@ -79,7 +79,9 @@ fn what(visit: &Visit<'_>, field: &str) -> Answer {
     let (manner, to) = other_manner(visit);
     let body = html! {
         (forms::choices(USUAL.map(choice)))
-        details { summary { (t!(visit, "web-citizen-another-specialty")) } (forms::choices(others)) }
+        details {
+            summary { (t!(visit, "web-citizen-another-specialty")) } (forms::choices(others))
+        }
         @if field == "for" {
             p { a href=(to) { (manner) } }
             p { a href="whom" { (t!(visit, "web-citizen-somebody-else")) } }
@@ -158,23 +160,7 @@ async fn place(visit: &Visit<'_>) -> Answer {
         "" => None,
         service => Some(visit.facility(service).await?),
     };
-    let mut ways = vec![(t!(visit, "web-citizen-look-near-another-town"), next(visit, "near", ""))];
-    let suiting = hours::suiting(visit).filter(|_| !is_other_hour);
-    ways.extend(suiting.map(|_| (t!(visit, "web-citizen-look-time"), next(visit, "part", 0))));
-    ways.extend(
-        (!remedies.nowhere)
-            .then(|| (t!(visit, "web-citizen-join-waiting-list"), answers(visit).to("wait"))),
-    );
-    if also.is_some() {
-        ways.push((t!(visit, "web-citizen-look-first-alone"), next(visit, "also", "")));
-    } else if !moves {
-        ways.push(other_manner(visit));
-        let in_person = !visit.fields.has("remote");
-        ways.extend(
-            in_person
-                .then(|| (t!(visit, "web-citizen-i-need-another-visit"), next(visit, "more", 1))),
-        );
-    }
+    let ways = alternatives(visit, is_other_hour, remedies.nowhere);
     let sooner = visit.fields.has("before");
     let later = remedies.later.filter(|_| !sooner && also.is_none());
     let body = html! {
@@ -184,10 +170,20 @@ async fn place(visit: &Visit<'_>) -> Answer {
         }
         @for one in &found.candidates { (offer(visit, one, !is_other_hour)) }
         @if found.candidates.is_empty() {
-            p { strong { (visit.say(if sooner { t!("web-citizen-no-earlier-place-now") } else { t!("web-citizen-no-place-next-six") })) } }
+            p {
+                strong {
+                    (visit.say(if sooner {
+                        t!("web-citizen-no-earlier-place-now")
+                    } else {
+                        t!("web-citizen-no-place-next-six")
+                    }))
+                }
+            }
             @if let Some(later) = later { (offer(visit, &later, false)) }
             @if let Some(nearest) = nearest {
-                p { (t!(visit, "web-citizen-nearest-facility-offers")) " " (places::named(&nearest)) }
+                p {
+                    (t!(visit, "web-citizen-nearest-facility-offers")) " " (places::named(&nearest))
+                }
             }
         } @else {
             h2 { (t!(visit, "web-citizen-nothing-suits")) }
@@ -195,6 +191,31 @@ async fn place(visit: &Visit<'_>) -> Answer {
         (forms::choices(ways))
     };
     visit.page(t!(visit, "web-citizen-where-day"), body)
+}
+
+/// Links to other searches, for a person whom none of the offered places suits.
+fn alternatives(
+    visit: &Visit<'_>,
+    is_other_hour: bool,
+    nowhere: bool,
+) -> Vec<(&'static str, String)> {
+    let mut ways = vec![(t!(visit, "web-citizen-look-near-another-town"), next(visit, "near", ""))];
+    let suiting = hours::suiting(visit).filter(|_| !is_other_hour);
+    ways.extend(suiting.map(|_| (t!(visit, "web-citizen-look-time"), next(visit, "part", 0))));
+    ways.extend(
+        (!nowhere).then(|| (t!(visit, "web-citizen-join-waiting-list"), answers(visit).to("wait"))),
+    );
+    if visit.fields.parsed::<i32>("also").is_some() {
+        ways.push((t!(visit, "web-citizen-look-first-alone"), next(visit, "also", "")));
+    } else if !visit.fields.has("move") {
+        ways.push(other_manner(visit));
+        let in_person = !visit.fields.has("remote");
+        ways.extend(
+            in_person
+                .then(|| (t!(visit, "web-citizen-i-need-another-visit"), next(visit, "more", 1))),
+        );
+    }
+    ways
 }
 
 fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
@@ -252,7 +273,10 @@ pub async fn check(visit: &Visit<'_>) -> Answer {
         @if let Some(old) = &replaced {
             dl.slip { (old.moved_to(visit, &at, &slot)) }
             @let was = visit.when(old.it.slot_start_time, old.zone());
-            p { (t!(visit, "web-citizen-replaces-appointment", was, clocks = visit.clocks(old.zone()))) }
+            p {
+                (t!(visit, "web-citizen-replaces-appointment", was,
+                    clocks = visit.clocks(old.zone())))
+            }
         } @else {
             dl.slip { (booking::facts(visit, &at, &slot.service, slot.start_time)) }
         }

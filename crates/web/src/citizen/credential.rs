@@ -48,13 +48,18 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let person = person(visit).await?;
     let body = html! {
         @if !person.institution_codes.is_empty() {
-            p { (t!(visit, "web-citizen-covered-institutions", institutions = places::institutions(&person.institution_codes))) }
+            p {
+                (t!(visit, "web-citizen-covered-institutions",
+                    institutions = places::institutions(&person.institution_codes)))
+            }
         }
         @match signed(visit, &person) {
             Ok(code) => {
                 img.code src="code.png" alt=(t!(visit, "web-citizen-credential-qr-code"));
                 p { (t!(visit, "web-citizen-show-code-counter", days = GOOD_DAYS)) }
-                details { summary { (t!(visit, "web-citizen-code-text")) } pre { (code.to_text()) } }
+                details {
+                    summary { (t!(visit, "web-citizen-code-text")) } pre { (code.to_text()) }
+                }
             }
             Err(why) => { p { (visit.say(why)) } }
         }

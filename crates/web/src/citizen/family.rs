@@ -56,7 +56,9 @@ pub fn links(visit: &Visit<'_>, page: &str) -> Vec<(String, String)> {
 pub async fn whom(visit: &Visit<'_>) -> Answer {
     let mut all = vec![(t!(visit, "web-citizen-me").to_owned(), "book".to_owned())];
     all.extend(links(visit, "book"));
-    let body = html! { (forms::choices(all)) p.hint { (t!(visit, "web-citizen-book-child-mother-anybody")) } };
+    let body = html! {
+        (forms::choices(all)) p.hint { (t!(visit, "web-citizen-book-child-mother-anybody")) }
+    };
     visit.page(t!(visit, "web-citizen-appointment-2"), body)
 }
 

@@ -105,7 +105,9 @@ async fn home(visit: &Visit<'_>) -> Answer {
             }
         }
         p { a.button.main.wide href=(book) { (t!(visit, "web-citizen-book-appointment-2")) } }
-        @if !others.is_empty() { h2 { (t!(visit, "web-citizen-my-family")) } (forms::choices(others)) }
+        @if !others.is_empty() {
+            h2 { (t!(visit, "web-citizen-my-family")) } (forms::choices(others))
+        }
         h2 { (t!(visit, "web-citizen-more")) }
         (forms::choices(more.into_iter().map(|(label, to)| (label, to.to_owned()))))
     };

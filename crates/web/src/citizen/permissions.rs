@@ -32,17 +32,25 @@ pub async fn list(visit: &Visit<'_>) -> Answer {
     let directory =
         visit.directory(own.consents.iter().map(|one| &one.recorded_at).collect()).await?;
     let body = html! {
-        @if visit.fields.has("reported") { (forms::done(t!(visit, "web-citizen-we-withdrew-permission"))) }
-        @if !own.undecided.is_empty() { p { a href="./" { (t!(visit, "web-citizen-decide-whether-keep")) } } }
+        @if visit.fields.has("reported") {
+            (forms::done(t!(visit, "web-citizen-we-withdrew-permission")))
+        }
+        @if !own.undecided.is_empty() {
+            p { a href="./" { (t!(visit, "web-citizen-decide-whether-keep")) } }
+        }
         p { (t!(visit, "web-citizen-another-institution-sees")) }
         @if own.consents.is_empty() { p { (t!(visit, "web-citizen-given-no-permission")) } }
         @for one in &own.consents { div.card {
             (consent::summary(visit, one, &directory))
             @if consent::is_in_force(visit, one) && !one.used {
                 @if !one.commitments.is_empty() {
-                    p.hint { (t!(visit, "web-citizen-bookings-depend", commitments_count = one.commitments.len())) }
+                    p.hint {
+                        (t!(visit, "web-citizen-bookings-depend",
+                            commitments_count = one.commitments.len()))
+                    }
                 }
-                (forms::button("withdraw", with("id", one.id), t!(visit, "web-citizen-withdraw-permission")))
+                (forms::button("withdraw", with("id", one.id),
+                    t!(visit, "web-citizen-withdraw-permission")))
             }
             @if consent::is_staff_recorded(one) && one.dispute_time.is_none() { details {
                 summary { (t!(visit, "web-citizen-not-me")) }
@@ -52,7 +60,10 @@ pub async fn list(visit: &Visit<'_>) -> Answer {
         } }
         @for one in &own.orders { div.card {
             (consent::scope(visit, one.scope.as_ref()))
-            p { (t!(visit, "web-citizen-judicial-order", case_number = one.case_number, issuer = one.issuer)) }
+            p {
+                (t!(visit, "web-citizen-judicial-order", case_number = one.case_number,
+                    issuer = one.issuer))
+            }
             @if one.end_time.is_some() { p { (t!(visit, "web-consent-ended")) } }
         } }
     };
@@ -106,10 +117,20 @@ pub async fn seen(visit: &Visit<'_>) -> Answer {
     let mut rows: Vec<Markup> = all.iter().map(row).collect();
     rows.dedup_by(|one, other| one.0 == other.0);
     let body = html! {
-        p { (visit.say(if all.is_empty() { t!("web-citizen-nobody-else-part-log") } else { t!("web-citizen-newest-first-without") })) }
+        p {
+            (visit.say(if all.is_empty() {
+                t!("web-citizen-nobody-else-part-log")
+            } else {
+                t!("web-citizen-newest-first-without")
+            }))
+        }
         ul.rows { @for row in rows { (row) } }
         @if !from.is_empty() {
-            p { a href=(with("from", &from).to("seen")) { (t!(visit, "web-citizen-see-older-ones")) } }
+            p {
+                a href=(with("from", &from).to("seen")) {
+                    (t!(visit, "web-citizen-see-older-ones"))
+                }
+            }
         }
     };
     visit.page(t!(visit, "web-citizen-looked-data"), body)

@@ -50,7 +50,8 @@ pub async fn near(visit: &Visit<'_>) -> Answer {
         } @else { p { (t!(visit, "web-citizen-when-place-comes-free")) } }
         @for (at, service) in found {
             @let join = with("service", &service.name).with("join", 1);
-            (card(visit, at, &service.name, forms::button("wait", join, t!(visit, "web-citizen-wait"))))
+            (card(visit, at, &service.name,
+                forms::button("wait", join, t!(visit, "web-citizen-wait"))))
         }
     };
     visit.page(t!(visit, "web-citizen-where-want-wait"), body)
@@ -73,9 +74,14 @@ pub async fn own(visit: &Visit<'_>) -> Answer {
             p { strong { (t!(visit, "web-citizen-turn-position", position = own.position)) } }
             p { (t!(visit, "web-citizen-we-offer-places-up", last_date = own.last_date)) }
             @if let Some(hold) = &own.offer {
-                p { a.button.main href=(booking::address(hold.id)) { (t!(visit, "web-citizen-place-see")) } }
+                p {
+                    a.button.main href=(booking::address(hold.id)) {
+                        (t!(visit, "web-citizen-place-see"))
+                    }
+                }
             }
-            (forms::button("wait", with("service", &name), t!(visit, "web-citizen-i-no-longer-need")))
+            (forms::button("wait", with("service", &name),
+                t!(visit, "web-citizen-i-no-longer-need")))
         };
         cards.push(card(visit, &visit.facility(&name).await?, &name, below));
     }

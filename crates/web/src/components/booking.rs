@@ -224,7 +224,8 @@ impl Booking {
                 p { a.button.main href=(address(successor)) { (label) } }
             }
             @if is_staff && it.status() == Status::Cancelled {
-                (forms::button("cancel", with("id", it.id).with("undo", 1), t!(visit, "web-booking-cancelled-mistake")))
+                (forms::button("cancel", with("id", it.id).with("undo", 1),
+                    t!(visit, "web-booking-cancelled-mistake")))
             }
         }
     }
@@ -232,13 +233,20 @@ impl Booking {
     /// The buttons of a hold.
     pub fn decide(&self, visit: &Visit<'_>) -> Markup {
         if !self.it.referral.is_empty() {
-            return html! { @if self.question().is_none() { p { (t!(visit, "web-booking-hospital-yet-accept")) } } };
+            return html! {
+                @if self.question().is_none() {
+                    p { (t!(visit, "web-booking-hospital-yet-accept")) }
+                }
+            };
         }
         let hold = with("id", self.it.id).with("fencing", self.it.fencing);
         let confirm = html! { button.main autofocus { (t!(visit, "web-booking-confirm")) } };
         html! {
             @if !self.it.replaces.is_empty() {
-                p { (t!(visit, "web-booking-confirming-replaces-appointment", number = code(&self.it.replaces))) }
+                p {
+                    (t!(visit, "web-booking-confirming-replaces-appointment",
+                        number = code(&self.it.replaces)))
+                }
             }
             div.actions {
                 @if self.question().is_none() && !self.it.stranded {
@@ -258,7 +266,9 @@ impl Booking {
                 @let to = asked.with("following", 1).to("hours");
                 a.button href=(to) { (t!(visit, "web-booking-move-following-visits")) }
             }
-            a.button href=(with("id", self.it.id).to("cancel")) { (t!(visit, "web-booking-cancel-booking")) }
+            a.button href=(with("id", self.it.id).to("cancel")) {
+                (t!(visit, "web-booking-cancel-booking"))
+            }
         }
     }
 }
@@ -291,7 +301,9 @@ fn lines(
                 @if is_from_home { (remote::in_other_zones(visit, start, zone)) }
             }
         }
-        dt { (visit.say(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") })) }
+        dt {
+            (visit.say(if is_from_home { t!("web-booking-seen") } else { t!("web-booking-where") }))
+        }
         dd {
             strong { (at.display_name) } br; (places::institution(&at.institution))
             @if !at.address.is_empty() && !is_from_home { br; (at.address) }
@@ -329,7 +341,8 @@ pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (booking.slip(visit))
         div.actions {
-            (forms::main_button("cancel", with("id", booking.it.id), t!(visit, "web-booking-yes-cancel")))
+            (forms::main_button("cancel", with("id", booking.it.id),
+                t!(visit, "web-booking-yes-cancel")))
             @if !booking.it.series.is_empty() {
                 @let all = with("id", booking.it.id).with("following", 1);
                 (forms::button("cancel", all, t!(visit, "web-booking-cancel-following-visits")))
@@ -365,7 +378,11 @@ async fn undo_cancellation(visit: &Visit<'_>, name: String) -> Answer {
     let numbers: Vec<_> = done.still_cancelled.iter().map(|name| code(name)).collect();
     let body = html! {
         (forms::alarm(&t!(visit, "web-booking-visits-series-remain", numbers = numbers.join(", "))))
-        p { a.button.main href=(address(visit.fields.text("id"))) { (t!(visit, "web-booking-show-appointment")) } }
+        p {
+            a.button.main href=(address(visit.fields.text("id"))) {
+                (t!(visit, "web-booking-show-appointment"))
+            }
+        }
     };
     visit.page(t!(visit, "web-booking-booking-restored"), body)
 }

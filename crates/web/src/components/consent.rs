@@ -56,7 +56,10 @@ pub fn scope(visit: &Visit<'_>, scope: Option<&v1::Scope>) -> Markup {
             (places::institutions(&scope.institution_codes))
             @if scope.institution_codes.is_empty() { (t!(visit, "web-consent-all-institutions")) }
         }
-        p { (t!(visit, "web-consent-purposes-until", purposes = events::purposes(visit, &scope.purposes), until)) }
+        p {
+            (t!(visit, "web-consent-purposes-until",
+                purposes = events::purposes(visit, &scope.purposes), until))
+        }
     }
 }
 
@@ -68,14 +71,23 @@ pub fn summary(visit: &Visit<'_>, consent: &v1::Consent, directory: &Directory) 
         (scope(visit, consent.scope.as_ref()))
         @if is_staff_recorded(consent) { p {
             @if facility.name.is_empty() { (t!(visit, "web-consent-staff-recorded", granted)) }
-            @else { (t!(visit, "web-consent-staff-recorded-2", display_name = facility.display_name, granted)) }
+            @else {
+                (t!(visit, "web-consent-staff-recorded-2", display_name = facility.display_name,
+                    granted))
+            }
             " "
-            @if consent.evidence() == v1::Evidence::Credential { (t!(visit, "web-consent-credential-presented")) }
-            @if consent.countersigned_by.is_some() { (t!(visit, "web-consent-second-staff-member")) }
+            @if consent.evidence() == v1::Evidence::Credential {
+                (t!(visit, "web-consent-credential-presented"))
+            }
+            @if consent.countersigned_by.is_some() {
+                (t!(visit, "web-consent-second-staff-member"))
+            }
             @if is_lone_statement(consent) { (t!(visit, "web-consent-covers-booking-only")) }
         } }
         @if consent.dispute_time.is_some() {
-            p { strong { (t!(visit, "web-consent-disputed-day", day = day(consent.dispute_time))) } }
+            p {
+                strong { (t!(visit, "web-consent-disputed-day", day = day(consent.dispute_time))) }
+            }
         } @else if consent.revoke_time.is_some() {
             p { (t!(visit, "web-consent-withdrawn-day", day = day(consent.revoke_time))) }
         } @else if consent.used || !is_in_force(visit, consent) {

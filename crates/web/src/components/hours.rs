@@ -143,10 +143,17 @@ pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answe
             @let to = asked.clone().with("from", &found.next_page_token).to("hours");
             p { a href=(to) { (t!(visit, "web-later")) } }
         } @else if found.days.is_empty() && found.slots.is_empty() {
-            p { (t!(visit, "web-no-place-left")) " " a href=(HOME) { (t!(visit, "web-look-elsewhere")) } }
+            p {
+                (t!(visit, "web-no-place-left")) " " a href=(HOME) {
+                    (t!(visit, "web-look-elsewhere"))
+                }
+            }
         }
         @if day.is_some() {
-            p { a href=(asked.clone().with("day", "").to("hours")) { (t!(visit, "web-choose-another-day")) } }
+            p {
+                a href=(asked.clone().with("day",
+                    "").to("hours")) { (t!(visit, "web-choose-another-day")) }
+            }
         }
     };
     visit.page(visit.say(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)

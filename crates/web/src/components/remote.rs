@@ -34,14 +34,19 @@ pub async fn shown(visit: &Visit<'_>, booking: &Booking) -> Result<Markup, Failu
     let directory = visit.directory(remote.sides.iter().map(|one| &one.service).collect()).await?;
     let in_person = remote.sides.first().filter(|_| it.modality() == Modality::InPerson);
     Ok(html! {
-        h2 { (t!(visit, "web-consultation-held", modality = visit.word(schedules::modality(it.modality)))) }
+        h2 {
+            (t!(visit, "web-consultation-held",
+                modality = visit.word(schedules::modality(it.modality))))
+        }
         @if remote.sides.len() > 1 { ul { @for side in &remote.sides { li {
             strong { (when::hour(side.start_time, &side.time_zone)) } ", "
             (visit.clocks(&side.time_zone)) ": " (visit.kind(side.kind)) " · "
             (places::named(directory.of(&side.service)))
         } } } }
         @if let Some(side) = in_person {
-            p { (t!(visit, "web-takes-place", facility = directory.of(&side.service).display_name)) }
+            p {
+                (t!(visit, "web-takes-place", facility = directory.of(&side.service).display_name))
+            }
         } @else { (connection(visit, remote, booking.zone())) }
     })
 }
@@ -73,7 +78,8 @@ pub fn fall_backs(visit: &Visit<'_>, booking: &Booking) -> Markup {
     let stands = matches!(it.status(), Status::Booked | Status::Arrived);
     html! { @if booking.remote.is_some() && stands { div.actions {
         @for other in all.into_iter().filter(|other| *other != it.modality) {
-            @let label = t!(visit, "web-hold-modality", modality = visit.word(schedules::modality(other)));
+            @let label =
+                t!(visit, "web-hold-modality", modality = visit.word(schedules::modality(other)));
             (forms::button("modality", with("id", it.id).with("modality", other), &label))
         }
     } } }

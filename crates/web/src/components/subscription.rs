@@ -11,7 +11,10 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let named = visit.fields.only(&["service"]);
     let body = html! {
         @if visit.fields.has("ended") { (forms::done(t!(visit, "web-address-no-longer-works"))) }
-        p { (t!(visit, "web-telephone-calendar-show")) " " (t!(visit, "web-new-address-former-stops")) }
+        p {
+            (t!(visit, "web-telephone-calendar-show")) " "
+            (t!(visit, "web-new-address-former-stops"))
+        }
         div.actions {
             (forms::main_button("subscription", named.clone(), t!(visit, "web-make-address")))
             (forms::button("subscription", named.with("end", 1), t!(visit, "web-end-address")))

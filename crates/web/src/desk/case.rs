@@ -54,7 +54,11 @@ pub fn earlier(visit: &Visit<'_>, case: &Case) -> Markup {
         other.person() == case.person() && other.0.text("case") != case.0.text("case")
     });
     html! { @for other in &all { @if let Some(to) = made(other) {
-        p { a href=(to) { (t!(visit, "web-desk-served-earlier-computer", text = other.0.text("need"))) } }
+        p {
+            a href=(to) {
+                (t!(visit, "web-desk-served-earlier-computer", text = other.0.text("need")))
+            }
+        }
     } } }
 }
 
@@ -179,8 +183,12 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (coverage(visit, &case))
         (earlier(visit, &case))
-        @if case.0.text("card") == "void" { (forms::alarm(t!(visit, "web-desk-credential-no-longer-good"))) }
-        @if case.0.text("card") == "unchecked" { p { (t!(visit, "web-desk-whether-credential-replaced")) } }
+        @if case.0.text("card") == "void" {
+            (forms::alarm(t!(visit, "web-desk-credential-no-longer-good")))
+        }
+        @if case.0.text("card") == "unchecked" {
+            p { (t!(visit, "web-desk-whether-credential-replaced")) }
+        }
         @for id in beds {
             @let to = format!("{HOME}for-{}/{}", case.0.text("case"), crate::components::booking::address(id));
             p.done { a href=(to) { (t!(visit, "web-desk-bed-already-number", id)) } }
@@ -249,7 +257,11 @@ async fn search(visit: &Visit<'_>, wanted: &Wanted) -> Result<Markup, Failure> {
     Ok(html! {
         h2 { (visit.triage(wanted.triage)) " " (visit.need(Some(&wanted.need))) }
         @if found.candidates.is_empty() {
-            (forms::alarm(visit.say(if remedies.nowhere { t!("web-desk-no-facility-anywhere") } else { t!("web-desk-no-place-now") })))
+            (forms::alarm(visit.say(if remedies.nowhere {
+                t!("web-desk-no-facility-anywhere")
+            } else {
+                t!("web-desk-no-place-now")
+            })))
             @for (title, place) in &instead { @if let Some(place) = place {
                 h2 { (visit.say(*title)) }
                 ul.rows { (row(visit, place, &here, is_emergency, false)) }
@@ -309,7 +321,9 @@ fn row(
                 (hours::kept_for(visit, place.quota)) " · "
                 @let to = asked(visit).with("service", &place.service);
                 a href=(to.to("hours")) { (t!(visit, "web-desk-another-day-time")) } " · "
-                @let label = if places::is_remote(place.kind) { t!("web-desk-room-series") } else { t!("web-desk-series-visits") };
+                @let label = if places::is_remote(place.kind) { t!("web-desk-room-series") } else {
+                    t!("web-desk-series-visits")
+                };
                 a href=(to.with("several", 1).to("hours")) { (visit.say(label)) }
             } @else {
                 strong { (t!(visit, "web-desk-free", free = place.free)) } " · "

@@ -43,7 +43,12 @@ pub fn form(visit: &Visit<'_>, case: &Case, reason: Option<&str>) -> Answer {
 }
 
 fn back(visit: &Visit<'_>, case: &Case) -> Markup {
-    html! { p { a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit, "web-desk-back-person")) } } }
+    html! {
+        p {
+            a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit,
+                "web-desk-back-person")) }
+        }
+    }
 }
 
 /// Records a consent for this desk's institution.

@@ -22,7 +22,11 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     let body = html! {
         (whose(visit, &booking.it.person))
         @if let Some(other) = visit.fields.parsed::<u64>("other") {
-            p.alarm { a href=(booking::address(other)) { (t!(visit, "web-desk-person-also-number", other)) } }
+            p.alarm {
+                a href=(booking::address(other)) {
+                    (t!(visit, "web-desk-person-also-number", other))
+                }
+            }
         }
         div id="booking" data-live {
             @if booking.it.undecided_time.is_some() {
@@ -45,7 +49,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         p.screen { @if !referral.is_empty() {
             a href=(with("id", referral).to("referral")) { (t!(visit, "web-desk-back-referral")) }
         } @else if let Some(case) = case {
-            a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit, "web-desk-find-another-place-person")) }
+            a href=(case.0.only(&["case", "need"]).to("case")) {
+                (t!(visit, "web-desk-find-another-place-person"))
+            }
         } }
         // The next card may be scanned at once.
         @if status != Status::Held { div.screen {
@@ -98,7 +104,9 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let links = recorded.iter().rev().map(|one| super::consents::link(visit, one.id));
     let body = html! {
         (forms::counted(t!(visit, "web-desk-bookings"), rows))
-        @if !recorded.is_empty() { (forms::counted(t!(visit, "web-desk-permissions-staff-recorded"), links)) }
+        @if !recorded.is_empty() {
+            (forms::counted(t!(visit, "web-desk-permissions-staff-recorded"), links))
+        }
     };
     visit.page(case.0.text("mark"), body)
 }
@@ -108,7 +116,8 @@ pub fn owed(visit: &Visit<'_>, one: &v1::Justification, zone: &str) -> Markup {
     let to = with("id", one.id).with("booking", one.commitment_id).to("justify");
     html! {
         a href=(to) {
-            (t!(visit, "web-desk-number-justify", id = one.commitment_id, deadline = visit.when(one.due_time, zone)))
+            (t!(visit, "web-desk-number-justify", id = one.commitment_id,
+                deadline = visit.when(one.due_time, zone)))
         }
         @if one.overdue { span.late { (t!(visit, "web-desk-overdue")) } }
     }

@@ -92,7 +92,8 @@ async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         div {
             (forms::form("./", need.clone(), html! { (line) }))
             div.actions {
-                (forms::button("./", need.clone().with("unknown", 1), t!(visit, "web-desk-unidentified-person")))
+                (forms::button("./", need.clone().with("unknown", 1),
+                    t!(visit, "web-desk-unidentified-person")))
                 @if let Some(person) = trial {
                     (forms::button("./", need.with("card", person), t!(visit, "web-demo-citizen")))
                 }
@@ -160,7 +161,10 @@ async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fai
         }
     };
     Ok(html! {
-        @for list in [t!("web-desk-out-time"), t!("web-desk-waiting-triage"), t!("web-desk-looking-place"), t!("web-desk-taken-way"), t!("web-desk-arrived")] {
+        @for list in [
+            t!("web-desk-out-time"), t!("web-desk-waiting-triage"), t!("web-desk-looking-place"),
+                t!("web-desk-taken-way"), t!("web-desk-arrived")
+        ] {
             @let own: Vec<_> = all.iter().filter(|one| list_of(one) == list).collect();
             (forms::counted(visit.say(list), own.into_iter().map(row)))
         }

@@ -43,7 +43,9 @@ pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&st
         @if one.offers.iter().any(|one| one.answer() == v1::OfferAnswer::Agreed && asks(one)) {
             "; " strong { (t!(visit, "web-desk-hospital-accepts")) }
         } @else if one.owner != 0 {
-            "; " (t!(visit, "web-desk-waits-referral-owner", referral_owner = visit.word(words::referral_owner(one.owner))))
+            "; "
+            (t!(visit, "web-desk-waits-referral-owner",
+                referral_owner = visit.word(words::referral_owner(one.owner))))
         }
         @if !one.owner_facility.is_empty() { ": " (places::named(at.of(&one.owner_facility))) }
     } }
@@ -60,7 +62,9 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             strong { (visit.title(words::offer_answer(offer.answer))) }
             @if offer.refusal != 0 { ": " (visit.word(words::offer_refusal(offer.refusal))) }
             @if offer.answer() == v1::OfferAnswer::Open {
-                ", " (t!(visit, "web-desk-until-soon", time = visit.soon(offer.deadline_time, &it.time_zone)))
+                ", "
+                (t!(visit, "web-desk-until-soon",
+                    time = visit.soon(offer.deadline_time, &it.time_zone)))
             }
         } }
     });
@@ -72,10 +76,17 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
             p.alarm { a href=(to) { (t!(visit, "web-desk-no-search-made", other)) } }
         }
         @for other in it.in_the_way.iter().map(|name| wire::names::code(name)) {
-            p.alarm { a href=(booking::address(other)) { (t!(visit, "web-desk-person-another-bed-already", other)) } }
+            p.alarm {
+                a href=(booking::address(other)) {
+                    (t!(visit, "web-desk-person-another-bed-already", other))
+                }
+            }
         }
         @if it.announced_time.is_some() {
-            p { (t!(visit, "web-desk-announced-arrival", time = visit.soon(it.announced_time, &it.time_zone))) }
+            p {
+                (t!(visit, "web-desk-announced-arrival",
+                    time = visit.soon(it.announced_time, &it.time_zone)))
+            }
         }
         @if it.stage() == Stage::Searching && it.waits_for.is_empty() { (waits(visit, &it)) }
         (steps(visit, &it))
@@ -91,10 +102,16 @@ fn waits(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
     html! {
         p {
             (t!(visit, "web-desk-no-place-within-reach"))
-            @if let Some(before) = it.queue_position { " " (t!(visit, "web-desk-waiting-before-country", before)) }
+            @if let Some(before) = it.queue_position {
+                " " (t!(visit, "web-desk-waiting-before-country", before))
+            }
         }
         @if let Some(case) = case {
-            p { a href=(case.0.only(&["case", "need"]).to("case")) { (t!(visit, "web-desk-see-near-left-out")) } }
+            p {
+                a href=(case.0.only(&["case", "need"]).to("case")) {
+                    (t!(visit, "web-desk-see-near-left-out"))
+                }
+            }
         }
     }
 }
@@ -113,7 +130,9 @@ fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
     html! {
         div.actions {
             @if !place.is_empty() { a.button href=(booking::address(place)) {
-                @if asks && stage == Stage::Offered { (t!(visit, "web-desk-ask-person-permission")) }
+                @if asks && stage == Stage::Offered {
+                    (t!(visit, "web-desk-ask-person-permission"))
+                }
                 @else { (t!(visit, "web-desk-see-place-number", place)) }
             } }
         }
@@ -121,7 +140,8 @@ fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
             details id={ "stage-" (next as i32) } {
                 summary { (visit.say(text)) }
                 @let ways = WAY_MINUTES.map(|minutes| {
-                    (minutes.into(), t!(visit, "web-desk-arrives-length", duration = when::length(minutes.into())))
+                    (minutes.into(), t!(visit, "web-desk-arrives-length",
+                        duration = when::length(minutes.into())))
                 });
                 (forms::one_of("referral", id.clone().with("stage", next as i32), "minutes", ways))
             }

@@ -54,7 +54,9 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         @for one in &person.representatives {
             (told::card(visit, &told::representative(visit, one), one, case.name()))
         }
-        p { (t!(visit, "web-desk-telephone-representative-sees", mark = card::mark(&person.number))) }
+        p {
+            (t!(visit, "web-desk-telephone-representative-sees", mark = card::mark(&person.number)))
+        }
         h2 { (t!(visit, "web-desk-record-representative")) }
         @if let Some(wrong) = wrong { (forms::alarm(wrong)) }
         (forms::form("representatives", case.name(), form))

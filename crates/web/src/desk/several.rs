@@ -41,8 +41,12 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         p.hint { (t!(visit, "web-desk-only-say-how-many")) }
         div.numbers {
             (number("count", t!("web-desk-how-many-visits"), SERIES_VISITS_MAX))
-            label { (t!(visit, "web-desk-days-mon-thu")) input name="days" value=(visit.fields.text("days")); }
-            (number("weeks", t!("web-desk-every-how-many-weeks"), wire::convert::schedule::YEAR_WEEKS.into()))
+            label {
+                (t!(visit,
+                    "web-desk-days-mon-thu")) input name="days" value=(visit.fields.text("days"));
+            }
+            (number("weeks", t!("web-desk-every-how-many-weeks"),
+                wire::convert::schedule::YEAR_WEEKS.into()))
         }
         div.actions {
             button { (t!(visit, "web-desk-book-all-none")) }
@@ -77,7 +81,10 @@ async fn sides(visit: &Visit<'_>, slot: &v1::Slot) -> Result<Markup, Failure> {
         free.extend(found.slots.into_iter().find(|own| when::moment(own.end_time) >= end));
     }
     let choice = html! {
-        @for (name, label) in [("room", t!("web-desk-consulting-room")), ("station", t!("web-desk-telemedicine-station"))] {
+        @for (name, label) in [
+            ("room", t!("web-desk-consulting-room")),
+                ("station", t!("web-desk-telemedicine-station"))
+        ] {
             label for=(name) { (visit.say(label)) }
             select id=(name) name=(name) {
                 option value="" { (t!(visit, "web-desk-not-needed")) }
@@ -91,7 +98,10 @@ async fn sides(visit: &Visit<'_>, slot: &v1::Slot) -> Result<Markup, Failure> {
     let asked = visit.fields.only(&["case", "need"]).with("place", &slot.name);
     let hour = when::hour(slot.start_time, &here.time_zone);
     Ok(html! {
-        h2 { (t!(visit, "web-desk-facility-hour-clocks", hour, clocks = visit.clocks(&here.time_zone))) }
+        h2 {
+            (t!(visit, "web-desk-facility-hour-clocks", hour,
+                clocks = visit.clocks(&here.time_zone)))
+        }
         @if free.is_empty() { p { (t!(visit, "web-desk-nothing-free-length")) } }
         @else { (forms::form("keep", asked, choice)) }
     })

@@ -21,7 +21,10 @@ use tonic::body::Body;
 pub async fn front(visit: &Visit<'_>) -> Answer {
     let is_trial = trial_token(visit, Workplace::Citizen).await.is_some();
     let body = html! {
-        p { (t!(visit, "web-login-beds-appointments-teleconsultations")) @if is_trial { " " (t!(visit, "web-login-demo-come-role")) } }
+        p {
+            (t!(visit, "web-login-beds-appointments-teleconsultations"))
+            @if is_trial { " " (t!(visit, "web-login-demo-come-role")) }
+        }
         @if is_trial {
             ul.choices { @for one in Workplace::ALL {
                 li { (forms::button(&(one.path() + "sign-in"), with("trial", 1), visit.say(*one))) }
@@ -82,7 +85,8 @@ async fn page(visit: &Visit<'_>, workplace: Workplace, wrong: Option<&str>) -> A
     let body = html! {
         @if visit.fields.has("ended") { (forms::alarm(t!(visit, "web-login-login-ended"))) }
         @if is_trial {
-            (forms::main_button("sign-in", next.clone().with("trial", 1), t!(visit, "web-login-enter-demo")))
+            (forms::main_button("sign-in", next.clone().with("trial", 1),
+                t!(visit, "web-login-enter-demo")))
         }
         // Links, because a form may not lead to another site.
         @for (number, name) in &offered {

@@ -69,7 +69,9 @@ async fn wall(visit: &Visit<'_>) -> Answer {
     let body = html! {
         div id="health" data-live { (health) }
         div.columns {
-            div id="late" data-live { (late) (table(visit, t!("web-operator-institution"), institutions)) }
+            div id="late" data-live {
+                (late) (table(visit, t!("web-operator-institution"), institutions))
+            }
             div id="beds" data-live { (beside) }
         }
         nav.actions {
@@ -101,11 +103,14 @@ async fn health(visit: &Visit<'_>) -> Result<Markup, Failure> {
     let cluster = match status.leader_id.filter(|_| status.ready) {
         None if stalled && status.leader_id.is_some() => html! {},
         None => {
-            html! { p.alarm { (t!(visit, "web-operator-server-cannot-book", node_id = status.node_id)) } }
+            html! {
+                p.alarm { (t!(visit, "web-operator-server-cannot-book", node_id = status.node_id)) }
+            }
         }
         Some(leader) => html! {
             p {
-                (t!(visit, "web-operator-system-takes-bookings", leader, members_count = status.members.len(), revision = status.revision))
+                (t!(visit, "web-operator-system-takes-bookings", leader,
+                    members_count = status.members.len(), revision = status.revision))
                 @for id in &status.silent_member_ids {
                     " " span.late { (t!(visit, "web-operator-server-not-answer", id)) }
                 }
@@ -146,7 +151,8 @@ async fn late(visit: &Visit<'_>, state: &str) -> Result<Markup, Failure> {
     let directory = visit.directory(names).await?;
     Ok(html! {
         h2 {
-            (t!(visit, "web-operator-referrals-out-time")) " " span.count.late[count > 0] { (count) }
+            (t!(visit, "web-operator-referrals-out-time"))
+            " " span.count.late[count > 0] { (count) }
             @if is_wall && count > all.len() {
                 @let to = visit.fields.only(&["area"]).with("all", 1).to(HOME);
                 " " a href=(to) { (t!(visit, "web-operator-see-all")) }
@@ -155,7 +161,10 @@ async fn late(visit: &Visit<'_>, state: &str) -> Result<Markup, Failure> {
         ul.rows { @for one in &all { li { div {
             (referral::row(visit, one, &directory, None))
             @if !one.origin.is_empty() && one.origin != one.owner_facility {
-                p { (t!(visit, "web-operator-referred")) " " (places::named(directory.of(&one.origin))) }
+                p {
+                    (t!(visit, "web-operator-referred")) " "
+                    (places::named(directory.of(&one.origin)))
+                }
             }
         } } } }
     })
@@ -182,7 +191,10 @@ fn map(visit: &Visit<'_>, countries: [&Country; 2], area: i32, seconds: u64) -> 
     html! {
         h2 { (t!(visit, "web-operator-free-beds-state")) }
         div.map { @for tile in tiles { (tile) } }
-        p.hint { (t!(visit, "web-operator-fewer-bed-ten-free", duration = visit.word(Cell::Age { seconds }))) }
+        p.hint {
+            (t!(visit, "web-operator-fewer-bed-ten-free",
+                duration = visit.word(Cell::Age { seconds })))
+        }
     }
 }
 

@@ -107,7 +107,9 @@ fn services(visit: &Visit<'_>, facility: &v1::Facility, error: Option<&str>) -> 
     let rows = facility.services.iter().map(|service| {
         html! { p {
             strong { (wire::names::code(&service.name)) } " · " (visit.kind(service.kind))
-            @if service.status() == v1::ServiceStatus::Closed { " · " (t!(visit, "web-operator-closed")) }
+            @if service.status() == v1::ServiceStatus::Closed {
+                " · " (t!(visit, "web-operator-closed"))
+            }
         } }
     });
     let mut codes = facility.services.iter().map(|service| wire::names::code(&service.name));

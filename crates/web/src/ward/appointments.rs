@@ -35,7 +35,8 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
         }
         @if it.status() == Status::Booked && it.slot_start_time.is_some() && it.joint_count == 1 {
             form.screen action="exchange" {
-                (forms::hidden(&with("id", it.id))) (number(visit, "other", t!("web-ward-exchange-another-appointment")))
+                (forms::hidden(&with("id", it.id)))
+                (number(visit, "other", t!("web-ward-exchange-another-appointment")))
             }
         }
     };
@@ -71,7 +72,8 @@ pub async fn exchange(visit: &Visit<'_>) -> Answer {
     });
     let body = html! {
         @for other in &done.in_the_way {
-            (forms::alarm(&t!(visit, "web-ward-another-appointment-new", number = wire::names::code(other))))
+            (forms::alarm(&t!(visit, "web-ward-another-appointment-new",
+                number = wire::names::code(other))))
         }
         (forms::choices(both))
     };

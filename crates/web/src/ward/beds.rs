@@ -28,7 +28,8 @@ const TAPS: [(Message, Heap, Heap, Heap); 8] = [
 pub fn board(visit: &Visit<'_>, wards: &[v1::Capacity], bookings: &[v1::Commitment]) -> Markup {
     html! { @if !wards.is_empty() {
         h2 { (t!(visit, "web-ward-beds")) }
-        (forms::main_button("same", with("ward", &visit.caller.facility), t!(visit, "web-ward-all-before")))
+        (forms::main_button("same", with("ward", &visit.caller.facility),
+            t!(visit, "web-ward-all-before")))
         div.wards { @for ward in wards { (card(visit, ward, bookings)) } }
     } }
 }
@@ -53,13 +54,25 @@ fn card(visit: &Visit<'_>, ward: &v1::Capacity, bookings: &[v1::Commitment]) -> 
             (visit.heard(ward.heard_time, ward.freshness()))
             br; (t!(visit, "web-ward-kept-way", kept))
             @let all = count.heaps.iter().sum::<u32>() + count.aside;
-            @if all < ward.registered { br; (t!(visit, "web-ward-counted-registered-2", all, registered = ward.registered)) }
-            @if count.aside > 0 { br; (t!(visit, "web-ward-empty-not-offered", aside = count.aside)) }
+            @if all < ward.registered {
+                br; (t!(visit, "web-ward-counted-registered-2", all, registered = ward.registered))
+            }
+            @if count.aside > 0 {
+                br; (t!(visit, "web-ward-empty-not-offered", aside = count.aside))
+            }
         }
-        @if count.unplaced > 0 { p.alarm { (t!(visit, "web-ward-arrived-without-free-bed", unplaced = count.unplaced)) } }
-        @if ward.overcommitted > 0 { p.alarm { (t!(visit, "web-ward-bookings-without-bed", overcommitted = ward.overcommitted)) } }
+        @if count.unplaced > 0 {
+            p.alarm { (t!(visit, "web-ward-arrived-without-free-bed", unplaced = count.unplaced)) }
+        }
+        @if ward.overcommitted > 0 {
+            p.alarm {
+                (t!(visit, "web-ward-bookings-without-bed", overcommitted = ward.overcommitted))
+            }
+        }
         @if let Some(claimed) = ward.claimed_beds {
-            p.alarm { (t!(visit, "web-ward-counted-registered", claimed, registered = ward.registered)) }
+            p.alarm {
+                (t!(visit, "web-ward-counted-registered", claimed, registered = ward.registered))
+            }
         }
         (forms::form("tap", named.clone().with("seen", count.seen()), heaps))
         div.actions {

@@ -123,7 +123,9 @@ async fn home(visit: &Visit<'_>) -> Answer {
         div id="beds" data-live {
             // Whoever is among the beds sees that an offer has come.
             div.calling { @if !offers.is_empty() && !wards.is_empty() {
-                a.late href="#offers" { (t!(visit, "web-ward-asking-place-see", offers_count = offers.len())) }
+                a.late href="#offers" {
+                    (t!(visit, "web-ward-asking-place-see", offers_count = offers.len()))
+                }
             } }
             (beds::board(visit, &wards, &all))
         }
@@ -148,7 +150,8 @@ fn offer(
             @if ward != visit.need(one.need.as_ref()) { br; (t!(visit, "web-ward-ward", ward)) }
             br; (visit.since(|age| t!(visit, "web-ward-waited-age", age), one.request_time)) " · "
             strong {
-                (t!(visit, "web-ward-answer-hour", hour = when::hour(offer.deadline_time, &offer.time_zone)))
+                (t!(visit, "web-ward-answer-hour",
+                    hour = when::hour(offer.deadline_time, &offer.time_zone)))
             }
             (sender(visit, directory.of(&one.origin)))
         }

@@ -44,7 +44,10 @@ pub fn coming(
             (visit.since(|age| t!(visit, "web-ward-booked-ago", age), one.grant_time)) " · "
             @if is_held { (t!(visit, "web-ward-not-confirmed-yet")) }
             @else if one.overdue { span.late { (t!(visit, "web-ward-should-arrived")) } }
-            @else { (t!(visit, "web-ward-expected-soon", time = visit.soon(one.deadline_time, &one.time_zone))) }
+            @else {
+                (t!(visit, "web-ward-expected-soon",
+                    time = visit.soon(one.deadline_time, &one.time_zone)))
+            }
             @if let Some((_, origin)) = sent { (super::sender(visit, origin)) }
         }
         @if one.overdue { (button(visit, one, "absent", t!("web-ward-not-come"))) }
@@ -94,7 +97,9 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
             @if one.status() == Status::Arrived {
                 (button(visit, one, "seen", t!("web-ward-seen")))
             } @else {
-                @if start(one) < visit.now { (button(visit, one, "absent", t!("web-ward-not-come"))) }
+                @if start(one) < visit.now {
+                    (button(visit, one, "absent", t!("web-ward-not-come")))
+                }
                 (button(visit, one, "arrived", t!("web-ward-arrived")))
             }
         }

@@ -170,11 +170,13 @@ fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Mar
     html! {
         h2 { (t!(visit, "web-ward-when-slots-booked")) }
         p { (t!(visit, "web-ward-slots-open-until", open_date = hours.open_date)) }
-        (line("horizon", t!("web-ward-how-many-days-ahead"), &hours.horizon_days.to_string(), false))
+        (line("horizon", t!("web-ward-how-many-days-ahead"), &hours.horizon_days.to_string(),
+            false))
         (line("release", t!("web-ward-time-more-day-opens"), &release, false))
         h2 { (t!(visit, "web-ward-overbooking")) }
         p { (t!(visit, "web-ward-seen-no-shows", fulfilled, no_shows, overbooking_percent)) }
-        (line("overbooking", t!("web-ward-most-overbooking-0-20"), &hours.overbooking_max_percent.to_string(), false))
+        (line("overbooking", t!("web-ward-most-overbooking-0-20"),
+            &hours.overbooking_max_percent.to_string(), false))
         @if places::is_remote(places::kind_at(here, &hours.service)) {
             h2 { (t!(visit, "web-ward-teleconsultation")) }
             (line("link", t!("web-ward-link-https-video-example"), "", hours.has_video_link))
@@ -191,7 +193,10 @@ pub async fn change(visit: &Visit<'_>) -> Answer {
             let agreed = visit.fields.clone().with("strand", 1);
             let tried = Box::pin(changed(visit, true)).await?;
             let body = html! {
-                p { (t!(visit, "web-ward-not-cancelled")) " " (t!(visit, "web-ward-every-change-also-applies")) }
+                p {
+                    (t!(visit, "web-ward-not-cancelled")) " "
+                    (t!(visit, "web-ward-every-change-also-applies"))
+                }
                 (stranded::affected(visit, &tried).await?)
                 div.actions {
                     (forms::main_button("schedule", agreed, t!(visit, "web-ward-yes-make-change")))

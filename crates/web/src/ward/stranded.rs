@@ -41,7 +41,9 @@ pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fail
     let moves = near.fold(service.clone(), |all, (id, to)| all.with(&format!("{TO}{id}"), to));
     Ok(html! {
         @if all.total > 0 { (forms::counted(t!(visit, "web-ward-without-hour"), rows)) }
-        @if count > 1 { (forms::button("move-all", moves, &t!(visit, "web-ward-move-place-facility", count))) }
+        @if count > 1 {
+            (forms::button("move-all", moves, &t!(visit, "web-ward-move-place-facility", count)))
+        }
         @if all.total as usize > all.bookings.len() {
             p { (t!(visit, "web-ward-all-left", total = all.total)) }
         }
@@ -130,20 +132,25 @@ pub async fn affected(visit: &Visit<'_>, tried: &v1::ScheduleResponse) -> Result
         html! { p {
             (named(visit, &it, &here)) " · " (visit.when(it.slot_start_time, &it.time_zone))
             @if one.same_clock_time.is_some() {
-                " · " (t!(visit, "web-ward-hour-told-now", when = visit.when(one.same_clock_time, &it.time_zone)))
+                " · "
+                (t!(visit, "web-ward-hour-told-now",
+                    when = visit.when(one.same_clock_time, &it.time_zone)))
             }
         } }
     });
-    Ok(
-        html! { @if tried.affected_total > 0 { (forms::counted(t!(visit, "web-ward-must-told"), rows)) } },
-    )
+    Ok(html! {
+        @if tried.affected_total > 0 { (forms::counted(t!(visit, "web-ward-must-told"), rows)) }
+    })
 }
 
 async fn asking(visit: &Visit<'_>, tried: v1::ScheduleResponse) -> Answer {
     let agreed = visit.fields.only(&["service"]).with("listed", listed(&tried));
     let body = html! {
         @if visit.posts() { (forms::alarm(t!(visit, "web-ward-list-changed-nothing-done"))) }
-        p { (t!(visit, "web-ward-applies-today-days-rest")) " " (t!(visit, "web-ward-slots-open", opened = tried.opened, removed = tried.removed)) }
+        p {
+            (t!(visit, "web-ward-applies-today-days-rest")) " "
+            (t!(visit, "web-ward-slots-open", opened = tried.opened, removed = tried.removed))
+        }
         (affected(visit, &tried).await?)
         div.actions {
             (forms::main_button("recompute", agreed, t!(visit, "web-ward-yes-make-change")))

@@ -33,7 +33,8 @@ pub struct AuditExport {
     #[arg(long, value_name = "N", help = say(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
-        value_parser = values::jurisdiction, value_name = "MX", help = say(t!("help-country-where-kept")))]
+        value_parser = values::jurisdiction, value_name = "MX",
+        help = say(t!("help-country-where-kept")))]
     pub to: Jurisdiction,
 }
 

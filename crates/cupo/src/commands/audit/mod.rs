@@ -80,7 +80,8 @@ pub enum Audit {
 #[derive(Clone, Debug, Args)]
 #[group(required = true, multiple = false)]
 pub struct Trail {
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
         help = say(t!("help-audit-trail-by")))]

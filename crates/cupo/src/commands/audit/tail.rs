@@ -24,7 +24,8 @@ pub struct AuditTail {
     pub from: u64,
     #[arg(short, long, help = say(t!("help-audit-tail-follow")))]
     pub follow: bool,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::person, value_name = "UUID",
         help = say(t!("help-audit-tail-person")))]

@@ -23,7 +23,8 @@ use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 /// One booking.
 #[derive(Clone, Debug, Args)]
 pub struct Booked {
-    #[arg(value_parser = values::commitment, value_name = "BOOKING", help = say(t!("help-booking-number")))]
+    #[arg(value_parser = values::commitment, value_name = "BOOKING",
+        help = say(t!("help-booking-number")))]
     pub booking: u64,
 }
 

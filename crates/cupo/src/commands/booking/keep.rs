@@ -80,7 +80,8 @@ pub struct List {
     #[arg(value_name = "SERVICE",
         help = say(t!("help-booking-list-service")))]
     service: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
@@ -90,7 +91,8 @@ pub struct Series {
     #[arg(value_name = "PLACE",
         help = say(t!("help-booking-series-place")))]
     place: String,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
         help = say(t!("help-booking-series-count")))]

@@ -41,7 +41,8 @@ pub enum Booking {
     List(BookingList),
     #[command(about = say(t!("help-booking-stranded")))]
     Stranded {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         #[arg(long = "move", help = say(t!("help-booking-stranded-moves")))]
         moves: bool,

@@ -43,7 +43,8 @@ pub struct NewNode {
 #[derive(Clone, Debug, Args)]
 pub struct Replacement {
     #[arg(long, value_name = "N",
-        help = say(t!("help-cluster-replacement-dead")), value_parser = clap::value_parser!(u64).range(1..))]
+        help = say(t!("help-cluster-replacement-dead")),
+        value_parser = clap::value_parser!(u64).range(1..))]
     pub dead: u64,
     /// The new one.
     #[command(flatten)]

@@ -135,7 +135,8 @@ sheet! {
     /// A credential that is good.
     HOLDS holds(held: &Verified) {
         let Credential { person, generation, issued, expires } = held.credential;
-        "number" t!("column-holds-number") => Cell::Text(Uuid::from_u128(person.0.get()).to_string());
+        "number" t!("column-holds-number") =>
+            Cell::Text(Uuid::from_u128(person.0.get()).to_string());
         "generation" t!("column-holds-generation") => Cell::Number(generation.into());
         "issued_date" t!("column-holds-issued-date") => Cell::Text(issued.to_string());
         "expires_date" t!("column-holds-expires-date") => Cell::Text(expires.to_string());

@@ -22,7 +22,8 @@ use wire::v1::{
 /// A facility, or one service of it.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityPart {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+    #[arg(value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility-clues-present")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
         help = say(t!("help-facility-part-service")))]
@@ -33,7 +34,8 @@ pub struct FacilityPart {
 #[derive(Clone, Debug, Args)]
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+    #[arg(value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility-clues-present")))]
     clues: Clues,
     #[arg(value_name = "CODE",
         help = say(t!("help-facility-new-service-service")))]

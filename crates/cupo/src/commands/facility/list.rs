@@ -16,7 +16,8 @@ use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 /// Which facilities to list.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityList {
-    #[arg(long, value_name = "OC", value_parser = any_or_one, help = say(t!("help-only-state-two-letters")))]
+    #[arg(long, value_name = "OC", value_parser = any_or_one,
+        help = say(t!("help-only-state-two-letters")))]
     pub state: Option<String>,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "IMB",
         help = say(t!("help-only-institution-imb")))]

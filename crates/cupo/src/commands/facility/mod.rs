@@ -28,12 +28,14 @@ pub enum Facility {
     List(FacilityList),
     #[command(about = say(t!("help-facility-get")))]
     Get {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
     },
     #[command(about = say(t!("help-facility-watch")))]
     Watch {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
         after_revision: Option<u64>,
@@ -42,7 +44,8 @@ pub enum Facility {
     Add(NewService),
     #[command(about = say(t!("help-facility-confirm")))]
     Confirm {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
         service: String,
@@ -65,7 +68,8 @@ pub enum Facility {
     Reopen(FacilityPart),
     #[command(about = say(t!("help-facility-intake")))]
     Intake {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
         service: String,
@@ -73,7 +77,8 @@ pub enum Facility {
             help = say(t!("help-facility-intake-sex")))]
         sex: Option<i32>,
         #[arg(long, default_value_t = 0, value_name = "N",
-            help = say(t!("help-facility-intake-reserved")), value_parser = clap::value_parser!(u32).range(0..=i64::from(BEDS_PER_SERVICE_MAX)))]
+            help = say(t!("help-facility-intake-reserved")),
+            value_parser = clap::value_parser!(u32).range(0..=i64::from(BEDS_PER_SERVICE_MAX)))]
         reserved: u32,
         #[arg(long,
             help = say(t!("help-facility-intake-automatic")))]

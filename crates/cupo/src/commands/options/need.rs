@@ -27,7 +27,8 @@ pub enum Kind {
 /// What is needed, and from where the way is counted.
 #[derive(Clone, Debug, Args)]
 pub struct Needed {
-    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true, help = say(t!("help-needed")),
+    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true,
+        help = say(t!("help-needed")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
     #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::area,

@@ -35,7 +35,8 @@ pub struct PlaceFind {
     #[command(flatten)]
     pub suiting: Suiting,
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
-        value_parser = clap::value_parser!(u32).range(..=14), help = say(t!("help-place-find-days")))]
+        value_parser = clap::value_parser!(u32).range(..=14),
+        help = say(t!("help-place-find-days")))]
     pub days: u32,
     #[arg(long, value_name = "SPECIALTY", value_parser = values::specialty, conflicts_with = "days",
         help = say(t!("help-place-find-same-day")))]
@@ -49,9 +50,11 @@ pub struct PlaceFind {
     pub within: Option<u32>,
     #[arg(long = "institution", value_name = "IMB", help = say(t!("help-only-institution-imb")))]
     pub institutions: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
+        help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, requires = "person",
         help = say(t!("help-place-find-ask-person")))]
@@ -62,7 +65,8 @@ pub struct PlaceFind {
     #[arg(long, help = say(t!("help-place-find-explain")))]
     pub explain: bool,
     #[arg(long, default_value_t = 10, value_name = "N",
-        help = say(t!("help-place-find-limit")), value_parser = clap::value_parser!(i32).range(1..=64))]
+        help = say(t!("help-place-find-limit")),
+        value_parser = clap::value_parser!(i32).range(1..=64))]
     pub limit: i32,
 }
 

@@ -43,7 +43,8 @@ impl Suiting {
 pub struct PlaceSlots {
     #[arg(value_name = "PLACE", value_parser = facility, help = say(t!("help-place-slots-place")))]
     pub place: (Clues, String),
-    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD", help = say(t!("help-place-slots-day")))]
+    #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
+        help = say(t!("help-place-slots-day")))]
     pub day: Option<LocalDate>,
     /// Which days and hours suit.
     #[command(flatten)]

@@ -32,9 +32,11 @@ pub struct Taking {
     #[arg(long, value_name = "PLACE,…",
         help = say(t!("help-place-taking-also")))]
     pub also: Vec<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
+        help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
         value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
@@ -93,7 +95,8 @@ pub struct BookingPlaces {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
         value_parser = arrival_seconds(), help = say(t!("help-seconds-bed-waits-patient")))]
     pub arrival_seconds: u32,
-    #[arg(long, conflicts_with = "arrival_seconds", help = say(t!("help-place-booking-places-following")))]
+    #[arg(long, conflicts_with = "arrival_seconds",
+        help = say(t!("help-place-booking-places-following")))]
     pub following: bool,
 }
 

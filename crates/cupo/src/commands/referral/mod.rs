@@ -90,7 +90,8 @@ pub enum Referral {
         #[arg(value_parser = values::referral, value_name = "REFERRAL",
             help = say(t!("help-referral-number")))]
         id: u64,
-        #[arg(long, value_parser = choices::close_reason, help = say(t!("help-referral-close-reason")),
+        #[arg(long, value_parser = choices::close_reason,
+            help = say(t!("help-referral-close-reason")),
             value_name = "withdrawn|died|improved|taken-elsewhere")]
         reason: i32,
     },
@@ -109,7 +110,8 @@ pub enum Referral {
     },
     #[command(about = say(t!("help-referral-offers")))]
     Offers {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")))]
         clues: Clues,
         /// Which page.
         #[command(flatten)]
@@ -138,12 +140,14 @@ pub struct ReferralRequest {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = say(t!("help-clues-facility-refers")))]
     pub origin: Option<Clues>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
         help = say(t!("help-referral-request-known-at")))]
     pub known_at: Option<Clues>,
-    #[arg(long, value_parser = choices::triage, value_name = "COLOUR", help = say(t!("help-triage-level")))]
+    #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
+        help = say(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, value_name = "FILE|-", help = say(t!("help-triage-findings-toml")))]
     pub findings: Option<PathBuf>,
@@ -176,7 +180,8 @@ pub struct ReferralList {
 /// What a facility says to an offer.
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
-    #[arg(value_parser = values::referral, value_name = "REFERRAL", help = say(t!("help-referral-number")))]
+    #[arg(value_parser = values::referral, value_name = "REFERRAL",
+        help = say(t!("help-referral-number")))]
     pub id: u64,
     #[arg(long, value_name = "N", help = say(t!("help-referral-offer-reply-offer")))]
     pub offer: u32,

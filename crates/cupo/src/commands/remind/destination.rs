@@ -16,7 +16,8 @@ use std::path::{Path, PathBuf, absolute};
 /// A channel as the command line names it.
 #[derive(Clone, Debug, Args)]
 pub struct Destination {
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"], help = say(t!("help-remind-destination-to")))]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"],
+        help = say(t!("help-remind-destination-to")))]
     to: Option<PathBuf>,
     #[arg(long, value_name = "URL", help = say(t!("help-remind-destination-webhook")))]
     webhook: Option<String>,
@@ -28,7 +29,8 @@ pub struct Destination {
     #[arg(long, value_name = "ADDRESS", requires = "smtp",
         help = say(t!("help-remind-destination-mail-from")))]
     mail_from: Option<String>,
-    #[arg(long, value_name = "ADDRESS", requires = "smtp", help = say(t!("help-remind-destination-mail-to")))]
+    #[arg(long, value_name = "ADDRESS", requires = "smtp",
+        help = say(t!("help-remind-destination-mail-to")))]
     mail_to: Option<String>,
 }
 

@@ -43,19 +43,23 @@ pub struct Remind {
     outbox: PathBuf,
     #[command(flatten)]
     destination: Destination,
-    #[arg(long, value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility")))]
+    #[arg(long, value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',', default_value = "48,3",
         hide_default_value = true,
-        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX), help = say(t!("help-remind-before")))]
+        value_parser = clap::value_parser!(u16).range(1..=REMINDER_HOURS_MAX),
+        help = say(t!("help-remind-before")))]
     before: Vec<u16>,
     #[arg(long, value_name = "21:00-8:00|none", default_value = "21:00-8:00",
-        hide_default_value = true, value_parser = Quiet::parse, help = say(t!("help-remind-quiet")))]
+        hide_default_value = true, value_parser = Quiet::parse,
+        help = say(t!("help-remind-quiet")))]
     quiet: Quiet,
     #[arg(long, value_name = "PESOS", value_parser = clap::value_parser!(u32).range(1..=99_999),
         help = say(t!("help-remind-cost")))]
     cost: Option<u32>,
-    #[arg(long, value_parser = values::duration, value_name = "60s", help = say(t!("help-remind-every")))]
+    #[arg(long, value_parser = values::duration, value_name = "60s",
+        help = say(t!("help-remind-every")))]
     every: Option<Duration>,
 }
 

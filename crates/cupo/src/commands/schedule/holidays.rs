@@ -31,7 +31,8 @@ pub enum Calendar {
     },
     #[command(about = say(t!("help-schedule-calendar-recompute")))]
     Recompute {
-        #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")),
+        #[arg(value_parser = values::clues, value_name = "CLUES",
+            help = say(t!("help-facility-clues-present")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,
         #[arg(value_name = "CODE", help = say(t!("help-schedule-recompute-service")))]

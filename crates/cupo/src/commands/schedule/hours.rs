@@ -44,7 +44,8 @@ pub enum Standing {
 /// One service of a facility, or all that have hours.
 #[derive(Debug, Args)]
 pub struct Services {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+    #[arg(value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility-clues-present")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
         help = say(t!("help-schedule-services-service")))]
@@ -68,7 +69,8 @@ pub struct Publish {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
         help = say(t!("help-facility-clues-present")))]
     clues: Option<Clues>,
-    #[arg(value_name = "CODE", required_unless_present = "file", help = say(t!("help-service-code")))]
+    #[arg(value_name = "CODE", required_unless_present = "file",
+        help = say(t!("help-service-code")))]
     service: Option<String>,
     #[arg(long, value_name = "FILE",
         conflicts_with_all = [

@@ -47,7 +47,8 @@ pub enum Schedule {
 /// Some hours of a service, as the clocks of its facility show them.
 #[derive(Clone, Debug, Args)]
 pub struct Hours {
-    #[arg(value_parser = values::clues, value_name = "CLUES", help = say(t!("help-facility-clues-present")))]
+    #[arg(value_parser = values::clues, value_name = "CLUES",
+        help = say(t!("help-facility-clues-present")))]
     pub clues: Clues,
     #[arg(value_name = "CODE", help = say(t!("help-service-code")))]
     pub service: String,

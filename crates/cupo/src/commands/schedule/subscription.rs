@@ -25,9 +25,11 @@ pub enum Calendar {
 /// Whose calendar.
 #[derive(Debug, Args)]
 pub struct Owner {
-    #[arg(value_name = "SERVICE", conflicts_with = "person", help = say(t!("help-subscription-owner-service")))]
+    #[arg(value_name = "SERVICE", conflicts_with = "person",
+        help = say(t!("help-subscription-owner-service")))]
     service: Option<String>,
-    #[arg(long, value_parser = values::person, value_name = "UUID", help = say(t!("help-whom-number-uuid")))]
+    #[arg(long, value_parser = values::person, value_name = "UUID",
+        help = say(t!("help-whom-number-uuid")))]
     person: Option<Uuid>,
 }
 
