@@ -4,14 +4,14 @@ lint:
     - STANDARD
     - COMMENTS
   except:
-    # Several changes have nothing to answer but where they took effect, and share that answer.
+    # Several mutations return only a revision, and share one response type.
     - RPC_REQUEST_RESPONSE_UNIQUE
     - RPC_RESPONSE_STANDARD_NAME
   ignore:
-    # Google's, under Google's names.
+    # Google's files follow Google's naming.
     - google
   ignore_only:
-    # What is stored is written from the code, with the comments that it has there.
+    # The storage schema is generated from the code, with only the comments it has there.
     COMMENT_FIELD: [cupo/internal/v1/stored.proto]
     COMMENT_MESSAGE: [cupo/internal/v1/stored.proto]
 breaking:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the tests that read the wall clock, and the demo, at other hours and dates. Needs libfaketime.
+# Runs the tests that read the wall clock, and the demo, at other times and dates. Needs libfaketime.
 #   tests/dates.sh [MOMENT...]      for example '2027-01-01 00:30', in Mexico City time
 # TEST_PARTS selects among: unit gateway processes browser demo
 set -euo pipefail
@@ -39,7 +39,7 @@ tests() { shifted test --workspace --no-fail-fast "$@"; }
 
 unit() { tests --lib --bins --test command_line; }
 gateway() { tests --test services; }
-# The tests of faults and load book the same slots, from tomorrow on, whatever the date.
+# The fault and load tests are omitted: they book the same slots, from tomorrow on, on any date.
 processes() {
   tests --test tests -- audit:: commands:: founding:: lost_disks:: pages:: people:: referral:: \
     refusals:: released:: reminders:: secrecy::

@@ -1,4 +1,4 @@
-//! Real processes on real disks, driven by real clients; and tidiness, which is a test too.
+//! End-to-end tests with real processes, disks and clients, plus source tidiness checks.
 
 mod support;
 

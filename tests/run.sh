@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs every test that this machine can run, and ends with: N passed, N failed, N skipped.
+# Runs every test that this machine can run, and prints a summary: N passed, N failed, N skipped.
 #   tests/run.sh [ARGUMENTS OF CARGO TEST, such as --test tests, or a name]
 #
 # A test that needs more than Rust and a shell is marked #[ignore = "needs REQUIREMENT"], and fails
@@ -46,7 +46,7 @@ fi
 
 echo
 [ "${#skipped[@]}" = 0 ] || printf '%s\n' "${skipped[@]}"
-# Whatever was ignored at first and has no result now counts as skipped.
+# A test that was ignored in the first run and has no result in the second counts as skipped.
 awk -v skipped="$ignored" -v again="$again" '
   /^test result:/ { passed += $4; failed += $6; if (FILENAME == again) skipped -= $4 + $6 }
   END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log" "$again"

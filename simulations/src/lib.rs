@@ -1,17 +1,17 @@
-//! Simulations of the ledger and of whole clusters, derived from a seed.
+//! Seeded simulations of the ledger and of whole clusters.
 //!
-//! Start at [`tier_one::run`], which compares the ledger with an independent, slow and simple
-//! [`model`] on commands that [`generate`] derives from a seed; and at [`cluster::run`], which runs
-//! real replicas whose disks, links, clocks and power fail. [`drill::compare`] measures what
-//! exchange between institutions is worth.
+//! Start at [`tier_one::run`], the model test, which compares the ledger with an independent, slow
+//! and simple [`model`] on commands that [`generate`] derives from a seed; and at [`cluster::run`],
+//! which runs real replicas whose disks, links, clocks and power fail. [`drill::compare`] estimates
+//! the benefit of sharing capacity between institutions.
 //!
-//! Invariants: one seed determines everything, so a failure is repeated by one command, bit for
-//! bit; the model shares only types with what it checks; clusters are judged by what clients were
-//! told and what all journals say, never by what a node claims about itself; the checks themselves
-//! are tested with planted bugs.
+//! Invariants: one seed determines everything, so one command reproduces a failure bit for bit; the
+//! model shares only types with the code it checks; clusters are checked against client responses
+//! and all journals, never against what a node claims about itself; the checkers themselves are
+//! tested with injected bugs.
 //!
-//! Must not use: sockets, threads (except for parallel drills), real time, the system's random
-//! numbers, hash order.
+//! Must not use: sockets, threads (except for parallel capacity simulations), real time, the
+//! system's random numbers, hash order.
 
 pub mod capacity;
 pub mod cluster;

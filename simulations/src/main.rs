@@ -1,12 +1,12 @@
-//! `simulations`: tests the ledger and whole clusters from a seed, and simulates patients.
+//! `simulations`: seeded tests of the ledger and of whole clusters, and capacity simulations.
 //!
-//! Start at [`command`]: one file for each command.
+//! Start at [`command`], which has one file per subcommand.
 
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 use tracing_subscriber::EnvFilter;
 
-/// Tests the ledger and whole clusters from a seed, and simulates patients.
+/// Runs seeded tests of the ledger and of whole clusters, and capacity simulations.
 #[derive(Debug, Parser)]
 struct Arguments {
     #[command(subcommand)]
@@ -17,28 +17,28 @@ struct Arguments {
 enum Command {
     /// Compare the ledger with an independent, simple model
     Model(simulations::commands::model::Arguments),
-    /// Show that every error planted in the model is found, and in which seed
+    /// Check that every deliberate error in the model is detected, and show in which seed
     Mistakes(simulations::commands::mistakes::Arguments),
-    /// Run whole clusters through crashes, partitions, damaged disks and wrong clocks
+    /// Run whole clusters through crashes, partitions, disk corruption and clock skew
     Run(simulations::commands::run::Arguments),
-    /// Repeat one seed of `run`, with its trace if asked for
+    /// Rerun one seed of `run`, optionally with its trace
     Replay(simulations::commands::replay::Arguments),
-    /// Measure how long no booking is possible after a leader loses its power
+    /// Measure how long bookings are unavailable after the leader loses power
     Failover(simulations::commands::failover::Arguments),
-    /// Run the same seeds twice: both traces must be equal, bit for bit
+    /// Check determinism: run each seed twice and compare the traces
     Meta(simulations::commands::meta::Arguments),
-    /// Plant every known bug, one after another: each must be caught
+    /// Run mutation tests: every injected bug must be caught
     Mutants(simulations::commands::mutants::Arguments),
     /// Simulate days of patients, with and without exchange between institutions
     Drill(simulations::commands::drill::Arguments),
     /// Replay the hospital occupancy of 2020 and 2021, with and without exchange
     Occupancy(simulations::commands::occupancy::Arguments),
-    /// Look for the bug that was planted in this copy of the program
+    /// Run seeds until the mutant built into this binary is caught
     Hunt(simulations::commands::hunt::Arguments),
 }
 
 fn main() -> ExitCode {
-    // Nodes that are broken on purpose say so all the time: nobody hears it unless they ask.
+    // Injected faults make nodes log constantly, so logging is off unless `RUST_LOG` is set.
     let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("off"));
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     match Arguments::parse().command {

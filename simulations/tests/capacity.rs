@@ -1,5 +1,5 @@
-//! Drills and replays: equal scenarios give equal reports; what is counted is what the journal
-//! says; nobody crosses institutions without a right; and what cannot be read is said.
+//! Capacity simulation tests: reports are deterministic, counts match the journal, no patient
+//! crosses institutions without a legal basis, and unreadable data gives clear errors.
 
 use calendar::LocalDate;
 use ledger::model::{BasisKind, ReferralId};
@@ -29,7 +29,7 @@ fn small() -> Scenario {
     model::scenario(&options()).expect("sound options")
 }
 
-/// A directory of this test, empty.
+/// Returns an empty directory for a test.
 fn directory(name: &str) -> PathBuf {
     let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_dir_all(&directory));
@@ -60,7 +60,7 @@ fn equal_scenarios_give_equal_reports() {
     }
 }
 
-/// Everybody who asked is in one place of every table, and whoever arrived in the balance.
+/// Every request is counted in exactly one outcome, and every arrival appears in the balance.
 #[test]
 fn what_is_counted_is_what_the_journal_says() {
     let scenario = small();
@@ -100,8 +100,8 @@ fn what_is_counted_is_what_the_journal_says() {
     assert!(sum.asked > 300 && arrived > 100, "{} {arrived}", sum.asked);
 }
 
-/// Under each exchange whoever crosses does so by their own consent or in an emergency; where
-/// nobody consents only emergencies do.
+/// In each exchange mode, patients cross institutions only by their own consent or in an emergency.
+/// Without consent, only emergencies cross.
 #[test]
 fn nobody_crosses_without_a_right() {
     let scenario = small();
@@ -167,7 +167,7 @@ fn surges_bring_more_and_closed_facilities_take_nobody() {
     assert!(refused.contains("XXIMS000010"), "{refused}");
 }
 
-/// Two hospitals of one town: the one of IMSS is full, the one of the state is not.
+/// Writes data for two hospitals in one town: the IMSS one is full, and the state one is not.
 fn written(directory: &Path) {
     let hospitals = "clues,unidad,institucion,estado,cve_ent,cve_mun,latitud,longitud,clues_imb\n\
         ASIMS000016,Hospital Uno,IMSS,Aguascalientes,01,,21.88,-102.29,\n\
@@ -214,7 +214,7 @@ fn consent_opens_the_hospital_next_door() {
     assert_eq!(alone.asked, all.asked);
     assert!(alone.none + alone.late > 10, "{alone:?}");
     assert_eq!(alone.crossed, 0, "{alone:?}");
-    // Few are refused by both.
+    // A few patients are declined by both hospitals.
     assert!(all.crossed > 10 && all.none + all.late <= 3, "{all:?}");
     let headline = report::headline(&lived);
     assert!(headline.starts_with(&format!("Of {} patients", all.asked)), "{headline}");
@@ -242,7 +242,8 @@ fn what_cannot_be_read_is_said() {
     assert!(why.contains("red_irag_hospitals.csv") && why.contains("institucion"), "{why}");
 }
 
-/// The published files, which the repository does not contain: January 2021 in a few seconds.
+/// Replays January 2021 from the published files, which are not in the repository. Takes a few
+/// seconds.
 #[test]
 #[ignore = "needs the published data"]
 fn january_2021_is_replayed_from_the_published_files() {

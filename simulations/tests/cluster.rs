@@ -1,4 +1,5 @@
-//! Whole clusters: the same seed is the same run, seeds are clean, and every bug is caught.
+//! Cluster simulation tests: runs are deterministic, seeds have no violations, and every mutant is
+//! caught.
 
 use simulations::cluster::{Mutant, Plan, Verdict, run};
 
@@ -10,11 +11,11 @@ fn assert_clean(verdict: &Verdict, what: &str) {
     assert!(verdict.violations.is_empty(), "{what}: {:#?}", verdict.violations);
 }
 
-/// The newest seeds that showed something are lived through again: what an older one shows has
-/// changed with the source since.
+/// Number of the newest regression seeds that are rerun. Older seeds no longer reproduce their bug,
+/// because the source has changed.
 const SEEDS_AGAIN: usize = 6;
 
-/// First of all: without this no other finding could be repeated.
+/// Determinism comes first: without it, no other finding could be reproduced.
 #[test]
 fn the_same_seed_is_the_same_run() {
     let (one, other) = (live(1, 3, 20, None), live(1, 3, 20, None));
@@ -43,7 +44,7 @@ fn seeds_that_showed_something_name_where_and_what_and_are_clean() {
     }
 }
 
-/// A first look; `simulations run` lives through more.
+/// A quick check. `simulations run` runs more seeds.
 #[test]
 fn no_promise_is_broken() {
     for seed in 1_000..1_005 {

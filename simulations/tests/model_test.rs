@@ -1,21 +1,23 @@
-//! Tier one in short: a slice of the stories, everything reached; and the judge judged.
+//! A short model test: a sample of scenarios must match and reach nearly all outcomes, and every
+//! model mutant must be detected.
 
 use simulations::generate::KINDS;
 use simulations::model::Mistake;
 use simulations::model_test::{Coverage, Failure, retell, run, shrink, telling};
 
-/// Seeds of the slice: each kind of crowd a few times. `simulations model --seeds 240` reaches all.
+/// Number of seeds: each kind of stress sequence a few times. `simulations model --seeds 240`
+/// reaches all outcomes.
 const SEEDS: u64 = 4 * KINDS;
-/// Of a hundred outcomes that there are, so many are reached in them.
+/// Minimum percentage of outcomes that these seeds must reach.
 const REACHED_MIN: usize = 97;
-/// Commands of each seed's story.
+/// Number of commands in each seed's scenario.
 const COMMANDS: u64 = 4_000;
 
-/// Seeds within which every mistake is found.
+/// Number of seeds within which every model mutant must be detected.
 const SEEDS_TO_FIND: u64 = 24;
-/// Commands of a story that is told to a wrong model.
+/// Number of commands in a scenario for a model mutant.
 const COMMANDS_TO_FIND: u64 = 3_000;
-/// Commands of a story that is made short, for which it is told hundreds of times.
+/// Number of commands in a scenario that is shrunk, which replays it hundreds of times.
 const COMMANDS_TO_SHORTEN: u64 = 400;
 
 #[test]
@@ -57,12 +59,12 @@ fn a_failing_story_is_made_short_and_still_fails() {
     assert!(retell(&shorter, mistake).is_some());
     let fault = retell(&shorter, None).map(|mismatch| mismatch.to_string());
     assert_eq!(fault, None, "the ledger is not at fault");
-    // What numbers the records that the last commands name must stay.
+    // Commands that determine the IDs used by the last commands cannot be removed.
     let (told, before) = (telling(&shorter), telling(&failure.story));
     assert!(told * 2 <= before, "{told} of {before}");
 }
 
-/// The first story in which a wrong model differs.
+/// Returns the first failure that a model mutant causes.
 fn found(mistake: Mistake) -> Failure {
     let mut stories =
         (0..10 * SEEDS_TO_FIND).map(|seed| run(seed, COMMANDS_TO_SHORTEN, Some(mistake)));

@@ -1,4 +1,5 @@
-// The tasks of those who say when clinics are open. They follow the other tasks, on their cluster.
+// Tasks of the staff who manage clinic schedules. They run after the other tasks, on the same
+// cluster.
 
 import assert from "node:assert/strict";
 import { booking, cancels } from "./tasks.js";

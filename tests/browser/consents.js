@@ -5,7 +5,7 @@ import { cancels } from "./tasks.js";
 
 /** @typedef {import("./tasks.js").Stage} Stage */
 
-/** The demo's citizen, whom the desk's institution does not cover. */
+/** The demo patient, who is not covered by the institution of the desk. */
 const CURP = "XEXA400101HDFBBB01";
 
 /**

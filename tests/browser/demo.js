@@ -1,4 +1,4 @@
-// A demo of three real servers, and Chromium to visit it.
+// Starts a demo with three real servers, and a Chromium browser.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -39,7 +39,7 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
     address,
     data,
     token,
-    /** The processes that the servers began with. */
+    /** The PIDs of the initial server processes. */
     servers: (said.match(/PID +# (.*)/)?.[1] ?? "").split(" ").map(Number),
     /** Calls by JSON. @param {string} role @param {string} path @param {object} [body] */
     async call(role, path, body) {
@@ -52,7 +52,10 @@ export async function startDemo({ facilities = 600, rate = 1 } = {}) {
       assert.ok(answer.ok, `${path}: ${text}`);
       return JSON.parse(text);
     },
-    /** Halts the demo's own wards and desks, and its restarting of servers. The servers go on. */
+    /**
+     * Pauses the demo's simulated wards and desks, and its restarting of servers. The servers keep
+     * running.
+     */
     pause: () => child.kill("SIGSTOP"),
     resume: () => child.kill("SIGCONT"),
     async stop() {

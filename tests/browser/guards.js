@@ -1,4 +1,4 @@
-// What must hold whatever a browser sends, and whichever server dies.
+// Security and failover checks: they must hold for any browser request and any server failure.
 
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs what the tests of the pages need and this machine lacks: Debian's Chromium, Java for the Nu
-# checker, Node.js (20.11 or newer), and the packages of package-lock.json.
+# Installs any missing dependencies of the web UI tests: Debian's Chromium, Java for the Nu checker,
+# Node.js (20.11 or newer), and the packages of package-lock.json.
 set -euo pipefail
 cd "$(dirname "$0")"
 missing=()

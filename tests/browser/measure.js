@@ -1,4 +1,4 @@
-// What pages cost a telephone and a server: node tests/browser/measure.js [SCREENS]
+// Measures the cost of pages for a phone and for a server: node tests/browser/measure.js [SCREENS]
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { startBrowser, startDemo } from "./demo.js";
 import { TELEPHONE, visitor, weight } from "./visitor.js";
 
 const screens = Number(process.argv[2] ?? 5000);
-// Half of the nation's bookings at eight in the morning.
+// Half of the national booking rate at eight in the morning.
 const demo = await startDemo({ facilities: 3000, rate: 165 });
 
 /** @param {string} path @returns {Promise<import("node:http").IncomingMessage>} */
@@ -68,7 +68,7 @@ async function answers() {
   }
 }
 
-/** The first server's share of a core in per cent over 30 s, and its memory in KiB. */
+/** Returns the first server's CPU use in per cent of a core over 30 s, and its memory in KiB. */
 async function load() {
   const read = (file = "") => readFileSync(`/proc/${demo.servers[0]}/${file}`, "utf8");
   const ticks = () =>
@@ -96,7 +96,7 @@ async function live() {
 try {
   await telephone();
   await answers();
-  // The load varies more than what waiting screens cost.
+  // Pause the load, whose variation exceeds the cost of idle screens.
   demo.pause();
   await live();
 } finally {

@@ -1,4 +1,4 @@
-//! The pages in a real browser: runs `browser/pages.test.js` in Chromium.
+//! Tests the web UI in a real browser by running `browser/pages.test.js` in Chromium.
 
 use crate::support::cluster::turn;
 use crate::support::program::{Said, cupo, root};

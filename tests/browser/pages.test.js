@@ -1,4 +1,4 @@
-// Every role's task in a real browser, with script and without, and what guards the pages.
+// Runs every role's tasks in a real browser, with and without JavaScript, and the security checks.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";

@@ -1,4 +1,4 @@
-// Makes the two pictures of the README: node tests/browser/pictures.js
+// Generates the README's two screenshots: node tests/browser/pictures.js
 
 import { join } from "node:path";
 import { root, startBrowser, startDemo } from "./demo.js";

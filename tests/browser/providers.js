@@ -1,5 +1,5 @@
-// Signing in elsewhere: staff at a certified OpenID Connect provider, citizens at a stand-in for
-// Llave MX. A server knows both from its next start on.
+// External sign-in: staff at a certified OpenID Connect provider, citizens at a mock of Llave MX. A
+// server picks up both at its next start.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -1,4 +1,4 @@
-// The whole task of each role. They follow one another on one cluster.
+// The end-to-end tasks of each role. They run in sequence on one cluster.
 
 import assert from "node:assert/strict";
 
@@ -12,7 +12,7 @@ const CURP = "xexa-400101-hdfbbb01";
 const MOTHER = "XEXA200101MDFBBB09";
 const HOUR = /^\d\d:\d\d/;
 const OWN = '.card:not(:has-text("otra institución"))';
-/** The last day shown: today's last hour may pass while it is chosen. */
+/** Selects the last day shown, because today's last slot could pass while it is being chosen. */
 const LAST_DAY = "li:last-child";
 
 /** @param {Visitor} citizen @param {string} card */

@@ -1,4 +1,4 @@
-// Somebody at a browser who uses the keyboard alone, and what every page they see is held to.
+// A keyboard-only browser user, and the checks applied to every page that they see.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -9,7 +9,7 @@ import axe from "axe-core";
 
 export const TELEPHONE = { width: 360, height: 740 };
 export const DESK = { width: 1280, height: 800 };
-/** A desk's screen at 200 %. */
+/** A desk's screen at 200 % zoom. */
 const ZOOMED = { width: 640, height: 400 };
 const CITIZEN_BYTES_MAX = 40_000;
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -54,7 +54,7 @@ export async function visitor(browser, address, { script = true, viewport = DESK
     }
   });
 
-  /** Waits until the cursor stands where the page put it. */
+  /** Waits until the page's autofocus has taken effect. */
   async function settled() {
     if (await page.locator("[autofocus]:visible").count()) await page.locator(":focus").waitFor();
   }
@@ -66,7 +66,7 @@ export async function visitor(browser, address, { script = true, viewport = DESK
       await page.goto(path);
       await settled();
     },
-    /** Types where the cursor is, presses Enter, and waits for the next page. */
+    /** Types into the focused element, presses Enter, and waits for the next page. */
     async enters(text = "") {
       if (text) await page.keyboard.insertText(text);
       await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
@@ -131,7 +131,7 @@ export async function visitor(browser, address, { script = true, viewport = DESK
       await settled();
       await self.sees(text, name);
     },
-    /** The number in the address. */
+    /** Returns the `id` in the URL. */
     id: () => new URL(page.url()).searchParams.get("id") ?? assert.fail(page.url()),
     leaves: () => context.close(),
   };
@@ -179,7 +179,7 @@ export function weight(page) {
   );
 }
 
-/** How many pages were judged and what was wrong with them, by the Nu checker too. */
+/** Returns the number of pages checked and their faults, including those from the Nu checker. */
 export function verdict() {
   const folder = mkdtempSync(join(tmpdir(), "cupo-html-"));
   for (const [name, html] of judged) writeFileSync(join(folder, `${name}.html`), html);

@@ -1,4 +1,5 @@
-//! What a node signs and gives out is worth the same on every node, and without any.
+//! Tests that signed journal heads, proofs and exports agree across nodes, and that exports verify
+//! offline.
 
 use crate::support::program::{Said, cupo, run};
 use crate::support::{Cluster, Desk, Load, Nation, desk};
@@ -7,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-/// Whoever is handed what names everybody says who they are.
+/// Reading the whole journal requires an identified caller.
 const AUDITOR: [&str; 2] = ["--author", "auditor:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -19,7 +20,7 @@ async fn three_nodes_sign_one_journal_and_an_export_needs_none_of_them() {
     let load = Load::start(&desk, 2, 11);
     tokio::time::sleep(Duration::from_secs(2)).await;
     load.stop().await;
-    // What was held and forgotten ends by itself, and then nothing happens any more.
+    // Wait for abandoned holds to expire, after which there are no more events.
     tokio::time::sleep(Duration::from_secs(u64::from(desk::HOLD_SECONDS) + 1)).await;
     let revision = cluster.agreed().await[0].revision;
     let heads = equal_heads(&cluster, revision).await;
@@ -29,7 +30,8 @@ async fn three_nodes_sign_one_journal_and_an_export_needs_none_of_them() {
     let person = told_of_somebody(&cluster).await;
     assert!(person > 0, "nobody was booked");
 
-    // Taken at the second half from the first node alone; judged once all nodes are gone.
+    // Export from the first node only, whole and from the middle. Verify after all nodes are
+    // killed.
     let directory = cluster.directory().to_path_buf();
     let (whole, part) = (directory.join("whole"), directory.join("part"));
     let first = ["--cluster", cluster.nodes[0].address.as_str()];
@@ -56,14 +58,15 @@ async fn three_nodes_sign_one_journal_and_an_export_needs_none_of_them() {
     tampered(&whole);
 }
 
-/// The heads of all nodes at a revision: signed by three keys, and the same.
+/// Checks that all nodes have the same head at a revision, signed with different keys, and returns
+/// the heads.
 async fn equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
     let revision = revision.to_string();
     let until = Instant::now() + Duration::from_secs(20);
     loop {
         let words = ["audit", "head", "--revision", &revision, "-o", "json"];
         let said = cluster.ask(&words).await;
-        // The index follows the journal, and says so until it has come so far.
+        // The index lags the journal, and the command fails until it catches up.
         if said.code != Some(0) {
             assert!(Instant::now() < until, "{}{}", said.out, said.err);
             tokio::time::sleep(Duration::from_millis(200)).await;
@@ -80,7 +83,7 @@ async fn equal_heads(cluster: &Cluster, revision: u64) -> Vec<Value> {
     }
 }
 
-/// Every node proves the same of any revision, and that what it signed before is the beginning.
+/// Checks inclusion proofs of several revisions, and consistency with an earlier head.
 async fn proven(cluster: &Cluster, revision: u64) {
     for asked in [1, revision / 3, revision] {
         let (asked, since) = (asked.max(1).to_string(), (revision / 2).to_string());
@@ -96,7 +99,8 @@ async fn proven(cluster: &Cluster, revision: u64) {
     assert_eq!(said.told("reason"), Some("REVISION_AHEAD"), "{}", said.err);
 }
 
-/// Everything the journal says of somebody is what `who-saw` says; the number of those events.
+/// Checks that `who-saw` returns exactly the journal's events about a person, and returns their
+/// count.
 async fn told_of_somebody(cluster: &Cluster) -> usize {
     let said =
         cluster.ask(&[&["audit", "tail", "-o", "ndjson"], &AUDITOR[..]].concat()).await.done();
@@ -124,7 +128,7 @@ async fn told_of_somebody(cluster: &Cluster) -> usize {
     told.len()
 }
 
-/// No export leaves for where the data must not be, and nothing is left behind.
+/// Checks that an export to a forbidden jurisdiction is rejected and leaves no file.
 async fn abroad(cluster: &Cluster, directory: &Path) {
     let file = directory.join("abroad");
     let words = ["audit", "export", file.to_str().expect("a path in letters"), "--to", "US"];
@@ -135,7 +139,7 @@ async fn abroad(cluster: &Cluster, directory: &Path) {
     assert!(!file.exists());
 }
 
-/// One bit, anywhere, is found, and the batch it is in is named.
+/// Checks that a single flipped bit is detected and its batch is located.
 fn tampered(whole: &Path) {
     let honest = fs::read(whole).expect("the export is there");
     let forged = whole.with_extension("forged");
@@ -153,7 +157,7 @@ fn tampered(whole: &Path) {
     }
 }
 
-/// A node that is where the data must not be does not start, and says why.
+/// A node in a forbidden jurisdiction does not start, and reports the reason.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_abroad_does_not_start() {
     let cluster = Cluster::files().await;

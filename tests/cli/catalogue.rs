@@ -1,4 +1,5 @@
-//! The published catalogue in a running cluster, booked against, and found again after a restart.
+//! Imports the facility catalogue into a running cluster, books against it, and checks it after a
+//! restart.
 
 use crate::support::nation::{BEDS, WARD, publish, report};
 use crate::support::observer::{judge, live};
@@ -10,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-/// Rows of the synthetic catalogue.
+/// The number of rows in the synthetic catalogue.
 const SYNTHETIC_ROWS: u32 = 600;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -30,7 +31,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     for file in &files {
         let name = file.display().to_string();
         let said = cluster.ask(&["facility", "import", &name, "-o", "csv"]).await;
-        // Refused rows are reported with a status of their own.
+        // Rejected rows give exit code 1.
         assert!(matches!(said.code, Some(0 | 1)), "{}", said.err);
         let refused = said.out.lines().filter(|line| line.contains("refused")).count();
         assert!(refused < 100, "{refused} rows were refused: {}", said.err);
@@ -79,7 +80,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
     }
 }
 
-/// A facility without what changes as time passes.
+/// Removes a facility's time-dependent fields.
 fn lasting(mut facility: serde_json::Value) -> serde_json::Value {
     let services = facility["services"].as_array_mut().expect("a facility has services");
     for service in services {
@@ -90,7 +91,8 @@ fn lasting(mut facility: serde_json::Value) -> serde_json::Value {
     facility
 }
 
-/// Some imported clinics publish agendas; an operator confirms some hospitals, and they report.
+/// Opens capacity: some imported clinics publish agendas, and some hospitals are confirmed by an
+/// operator and report beds.
 async fn take_part(cluster: &Cluster) -> Nation {
     let client = cluster.client();
     let mut nation = Nation::default();
@@ -117,7 +119,8 @@ async fn take_part(cluster: &Cluster) -> Nation {
     nation
 }
 
-/// Unpacks the published files, and returns them with the least number of facilities in them.
+/// Unpacks the published files, and returns them with the minimum number of facilities they
+/// contain.
 fn published_files(directory: &Path) -> (Vec<PathBuf>, u64) {
     let shared = std::env::var_os("TEST_SHARED_DATA").expect("TEST_SHARED_DATA names their folder");
     let unpack = |name: &str| {
@@ -138,7 +141,7 @@ fn synthetic_files(directory: &Path) -> (Vec<PathBuf>, u64) {
     (vec![file], u64::from(SYNTHETIC_ROWS))
 }
 
-/// A catalogue of clinics and hospitals in the form of the published one.
+/// Generates a catalogue of clinics and hospitals in the published format.
 fn synthetic() -> String {
     let mut text = "clues_imb,clave_de_la_entidad,clave_del_municipio,nombre_de_la_unidad,\
          estatus_de_operacion,nivel_atencion,nombre_de_tipologia,latitud,longitud,camas_max\n"

@@ -1,4 +1,4 @@
-//! A place found, held, confirmed, looked up and given back at the command line.
+//! Finds, holds, confirms, looks up and cancels a place from the command line.
 
 use crate::support::{Cluster, Nation};
 use serde_json::Value;
@@ -71,7 +71,7 @@ async fn a_place_is_found_held_confirmed_and_cancelled_at_the_command_line() {
     assert_eq!(status.lines().count(), 4, "a line each and the heading: {status}");
 }
 
-/// A facility of the catalogue gets a service, and that its hours.
+/// Checks adding a service to a facility and publishing its schedule.
 async fn added(cluster: &Cluster, clues: &str) {
     let typed = async |line: String| {
         let line = format!("{line} --author operator:1 --lang en");
@@ -110,7 +110,8 @@ async fn added(cluster: &Cluster, clues: &str) {
     assert!(said.code == Some(3) && said.err.contains("schedule except"), "{}", said.err);
 }
 
-/// What has a booking is not closed, and its booking is named; what was closed is opened again.
+/// Checks that a facility with a booking cannot be closed and the error lists the booking, and that
+/// closing can be undone.
 async fn closed(cluster: &Cluster, place: &str) {
     let facility = place.split('/').nth(1).expect("a place is named by its facility");
     let booked = ["booking", "list", "--facility", facility, "-o", "ndjson"];
@@ -139,7 +140,7 @@ async fn closed(cluster: &Cluster, place: &str) {
         cluster.ask(&[&["facility", "reopen"][..], part].concat()).await.done();
         assert!(!cluster.ask(&import).await.done().contains("closed"), "it is open again");
     }
-    // A retry means the same, though the code leads elsewhere by then.
+    // A retry is idempotent, even though the code now resolves to the other facility.
     let repeated = uuid::Uuid::now_v7().to_string();
     let merge = ["--request-id", &repeated, "facility", "merge", clues, "--into", facility];
     cluster.ask(&merge).await.done();
@@ -148,7 +149,7 @@ async fn closed(cluster: &Cluster, place: &str) {
     assert!(report.contains(",given-up,") && report.contains(facility), "{report}");
 }
 
-/// Two places are taken together, or neither.
+/// Checks that two places are held atomically.
 async fn together(cluster: &Cluster, nation: &Nation) {
     // The first one is full.
     let mut slots = nation.slots().skip(1);
@@ -163,7 +164,7 @@ async fn together(cluster: &Cluster, nation: &Nation) {
     refused(cluster, &["hold", "create", other, "--also", nowhere], 3, "UNKNOWN_FACILITY").await;
 }
 
-/// The state is carried away and looked at without any server; again, and damaged.
+/// Checks backups: offline verification, repeated saves, and corruption.
 async fn copied(cluster: &Cluster) {
     let directory = cluster.directory().join("copies");
     let directory = directory.to_str().expect("a name that is text");
@@ -196,14 +197,14 @@ async fn copied(cluster: &Cluster) {
     };
     files("pack").iter().for_each(damage);
     assert_eq!(cluster.ask(&verify).await.code, Some(1), "a damaged copy is not sound");
-    // What it shares with the former ones is damaged, too.
+    // The chunks that a new backup shares with earlier ones are corrupt too.
     let said = cluster.ask(&save).await;
     assert_eq!((said.code, said.told("reason")), (Some(1), Some("COPY_DAMAGED")), "{}", said.err);
     files("manifest").iter().for_each(damage);
     refused(cluster, &verify, 1, "COPY_DAMAGED").await;
 }
 
-/// The one place's other seat is taken, and then there is none.
+/// Fills the slot's remaining capacity and checks the error for the next booking.
 async fn full(cluster: &Cluster, place: &str) {
     cluster.ask(&["booking", "create", place]).await.done();
     refused(cluster, &["booking", "create", place], 4, "TAKEN").await;
@@ -211,7 +212,7 @@ async fn full(cluster: &Cluster, place: &str) {
     assert_eq!(said.told("razón"), Some("TAKEN"), "{}", said.err);
     let what = said.told("qué hacer").unwrap_or_default();
     assert!(what.contains("cupo place find"), "{}", said.err);
-    // There are other slots for the same.
+    // Other slots of the same kind are suggested.
     assert!(what.starts_with("hay lugar en facilities/"), "{}", said.err);
     assert!(!what.contains(place), "{}", said.err);
 }

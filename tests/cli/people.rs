@@ -1,6 +1,6 @@
-//! People and permission at the command line: a policy replaced, people registered and fed, a
-//! stranger's place asked for, permitted, withdrawn and decided upon, an envelope handed over, a
-//! card verified.
+//! Tests patients and consent through the CLI: replacing the policy, registering people,
+//! affiliation feeds, requesting, granting and revoking consent for a cross-institution booking,
+//! releasing an envelope, and verifying a card.
 
 use crate::support::nation::put_institution;
 use crate::support::{Cluster, Nation};
@@ -10,10 +10,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
-/// RENAPO's own example of a CURP; nobody's.
+/// RENAPO's example CURP. It belongs to no real person.
 const CURP: &str = "HEGG560427MVZRRL04";
 
-/// When what is permitted here ends: far enough for any day this runs on.
+/// Expiry of the consents in this test, far in the future.
 const UNTIL: &str = "2090-01-01T00:00:00Z";
 
 const OPERATOR: [&str; 2] = ["--author", "operator:1"];
@@ -22,11 +22,11 @@ const AUDITOR: [&str; 2] = ["--author", "auditor:3"];
 const FACILITY: [&str; 2] = ["--author", "facility:9"];
 const BY_COUNTER: [&str; 4] = ["--channel", "counter", "--witness", "7"];
 
-/// What the story is told with.
+/// State shared by the steps of the scenario.
 struct Story {
     cluster: Cluster,
     nation: Nation,
-    /// Files of whoever sits at the counter; none of the servers'.
+    /// Directory for the desk clerk's files, separate from the servers' data.
     desk: TempDir,
     said: std::sync::Mutex<String>,
 }
@@ -55,7 +55,7 @@ impl Story {
         Self { cluster, nation, desk, said: std::sync::Mutex::default() }
     }
 
-    /// What the cluster was founded with gives way to the same with this year instead of the next.
+    /// Replaces the bootstrap policy with a copy that starts a year earlier.
     async fn policy(&self) {
         let founded = self.done(&["policy", "show"]).await;
         assert!(founded.starts_with("# version 1\n"), "{founded}");
@@ -79,7 +79,8 @@ impl Story {
             .await;
     }
 
-    /// Somebody with a CURP, of another institution, and a newborn without one.
+    /// Registers a person with a CURP, affiliated with another institution, and a newborn without a
+    /// CURP.
     async fn people(&self) -> (String, String) {
         let curp = self.write("curp", format!("{CURP}\n"));
         let register = [&["person", "register", "-o", "json", "--curp", &curp], &DESK[..]].concat();
@@ -124,7 +125,8 @@ impl Story {
         (ana, newborn)
     }
 
-    /// A place of another institution: refused, asked for, permitted, booked.
+    /// Books a place of another institution: rejected at first, then consent is requested and
+    /// given.
     async fn permitted(&self, ana: &str) -> (String, String) {
         let place = self.nation.slots().next().expect("a nation has slots");
         let hold = ["hold", "create", place, "--person", ana, "-o", "json", "--seconds", "600"];
@@ -145,7 +147,7 @@ impl Story {
         (text(&answered["consent_id"]), id)
     }
 
-    /// What identifies the patient goes to the facility that accepted, and to nobody else.
+    /// Checks that the patient's identifying data reaches only the accepting facility.
     async fn envelope(&self, ana: &str, booking: &str) {
         let note = self.write("note.txt", "dolor torácico".to_owned());
         let key = self.name("facility.toml");
@@ -157,7 +159,8 @@ impl Story {
         let of = ["--booking", booking, "--person", ana];
         let seal = [&["envelope", "seal", &note, "--to", &sealed], &of[..]].concat();
         self.refused(&seal, 3, "NO_ENVELOPE_KEY").await;
-        // One wrong digit, and nobody there could open it.
+        // Sealing for the wrong person is rejected, because the facility could not open the
+        // envelope.
         let other = ["--booking", booking, "--person", "3f2c1a5e-7d34-4b0e-9a51-0c2f6f3f9e11"];
         let other = [&["envelope", "seal", &note, "--to", &sealed], &other[..]].concat();
         self.refused(&other, 8, "OTHER_PERSON").await;
@@ -169,12 +172,12 @@ impl Story {
         let release = [&release[..], &FACILITY].concat();
         self.refused(&release, 3, "NO_ENVELOPE").await;
         let attach = [&["envelope", "attach", booking, &sealed], &DESK[..]].concat();
-        // To be booked is one thing, and to be read of another.
+        // Consent to booking does not cover sharing documents.
         self.refused(&attach, 8, "NEEDS_PERMISSION").await;
         let documents = ["--purpose", "referral-documents", "--institution", "IMB"];
         let grant = ["consent", "grant", "--number", ana, "--until", UNTIL];
         self.done(&[&grant[..], &documents, &BY_COUNTER, &DESK].concat()).await;
-        // Somebody handed the desk a key that the facility never published.
+        // Seal with a key that the facility never published.
         let other = self.name("other.toml");
         self.done(&["envelope", "key", "new", "--facility", clues, "--to", &other]).await;
         let other = fs::read_to_string(&other).expect("it was written");
@@ -193,7 +196,7 @@ impl Story {
         self.refused(&release, 3, "NO_ENVELOPE").await;
     }
 
-    /// A permission is withdrawn; its booking waits for a word, and is kept.
+    /// Revokes a consent. The booking that depends on it awaits a decision and is then kept.
     async fn withdrawn(&self, ana: &str, consent: &str, booking: &str) {
         let revoke = ["consent", "revoke", consent, "-o", "json"];
         let revoked = self.json(&[&revoke[..], &BY_COUNTER, &DESK].concat()).await;
@@ -207,7 +210,7 @@ impl Story {
         self.refused(&again, 5, "NOTHING_TO_DECIDE").await;
     }
 
-    /// A card is issued, signed and verified without a server; the one that replaces it voids it.
+    /// Issues and signs a card and verifies it offline. Replacing the card revokes it.
     async fn card(&self, ana: &str, newborn: &str) {
         let (key, keys, void) = (self.name("sign.toml"), self.name("keys.toml"), self.name("void"));
         self.done(&["credential", "key", "new", "--to", &key]).await;
@@ -243,7 +246,7 @@ impl Story {
         self.done(&verify).await;
     }
 
-    /// A court orders it; two officers vouch for the order.
+    /// Enters a judicial order, which two different officers must sign.
     async fn ordered(&self, newborn: &str) {
         let verify = ["person", "verify", "--number", newborn, "--institution", "IMS"];
         let verify = [&verify[..], &["--purpose", "booking"], &DESK].concat();
@@ -265,9 +268,9 @@ impl Story {
         assert_eq!(self.ask(&verify).await.code, Some(8), "the order is over");
     }
 
-    /// Care that cannot wait crosses institutions, and must be justified.
+    /// Emergency care may cross institutions but must be justified afterwards.
     async fn urgent(&self, newborn: &str) {
-        // The newborn is nobody's until somebody says that it is the other institution's.
+        // The newborn has no affiliation until the other institution's feed lists them.
         let heading = "number,coverage,from";
         let feed = self.write("more.csv", format!("{heading}\n{newborn},active,2026-01-01\n"));
         let send = ["affiliation", "feed", &feed, "--institution", "IMS"];
@@ -284,12 +287,13 @@ impl Story {
         self.refused(&give, 3, "UNKNOWN_JUSTIFICATION").await;
     }
 
-    /// The newborn turns out to be somebody who is known; and then nobody is known any more.
+    /// Links and unlinks an identifier, merges the newborn into a known person, and erases that
+    /// person.
     async fn known(&self, ana: &str, newborn: &str) {
         let another = ["--temporary", "unidentified:OCIMB900001:W-2"];
         let link = [&["person", "link", "--to", ana], &another[..], &DESK].concat();
         assert_eq!(self.ask(&link).await.code, Some(0), "one more identifier");
-        // It was another's: it leads to her no longer, and what is hers still does.
+        // The identifier was linked by mistake. Unlinking it leaves her other identifiers intact.
         let unlink = ["person", "unlink", "--from", ana, "-o", "json"];
         let newborns = ["--temporary", "newborn:OCIMB900001:W-1"];
         self.refused(&[&unlink[..], &newborns, &DESK].concat(), 5, "PERSON_TAKEN").await;
@@ -314,7 +318,7 @@ impl Story {
         self.refused(&[&show[..], &DESK].concat(), 3, "UNKNOWN_PERSON").await;
     }
 
-    /// Neither a server's files nor anything that was said has the CURP in it.
+    /// Asserts that the CURP appears neither in the servers' files nor in any CLI output.
     fn nobody_is_named(&self) {
         let said = self.said.lock().expect("no test panics while it holds this");
         assert!(!said.contains(CURP), "it was said");
@@ -362,7 +366,7 @@ impl Story {
         assert!(said.told("what to do").is_some_and(|what| !what.is_empty()), "{}", said.err);
     }
 
-    /// The name of a file at the counter.
+    /// Returns the path of a file in the desk's directory.
     fn name(&self, name: &str) -> String {
         self.desk.path().join(name).to_str().expect("a name that is text").to_owned()
     }

@@ -1,5 +1,5 @@
-//! A referral at the command line: what was found at triage raises a clerk's level, a place is
-//! found, and the physician's note travels sealed and is printed with the sheet.
+//! Tests a referral through the CLI: triage findings raise the clerk's level, a place is assigned,
+//! and the physician's note is sent sealed and printed on the referral form.
 
 use crate::support::program::Said;
 use crate::support::{Cluster, Nation};
@@ -12,18 +12,18 @@ use tempfile::TempDir;
 const DESK: [&str; 2] = ["--author", "desk:7"];
 const FACILITY: [&str; 2] = ["--author", "facility:9"];
 
-/// Words of the sample note that no server may come to know.
+/// A phrase of the sample note that must not appear on any server.
 const SECRET: &str = "adquirida en la comunidad";
 
-/// How long an emergency may take to have a place.
+/// How long an emergency referral may take to get a place.
 const PLACE_TIMEOUT: Duration = Duration::from_secs(20);
 
 struct Story {
     cluster: Cluster,
     nation: Nation,
-    /// Files of whoever sits at the desk; none of the servers'.
+    /// Directory for the desk clerk's files, separate from the servers' data.
     desk: TempDir,
-    /// Somebody of the nation's institution; nobody but the desk knows who.
+    /// The person number of the patient, who is affiliated with the facilities' institution.
     person: String,
 }
 
@@ -42,7 +42,7 @@ async fn a_patient_is_triaged_sent_and_written_about() {
 }
 
 impl Story {
-    /// Somebody who came without a paper, and for whom the nation's institution answers.
+    /// Registers an unidentified patient and affiliates them with the facilities' institution.
     async fn registered(&self) -> String {
         let register = ["person", "register", "--temporary", "unidentified:OCIMB900001:U-1"];
         let told = self.json(&[&register[..], &["-o", "json"], &DESK].concat()).await;
@@ -54,7 +54,8 @@ impl Story {
         person
     }
 
-    /// A clerk says green, the findings say orange, and a lower word does not undo it.
+    /// Requests a referral at level green with findings that suggest orange, and checks that a
+    /// lower manual level does not reduce the urgency.
     async fn triaged(&self) -> String {
         let sample = self.done(&["referral", "findings-sample"]).await;
         let findings = self.write("findings.toml", sample.as_bytes());
@@ -90,7 +91,8 @@ impl Story {
         id
     }
 
-    /// Orange is an emergency: the nearest able ward is booked and told.
+    /// Waits for the referral's booking. Orange is an emergency, so the nearest suitable ward is
+    /// booked and notified.
     async fn placed(&self, id: &str) -> String {
         let begun = Instant::now();
         loop {
@@ -103,7 +105,7 @@ impl Story {
         }
     }
 
-    /// The note goes to the facility that receives, and comes out as it was.
+    /// Seals the note for the receiving facility and checks that it opens unchanged.
     async fn sealed(&self, booking: &str) -> String {
         let sample = self.done(&["envelope", "note-sample"]).await;
         let note = self.write("note.toml", sample.as_bytes());
@@ -128,7 +130,7 @@ impl Story {
         self.write("opened.toml", opened.as_bytes())
     }
 
-    /// The sheet has both establishments and, with a note, what it says.
+    /// Checks that the printed form shows both facilities and, if given, the note.
     async fn printed(&self, id: &str, opened: &str) {
         let file = self.name("sheet.pdf");
         let sheet = ["referral", "sheet", id, "--to", &file];
@@ -147,7 +149,7 @@ impl Story {
         self.refused(&["referral", "sheet", "99", "--to", &file], 3, "UNKNOWN_REFERRAL").await;
     }
 
-    /// No server has a word of the note.
+    /// Asserts that the note's text appears in none of the servers' files.
     fn nothing_is_known(&self) {
         let mut files = Vec::new();
         walk(self.cluster.directory(), &mut files);
@@ -195,12 +197,13 @@ impl Story {
     }
 }
 
-/// Bytes as the letters they are in ISO 8859-1.
+/// Decodes bytes as ISO 8859-1.
 fn latin(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| char::from(*byte)).collect()
 }
 
-/// Whether a PDF has a line of text: as it is, or in hexadecimal where letters have accents.
+/// Returns whether a PDF contains a line of text, either literally or hex-encoded (as lines with
+/// accents are).
 fn is_printed(pdf: &str, line: &str) -> bool {
     let code = |letter: char| format!("{:02X}", u32::from(letter));
     pdf.contains(&format!("({line})")) || pdf.contains(&line.chars().map(code).collect::<String>())

@@ -1,4 +1,4 @@
-//! Servers that must not start, each with its own reason and what to do about it.
+//! Tests that a misconfigured or corrupt server fails to start, with a specific reason and remedy.
 
 use crate::support::Cluster;
 use crate::support::node::copy_all;
@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-/// How long a server that must not start may take to say so.
+/// How long such a server may take to exit.
 const END_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Node 2's files in a directory of their own, to be spoiled.
+/// A copy of node 2's files, for a test case to modify.
 struct Copy {
     node: PathBuf,
     cluster: PathBuf,
@@ -19,7 +19,7 @@ struct Copy {
 }
 
 impl Copy {
-    /// The files of a stopped cluster's node 2, with another port where nobody listens.
+    /// Copies the configuration and data of node 2, which must be stopped.
     fn of(cluster: &Cluster, name: &str) -> Self {
         let folder = cluster.directory().join(name);
         fs::create_dir(&folder).expect("a new directory");
@@ -44,7 +44,7 @@ fn edit(file: &Path, from: &str, to: &str) {
     fs::write(file, text.replace(from, to)).expect("a file that can be written");
 }
 
-/// The largest file of a directory.
+/// Returns the largest file in a directory.
 fn largest(folder: &Path) -> PathBuf {
     let entries = fs::read_dir(folder).expect("a directory");
     let files = entries.map(|entry| entry.expect("an entry").path());
@@ -52,7 +52,7 @@ fn largest(folder: &Path) -> PathBuf {
     files.max_by_key(size).expect("a file is there")
 }
 
-/// What a server says that does not start.
+/// Runs a server that is expected to fail at startup, and returns its output.
 fn refuse(copy: &Copy, more: &[&str]) -> Said {
     let mut command = cupo(&["--lang", "en", "server", "run", "--config"]);
     command.arg(&copy.node).arg("--cluster-file").arg(&copy.cluster).args(more);
@@ -70,7 +70,7 @@ fn refuse(copy: &Copy, more: &[&str]) -> Said {
     child.wait_with_output().expect("it has ended").into()
 }
 
-/// The list is for whoever begins a cluster, and no part of the fingerprint.
+/// Removes the member list, which is used only for bootstrap and is not part of the fingerprint.
 fn without_members(cluster: &Path) {
     let text = fs::read_to_string(cluster).expect("a file to shorten");
     let (head, _) = text.split_once("[[members]]").expect("it names its first members");
@@ -80,7 +80,7 @@ fn without_members(cluster: &Path) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_server_that_must_not_start_says_why_and_what_to_do() {
     let mut cluster = Cluster::start().await;
-    // Something is in the log, so that there is something to damage.
+    // Write some log entries, so that there is something to corrupt.
     crate::support::Nation::found(&cluster.client(), 3, 1).await;
     let running = cluster.nodes[0].data.display().to_string();
     let taken = cluster.nodes[0].address.clone();
@@ -128,7 +128,7 @@ async fn a_server_that_must_not_start_says_why_and_what_to_do() {
     let one = copy("damaged-log");
     let log = largest(&one.data.join("log"));
     let mut bytes = fs::read(&log).expect("a file to damage");
-    // Not at the end, where a crash may have cut a record short.
+    // Corrupt the middle: corruption at the end would look like a torn write after a crash.
     let middle = bytes.iter().rposition(|byte| *byte != 0).expect("the log is not empty") / 2;
     bytes[middle] ^= 0x40;
     fs::write(&log, bytes).expect("a file that can be written");
@@ -137,7 +137,7 @@ async fn a_server_that_must_not_start_says_why_and_what_to_do() {
     let file = one.node.display().to_string();
     check(&refuse(&one, &["--data", &file]), 1, "DATA_DIRECTORY", "--data");
 
-    // Nothing of this touched the node itself.
+    // The original node was not affected by any of this.
     cluster.nodes[1].start();
     cluster.ready().await;
     cluster.agreed().await;

@@ -1,5 +1,6 @@
-//! Reminders reach a file, and a webhook or a mail server that fails at first: each at least once.
-//! After any changes, the last message and the calendar entry state what is true.
+//! Tests that reminders are delivered at least once to a file, and to a webhook or mail server that
+//! fails at first. After any sequence of changes, the last message and the calendar entry match the
+//! booking.
 
 use crate::support::desk::legs;
 use crate::support::nation::somebody;
@@ -20,7 +21,8 @@ use std::time::{Duration, SystemTime};
 
 const DAY: u64 = 86_400;
 
-/// A receiver that answers with these statuses in turn: its address, and the bookings it hears of.
+/// Starts a webhook receiver that responds with these statuses in order. Returns its address and a
+/// channel of the bookings it receives.
 fn receiver(statuses: &'static [u16]) -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = format!("http://{}/", listener.local_addr().expect("it listens"));
@@ -52,7 +54,7 @@ async fn every_appointment_that_stands_is_recalled_at_least_once() {
     let nation = Nation::found(&cluster.client(), 1, 1).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
     let mut names = Vec::new();
-    // Slots of later days, which do not begin while this runs.
+    // Use slots of later days, which do not start during the test.
     let slot = |end| desk.nation.slots().find(|name| name.ends_with(end)).expect("it is open");
     for place in [slot("-100"), slot("-101"), slot("-102"), desk.nation.ward()] {
         let mut granted = desk.book(legs([place]), &somebody()).await.expect("there is room");
@@ -87,7 +89,8 @@ async fn every_appointment_that_stands_is_recalled_at_least_once() {
     }
 }
 
-/// A mail server that has no room for its first message: its address, and the messages it takes.
+/// Starts a mail server that rejects its first message with a temporary error. Returns its address
+/// and a channel of the accepted messages.
 fn mail_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = format!("smtp://{}", listener.local_addr().expect("it listens"));
@@ -172,12 +175,12 @@ async fn an_offer_and_a_closed_hour_are_mailed_at_once() {
     assert_eq!(typed(remind.clone()).await.json()["sent"], 0);
 }
 
-/// One patient's visit in a real cluster, with the messages and the calendar that follow it.
+/// A cluster with one patient, whose messages and calendar feed the test inspects.
 struct Followed {
     cluster: Cluster,
     clues: String,
     person: String,
-    /// The calendar's path on a server.
+    /// The URL path of the calendar feed.
     feed: String,
 }
 
@@ -209,7 +212,7 @@ impl Followed {
         serde_json::from_str(&output).unwrap_or_default()
     }
 
-    /// The free slots of the day that is so many days from now in UTC.
+    /// Returns the free slots on the date `days` days from now, in UTC.
     async fn slots(&self, days: u64) -> Vec<Value> {
         let day = Timestamp::from(SystemTime::now() + Duration::from_secs(days * DAY));
         let (clues, day) = (&self.clues, &day.to_string()[..10]);
@@ -223,7 +226,7 @@ impl Followed {
         text(&self.run(&line).await["name"])
     }
 
-    /// Runs a round, and returns the last message that a receiver would not drop as a repetition.
+    /// Runs `cupo remind` once and returns the last message that is not a duplicate.
     async fn last_message(&mut self) -> Value {
         self.cluster.agreed().await;
         let folder = self.cluster.directory().display();
@@ -236,7 +239,7 @@ impl Followed {
         all.filter(|message| seen.insert(text(&message["id"]))).fold(Value::Null, |_, last| last)
     }
 
-    /// The properties of each event in the calendar that a node serves.
+    /// Returns the properties of each event in the calendar that a node serves.
     fn events(&self, node: usize) -> Vec<BTreeMap<String, String>> {
         let address = &self.cluster.nodes[node].address;
         let mut stream = TcpStream::connect(address).expect("the node listens");
@@ -257,7 +260,7 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_else(|| panic!("{value} is not a text")).to_owned()
 }
 
-/// A visit as the test has made it.
+/// The expected state of the appointment.
 #[derive(Clone, Debug, PartialEq)]
 struct Visit {
     name: String,
@@ -268,7 +271,8 @@ struct Visit {
 }
 
 impl Visit {
-    /// Makes the change with this number, or another one if the visit's state does not allow it.
+    /// Applies the change numbered `action`, or another one if the appointment's state does not
+    /// allow it.
     async fn change(&mut self, it: &Followed, action: u64, other: Value) {
         let (name, clues) = (self.name.clone(), &it.clues);
         let day = text(&self.slot["start_time_local"])[..10].to_owned();

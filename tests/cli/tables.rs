@@ -1,4 +1,4 @@
-//! Censuses, timetables and holiday lists as hospitals write them, sent through the command line.
+//! Tests CLI imports of censuses, timetables and holiday lists in the formats that hospitals use.
 
 use crate::support::program::Said;
 use crate::support::{Cluster, Nation};

@@ -5,7 +5,7 @@
 # The date N days from today in Mexico City.
 day() { TZ=America/Mexico_City date -d "+$1 days" +%F; }
 
-# The first free slot of a service on a day. The server that answers may lag for a moment.
+# The first free slot of a service on a day. Retries, because the responding server may lag briefly.
 slot() {
   for _ in $(seq 50); do
     desk value place place slots "$1" --day "$(day "$2")" --hours "${3:-8:00-12:00}" 2>/dev/null |
@@ -59,7 +59,8 @@ appointments() {
   desk cupo booking modality "$id" telephone
   desk cupo booking connect "$id"
 
-  # The only slot of that day is taken, so the list waits until the cancellation frees it.
+  # The only slot of that day is booked, so the waiting-list entries wait until the cancellation
+  # frees it.
   last=$(slot "$full" 3)
   id=$(desk value id booking create "$last" --person "$(patient "$1-T")")
   desk refused booking create "$last" --person "$person"

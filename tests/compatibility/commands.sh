@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Writes what a program understands: for each command a line with all its flags, and a further one
-# for each further value that they take. Followed by --help, every line is read and nothing is done.
+# Lists the CLI arguments that a binary accepts: one line per command with all its flags, plus a
+# line for each additional flag value. With --help appended, each line is parsed but not executed.
 #   tests/released/commands.sh PROGRAM
 set -euo pipefail
 program=$(realpath "$1") proto=$(dirname "$0")/../../proto/cupo/v1
@@ -13,8 +13,8 @@ mapfile -t specialties < <(sed -n 's/^ *SPECIALTY_\([A-Z_]*\) = .*/\1/p' "$proto
 
 understood() { "$program" "$@" --help >/dev/null 2>&1; }
 
-# All that an argument may be, a line each: one text where any will do, else what is named where
-# another is refused, else the first sample that is not.
+# Prints the accepted values of an argument, one per line: "text" if any text is accepted, else the
+# values listed in the error message, else the first accepted sample.
 values() { # command..., then the argument's beginning: --flag= or nothing
   local start=${*: -1} words sample found=
   set -- "${@:1:$#-1}"
@@ -37,7 +37,7 @@ walk() {
   local help flag takes value line inner
   local -a lines=() given=() before=()
   help=$("$program" "$@" --help)
-  # What every command takes is written once, of the program itself.
+  # Global options are listed once, for the top-level command.
   [ $# = 0 ] || help=$(sed '/^Options of every command:/,/^$/d' <<<"$help")
   while read -r flag takes; do
     line=0
@@ -49,7 +49,7 @@ walk() {
       lines[0]="${lines[0]:-} $flag"
       continue
     fi
-    # An argument without a flag stands behind those before it.
+    # A positional argument must follow the earlier positional arguments.
     if [ "$flag" = argument ]; then flag='' before=("${given[@]}"); else flag+='=' before=(); fi
     while read -r value; do
       if [ -z "$flag" ] && [ "$line" = 0 ]; then given+=("$value"); fi

@@ -1,8 +1,8 @@
-//! What a release promised is kept: the data that it stored open whole and go on, and whoever wrote
-//! a program against its commands finds them as they were.
+//! Backward compatibility tests: data stored by a release opens completely and accepts new writes,
+//! and scripts written against its CLI still work.
 //!
-//! `tests/released/release.sh` writes down what a release has: a set of data for each format, with
-//! what was answered then, and `commands.txt`.
+//! `tests/released/release.sh` records a release: a data set for each format, with the responses it
+//! gave, and `commands.txt`.
 
 use crate::support::cluster::{free_ports, turn};
 use crate::support::node::Node;
@@ -14,19 +14,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-/// How long one node may take to lead itself, and to have its history at hand.
+/// How long a single node may take to become leader and index its journal.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// What may be another later: how long ago something was, and what became of it.
+/// Fields whose values may change over time.
 const MOVING: [&str; 2] = ["age_seconds", "status"];
 
-/// What may be left out later: an event names no place that is gone, and nobody who left.
+/// Fields that may become null: events omit places that were evicted and people who were erased.
 const FORGOTTEN: [&str; 2] = ["place", "person"];
 
-/// These events lose the name of their service once their agenda is over and forgotten.
+/// Events that lose their service name once their agenda has ended and been evicted.
 const AGENDA_EVENTS: [&str; 3] = ["quotas_set", "slots_blocked", "slots_unblocked"];
 
-/// A released set of data with today's program upon it.
+/// A released data set, served by the current binary.
 struct Kept {
     node: Node,
     directory: PathBuf,
@@ -45,7 +45,7 @@ async fn data_of_every_released_format_open_whole_and_go_on() {
         kept.node.start();
         kept.ready().await;
         kept.has_everything().await;
-        // What today's program adds to it is read beside it.
+        // New data written by the current binary must be readable together with the old data.
         let add = ["person", "register", "--temporary", "newborn:CMIMS000232:Z-1", "-o", "json"];
         let add = [&add[..], &["--author", "desk:7", "--on-behalf-of", "IMS"]].concat();
         let added = kept.ask(&add).done();
@@ -62,7 +62,7 @@ async fn data_of_every_released_format_open_whole_and_go_on() {
 }
 
 impl Kept {
-    /// Unpacks a set into a directory, and has its node listen on a port that is free here.
+    /// Unpacks a data set into a directory and configures its node with a free port.
     fn unpack(set: &Path, directory: &Path) -> Self {
         let tar = Command::new("tar").arg("-xzf").arg(set).arg("-C").arg(directory).status();
         assert!(tar.is_ok_and(|status| status.success()), "{} cannot be unpacked", set.display());
@@ -89,7 +89,7 @@ impl Kept {
         run(command)
     }
 
-    /// Waits until the node leads and its history has come to where the release left it.
+    /// Waits until the node serves the journal root that the release recorded at its last revision.
     async fn ready(&mut self) {
         let end = fs::read_to_string(self.directory.join("end")).expect("it was packed");
         let end = |key: &str| {
@@ -108,7 +108,7 @@ impl Kept {
         }
     }
 
-    /// Everything that the release answered is answered still, be it among more.
+    /// Asserts that every response recorded by the release is contained in the current response.
     async fn has_everything(&self) {
         let answers = fs::read_dir(self.directory.join("answers")).expect("they were packed");
         let mut count = 0;
@@ -128,7 +128,7 @@ impl Kept {
     }
 }
 
-/// The lines of what a release had that begin so.
+/// Returns the lines of the release's `commands.txt` that start with `start`, without that prefix.
 fn released(start: &str) -> Vec<String> {
     let text = fs::read_to_string(root().join("tests/released/commands.txt"));
     let text = text.expect("the release's commands are there");
@@ -141,7 +141,7 @@ fn released(start: &str) -> Vec<String> {
 fn released_commands_flags_values_and_variables_are_understood() {
     let mut wrong = Vec::new();
     for line in released("$ cupo") {
-        // With --help everything before it is read, and nothing is done.
+        // With --help, the preceding arguments are parsed but nothing is executed.
         let words: Vec<_> = line.split_whitespace().chain(["--help"]).collect();
         let said = run(cupo(&words));
         if said.code != Some(0) {
@@ -182,15 +182,15 @@ fn field(said: &Said, key: &str) -> Option<String> {
     field_of(&said.out, key)
 }
 
-/// A text in what was answered: one thing, or the first of some.
+/// Returns a string field of JSON output that is either one record or a list (then of its first
+/// record).
 fn field_of(out: &str, key: &str) -> Option<String> {
     let value: Value = serde_json::from_str(out).ok()?;
     value.get(0).unwrap_or(&value)[key].as_str().map(str::to_owned)
 }
 
-/// Whether all that was said is said now: records have the same fields, lists the same elements in
-/// the same order, and either may have more. Answers that name the revision they stand at name a
-/// later one.
+/// Checks that `now` contains everything in `before`: the same fields in records, and the same
+/// elements in the same order in lists. Additions are allowed, and `revision` may be higher.
 fn holds(before: &Value, now: &Value) -> Result<(), String> {
     match (before, now) {
         (Value::Object(before), Value::Object(now)) => {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Keeps what a release promises, so that tests hold every later program to it: its commands and
+# Records a release's interface, so that tests can check later versions against it: its commands and
 # columns, its messages, its digests, and a data set if it has a new format or feature level.
 #   tests/released/release.sh PROGRAM [format-N | level-N]
 # PROGRAM must be built from this checkout.

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# A program written against a release: three nodes live through every kind of record that commands
-# reach, once before a checkpoint and once behind it, so that each is in the state and in the log.
-#   tests/released/story.sh PROGRAM FOLDER [once]      once: without what is behind the checkpoint
-# leaves in the folder
-#   data/     of one node, which opens alone on any port, since the two others were removed
-#   answers/  what was there at the end, a file for each question
-#   end       where it stood: revision, moment, digest of the state, root of the journal
+# A script written against a release. It makes three nodes store every kind of record that the CLI
+# can create, once before a checkpoint and once after it, so that each kind is in both the state and
+# the log.
+#   tests/released/story.sh PROGRAM FOLDER [once]      once: skip the part after the checkpoint
+# Output in FOLDER:
+#   data/     one node's data; it opens alone on any port, because the other two were removed
+#   answers/  the final query results, one file per query
+#   end       the final revision, timestamp, state digest and journal root
 #   restored/ data/ and end of a cluster restored from that node (not with `once`)
-#   columns   what each command answered with, a line a command
+#   columns   the output columns of each command, one line per command
 set -euo pipefail
 shopt -s inherit_errexit
 program=$(realpath "$1") folder=$(realpath "$2") data=$(realpath "$2")/data
@@ -19,11 +20,11 @@ export CUPO_LANG=en CUPO_AUTHOR=operator:1 CUPO_CLUSTER=$data/cluster.toml
 
 until=2099-01-01T00:00:00Z
 home=CMIMS000232 ours=facilities/CMIMS000232/services
-# Of another institution: the first that has room is taken.
+# Wards of another institution. The first one with a free bed is booked.
 theirs=(facilities/ASSSA000{013,025,030}/services/bed-general-adult)
 counter=(--channel counter --witness 7)
 
-# Carries a command out, and notes what columns it answers with.
+# Runs a command and records its output columns.
 cupo() {
   "$program" "$@" -o json --timeout 60s >said 2>why || { echo "cupo $*" >&2; cat why >&2; return 1; }
   awk -v asked="$*" '
@@ -39,14 +40,14 @@ cupo() {
       print command "\t" path[depth]
     }' said >>columns
 }
-# Must not be carried out.
+# Runs a command that must fail.
 refused() { if "$program" "$@" >said 2>&1; then echo "not refused: cupo $*" >&2; return 1; fi; }
 desk() { "$@" --author desk:7 --on-behalf-of IMS; }
 ward() { "$@" --author facility:9; }
-# The first value of a key in what was said last, and in what a command says.
+# The first value of a key: `said` reads the last output, and `value` runs a command first.
 said() { sed -n "s/^ *\"$1\": \"\?\([^\",]*\)\"\?,\?\$/\1/p" said | head -n 1; }
 value() { local key=$1; shift; cupo "$@"; said "$key"; }
-# The number of what a command names.
+# Runs a command and prints the ID at the end of the returned resource name.
 named() { value name "$@" | sed 's/.*\///'; }
 serve() {
   for node in 1 2 3; do
@@ -56,7 +57,7 @@ serve() {
   until "$program" cluster status >/dev/null 2>&1; do sleep 0.2; done
 }
 
-# Somebody whom the institution of the desk answers for.
+# Affiliates a person with the desk's institution.
 affiliate() {
   printf 'number,coverage,from,until\n%s,active,2026-01-01,\n' "$1" >feed.csv
   cupo affiliation feed feed.csv --institution IMS
@@ -90,7 +91,7 @@ permissions() {
   booking=$(desk value id booking create "${theirs[@]}" --person "$person")
   desk cupo consent revoke "$consent" "${counter[@]}"
   desk cupo consent decide "$booking" --disposal keep "${counter[@]}"
-  # Who is asked says yes, no, or nothing in time.
+  # Consent requests that are denied, granted, and left to expire.
   local asked answer
   for answer in --no "--yes-until $until"; do
     asked=$(patient "$1${answer%% *}")
@@ -109,13 +110,13 @@ permissions() {
   desk cupo justification give "$(desk value id justification list)" --reason life-in-danger
 }
 
-# A slot tomorrow in Mexico, also before a weekend: nobody arrives days ahead. A program that knows
-# no hours gives none.
+# Prints a slot for tomorrow in Mexico, even on a weekend, because an arrival cannot be recorded
+# days early. Prints nothing if the binary does not support schedules.
 tomorrow() {
   "$program" schedule publish $home cardiology --days mon-sun --on-holidays --horizon-days 14 \
     --first-date "$(date -u -d '+18 hours' +%F)" --from 01:00 --to 05:00 --minutes 10 --strand \
     >/dev/null 2>&1 || return
-  # The server that is asked next may be a moment behind.
+  # The next server may lag briefly.
   for _ in $(seq 50); do
     desk value place place slots $ours/cardiology --hours 01:00-05:00 2>/dev/null | grep . && return
     sleep 0.2
@@ -171,7 +172,7 @@ referrals() {
   desk cupo "${request[@]}" "$(patient "$1-I")" --triage red
   desk cupo "${request[@]}" "$(patient "$1-J")" --triage green
   desk cupo referral close "$(desk named "${request[@]}" "$(patient "$1-K")")" --reason improved
-  # Two come back: one return is seen to, and one is owed.
+  # Two patients are discharged: one counter-referral is completed, and one stays pending.
   local step
   for patient in L M; do
     id=$(desk named "${request[@]}" "$(patient "$1-$patient")" --triage yellow)
@@ -239,10 +240,10 @@ looks() {
 
 . "$here/clinics.sh"
 
-# Facilities, beds, agendas, and wards that report while some of both are booked.
+# The demo creates facilities, beds, agendas, ward reports and some bookings.
 "$program" demo --facilities 32 --rate 4 --for 6s --data "$data" --keep >demo.log 2>&1
 serve
-# What the shipped policy permits from next year on, it permits now.
+# Make the default policy, which starts next year, apply now.
 now='/^from = /d; s/^person_required = .*/person_required = "2026-01-01T00:00:00Z"/'
 "$program" policy sample | sed "$now" >policy.toml
 live() {
@@ -261,7 +262,7 @@ fi
 for node in 3 2; do cupo cluster remove --node "$node"; done
 CUPO_CLUSTER=$(sed -n 's/^listen = "\(.*\)"/\1/p' "$data/node-1.toml")
 
-# What is there, by commands whose answers stay true as time passes.
+# Record the final state, using commands whose output does not change over time.
 mkdir "$folder/answers"
 ask() {
   { echo "$*"; "$program" "$@" -o ndjson --author auditor:3; } \
@@ -283,7 +284,7 @@ position() {
   echo "revision $revision"
   echo "digest $(said digest)"
   echo "moment $(date -d "$(said moment)" +%s%6N)" # Microseconds since 1970.
-  # The tree follows the journal a moment later.
+  # The Merkle tree lags briefly behind the journal.
   until cupo audit head --revision "$revision" 2>/dev/null; do sleep 0.1; done
   echo "root $(said root)"
 }
@@ -296,7 +297,7 @@ sort -u columns | awk -F '\t' '
 for node in 1 2 3; do kill "$(cat $node.pid)"; done
 wait
 
-# Only a restored cluster has a record of a restoration.
+# Only a restored cluster has a restore record.
 if [ "${3:-}" != once ]; then
   restored=$folder/restored/data
   mkdir -p "$restored" lost

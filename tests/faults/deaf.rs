@@ -1,4 +1,4 @@
-//! Clients that open streams and never read what comes.
+//! Slow consumers: clients that open streams and never read from them.
 
 use crate::support::client::request_id;
 use crate::support::greeting;
@@ -23,13 +23,14 @@ use wire::v1::{
     StreamCapacityRequest, WatchRequest, WatchResponse, operation, report,
 };
 
-/// Reports of one message.
+/// The number of reports per message.
 const REPORTS: u64 = 8_000;
 
-/// Messages of reports: together more happens than a node keeps for those who are behind.
+/// The number of report messages: together they exceed the events that a node buffers for lagging
+/// watchers.
 const MESSAGES: u64 = 34;
 
-/// Why nobody takes a report for a moment.
+/// The transient reasons for which a report can be rejected.
 const PASSING: [ErrorReason; 4] = [
     ErrorReason::NotReady,
     ErrorReason::NoQuorum,
@@ -37,19 +38,19 @@ const PASSING: [ErrorReason; 4] = [
     ErrorReason::OutcomeUnknown,
 ];
 
-/// Watches that nobody reads.
+/// The number of unread watches.
 const WATCHES: usize = 32;
 
-/// Operations of one message of a bulk stream.
+/// The number of operations per message of a bulk stream.
 const OPERATIONS: usize = 4_000;
 
-/// Memory that all who do not read may cost together, in bytes.
+/// The memory limit for all slow consumers together, in bytes.
 const MEMORY_MAX: u64 = 160 << 20;
 
-/// How long a connection may say nothing before it is cut, and some more.
+/// The idle timeout of a connection that sends nothing, plus a margin.
 const MUTE: Duration = Duration::from_secs(13);
 
-/// After this somebody who does not even answer whether he lives is cut, and some more.
+/// The timeout of a connection that does not answer keep-alive pings, plus a margin.
 const DEAD: Duration = Duration::from_secs(45);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -62,7 +63,7 @@ async fn who_does_not_read_holds_back_only_himself_and_is_cut_with_a_reason() {
     let mut mute = TcpStream::connect(&address).await.expect("the node takes connections");
     let (began, ward) = (Instant::now(), format!("{}/services/{WARD}", desk.nation.facilities[6]));
 
-    // What a node keeps for those who are a little behind is there before it is measured.
+    // Fill the node's buffer for lagging watchers before measuring memory.
     let mut reports = Reports { client: cluster.client(), ward, sequence: 1 };
     reports.send(MESSAGES).await;
     let before = cluster.nodes[at].memory();
@@ -78,7 +79,7 @@ async fn who_does_not_read_holds_back_only_himself_and_is_cut_with_a_reason() {
     let (sent, given) = (sent.elapsed(), desk.notes.given());
     assert!(given > 0, "nothing was booked beside those who do not read");
     let grown = cluster.nodes[at].memory().saturating_sub(before);
-    // Windows, sockets and what is under way are full: nothing more is taken.
+    // Flow-control windows, sockets and in-flight queues are full, so no more input is accepted.
     tokio::time::sleep(Duration::from_secs(1)).await;
     let full = taken.load(Ordering::Relaxed);
     tokio::time::sleep(Duration::from_secs(1)).await;
@@ -115,8 +116,8 @@ struct Reports {
 }
 
 impl Reports {
-    /// Sends messages of reports, of which each says another number, until so many were taken: on a
-    /// slow machine the leader may change meanwhile.
+    /// Sends report messages with alternating counts until this many are accepted. It retries
+    /// because the leader may change on a slow machine.
     async fn send(&mut self, messages: u64) {
         let mut left = messages;
         for _ in 0..20 {
@@ -128,7 +129,8 @@ impl Reports {
         panic!("{left} messages of reports are not taken");
     }
 
-    /// Sends so many messages, and waits for their outcomes. How many reports nobody took.
+    /// Sends this many messages and waits for their outcomes. Returns the number of reports not
+    /// accepted.
     async fn send_once(&mut self, messages: u64) -> u64 {
         let facility = self.ward.split("/services/").next().expect("a ward has a facility");
         let stream_id = request_id();
@@ -146,7 +148,7 @@ impl Reports {
         let mut answers = service.stream_capacity(up).await.expect("a stream opens").into_inner();
         let (mut left, mut lost) = (messages * REPORTS, 0);
         while left > 0 {
-            // Where nothing answers pings in time the connection is cut, and the rest sent again.
+            // If pings time out, the connection is closed and the rest is sent again.
             let Some(Ok(answer)) = answers.next().await else { return lost + left };
             if let Some(Message::Outcomes(told)) = answer.message {
                 for one in told.outcomes {
@@ -173,20 +175,20 @@ impl Reports {
     }
 }
 
-/// A client that takes in little before somebody reads.
+/// Returns an endpoint with small flow-control windows.
 fn narrow(address: &str) -> Endpoint {
     let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("an address");
     endpoint.initial_stream_window_size(1 << 16).initial_connection_window_size(1 << 16)
 }
 
-/// Opens a watch that nobody reads; its connection lives and says so.
+/// Opens a watch that is never read, on a connection that still answers pings.
 async fn watch(address: &str) -> Streaming<WatchResponse> {
     let channel = narrow(address).connect().await.expect("the node takes connections");
     let watching = ClusterServiceClient::new(channel).watch(WatchRequest::default()).await;
     watching.expect("a watch is taken").into_inner()
 }
 
-/// Reads what is left of a watch: it ends with the revision to resume from, and there it resumes.
+/// Drains a watch and checks that it ends with a slow-reader error and a revision to resume from.
 async fn cut(mut watch: Streaming<WatchResponse>) {
     let end: Status = loop {
         match tokio::time::timeout(Duration::from_secs(5), watch.next()).await {
@@ -201,7 +203,7 @@ async fn cut(mut watch: Streaming<WatchResponse>) {
     assert!(resume.is_some_and(|revision| revision > 0), "{details:?}");
 }
 
-/// Sends operations without end and reads no answer; counts the messages that were taken.
+/// Sends operations endlessly without reading responses, and counts the messages accepted.
 async fn deaf_bulk(
     address: &str,
 ) -> (Streaming<wire::v1::StreamBookingsResponse>, Arc<AtomicUsize>) {
@@ -209,7 +211,7 @@ async fn deaf_bulk(
     let counted = Arc::clone(&taken);
     let up = tokio_stream::iter(0_u64..).map(move |nth| {
         counted.fetch_add(1, Ordering::Relaxed);
-        // Nobody has this booking: each is refused, and changes nothing.
+        // This booking does not exist, so each operation is rejected and changes nothing.
         let cancel = Operation { operation: Some(operation::Operation::Cancel(1 << 40)) };
         StreamBookingsRequest {
             stream_id: stream_id.clone(),
@@ -223,8 +225,8 @@ async fn deaf_bulk(
     (answers.expect("a stream opens").into_inner(), taken)
 }
 
-/// Opens a watch whose connection does nothing any more, as that of a machine that hangs: it is
-/// polled again when what comes back is awaited, which ends with the connection.
+/// Opens a watch on a connection that then stops responding, like a hung machine. Awaiting the
+/// returned future resumes polling, and it completes when the connection closes.
 async fn dead_watch(address: &str) -> impl Future<Output = ()> {
     let stream = TcpStream::connect(address).await.expect("the node takes connections");
     let (sender, mut connection) = h2::client::handshake(stream).await.expect("it greets");
@@ -246,7 +248,7 @@ async fn dead_watch(address: &str) -> impl Future<Output = ()> {
     }
 }
 
-/// Waits until a connection on which nothing was said is cut; the other side may speak before.
+/// Waits until the server closes a connection that sent nothing. The server may send data first.
 async fn is_cut_by(mute: &mut TcpStream, until: Instant) {
     let mut said = Vec::new();
     let read = tokio::time::timeout_at(until.into(), mute.read_to_end(&mut said)).await;

@@ -1,4 +1,4 @@
-//! A disk without room: a clear refusal, and everything goes on once there is room again.
+//! A full disk gives a clear rejection, and the node recovers once space is freed.
 
 use crate::support::client::{request_id, within};
 use crate::support::cluster::turn;
@@ -13,20 +13,20 @@ use std::time::{Duration, Instant};
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ErrorReason, Institution, PutInstitutionRequest};
 
-/// The size of the small disk: three times what a node wants to have free.
+/// The size of the small disk: three times a node's minimum free space.
 const DISK: &str = "size=400m";
 
-/// How long a node may take to notice that its disk is full, or is no longer.
+/// How long a node may take to notice that its disk is full or has space again.
 const NOTICE: Duration = Duration::from_secs(10);
 
-/// Set where the story is told in a namespace of its own.
+/// The variable that is set when the test reruns in its own namespace.
 const INSIDE: &str = "CUPO_SMALL_DISK";
 
-/// A small disk; it is taken away at the end, whoever still uses it.
+/// A small tmpfs, lazily unmounted on drop even if still in use.
 struct SmallDisk(PathBuf);
 
 impl SmallDisk {
-    /// A disk at this directory; none where the system does not let us mount.
+    /// Mounts the disk at this directory. Returns `None` if mounting is not permitted.
     fn at(directory: &Path) -> Option<Self> {
         let mounted = Command::new("mount")
             .args(["-t", "tmpfs", "-o", DISK, "tmpfs"])
@@ -36,7 +36,7 @@ impl SmallDisk {
         mounted.then(|| Self(directory.to_owned()))
     }
 
-    /// Fills it until so many bytes are free; with 0, until nothing more can be written.
+    /// Fills the disk until this many bytes are free; with 0, until writes fail.
     fn fill(&self, free: u64) {
         let shown = Command::new("df").args(["-B1", "--output=avail"]).arg(&self.0).output();
         let shown = String::from_utf8(shown.expect("df is there").stdout).expect("df says text");
@@ -77,7 +77,7 @@ async fn a_node_without_room_says_so() {
     let nation = Nation::found(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
     let load = Load::start(&desk, 4, 3);
-    // Nearly full: it takes nothing from callers, and still follows.
+    // Nearly full: the node rejects writes from clients but still replicates.
     disk.fill(96 << 20);
     assert_eq!(answer(&desk.client, small, true).await, Some(ErrorReason::DiskFull));
     let status = desk.client.status(small).await.expect("a full node says how it stands");
@@ -85,7 +85,7 @@ async fn a_node_without_room_says_so() {
     assert!(!status.ready, "a full node is not ready");
     go_on(&mut cluster, &desk).await;
     assert!(cluster.nodes[small].lives(), "a node with some room left does not end");
-    // Not a byte is left: it may end, and then says why; the others do not notice.
+    // Completely full: the node may exit, and must then log the reason. The others are unaffected.
     disk.fill(0);
     go_on(&mut cluster, &desk).await;
     let ended = !cluster.nodes[small].lives();
@@ -97,7 +97,7 @@ async fn a_node_without_room_says_so() {
     }
     fs::remove_file(disk.filler()).expect("a file can be removed");
     if ended {
-        // As whoever supervises it would.
+        // Restart it, as a supervisor would.
         cluster.nodes[small].start();
         cluster.ready().await;
     }
@@ -113,7 +113,7 @@ async fn a_leader_without_room_lets_another_lead() {
         return tell_where_mounting_is_permitted("a_leader_without_room_lets_another_lead").await;
     }
     let mut cluster = Cluster::start().await;
-    // The first node: whoever stops as planned leaves it to the first who can.
+    // Use the first node, because a graceful stop transfers leadership to the first eligible one.
     let small = 0;
     let disk = small_disk(&mut cluster, small).await;
     loop {
@@ -140,7 +140,7 @@ async fn a_leader_without_room_lets_another_lead() {
     verdict(&mut cluster, &desk, load, "a leader's small disk").await;
 }
 
-/// Gives a node a small disk, with what it has so far on it.
+/// Moves a node's data onto a small disk.
 async fn small_disk(cluster: &mut Cluster, at: usize) -> SmallDisk {
     let node = &mut cluster.nodes[at];
     node.stop().await;
@@ -154,7 +154,7 @@ async fn small_disk(cluster: &mut Cluster, at: usize) -> SmallDisk {
     disk
 }
 
-/// Runs the test of this name again in a user namespace, where it may mount.
+/// Reruns the named test in a user namespace, where it may mount.
 async fn tell_where_mounting_is_permitted(story: &str) {
     assert!(std::env::var_os(INSIDE).is_none(), "cannot mount a tmpfs, even in a user namespace");
     let _turn = turn().await;
@@ -167,7 +167,7 @@ async fn tell_where_mounting_is_permitted(story: &str) {
     assert!(out.contains(" 1 passed"), "there is no test {story}\n{out}");
 }
 
-/// The nodes with room go on booking.
+/// Checks that the nodes with free space keep booking.
 async fn go_on(cluster: &mut Cluster, desk: &Desk) {
     let before = desk.notes.given();
     tokio::time::sleep(Duration::from_secs(2)).await;
@@ -176,7 +176,8 @@ async fn go_on(cluster: &mut Cluster, desk: &Desk) {
     assert!(lives >= 2, "only {lives} nodes are left");
 }
 
-/// Asks one node for a change until it is refused, or until it no longer is.
+/// Sends writes to one node until they are rejected, or until they succeed, and returns the
+/// rejection reason.
 async fn answer(client: &Client, at: usize, refused: bool) -> Option<ErrorReason> {
     let until = Instant::now() + NOTICE;
     loop {

@@ -1,4 +1,4 @@
-//! Clients that send what no client sends, at the callers' port and at the peers'.
+//! Sends malformed input to the client port and the peer port.
 
 use crate::support::client::within;
 use crate::support::desk::{booking, legs};
@@ -16,19 +16,19 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-/// How long a client waits for what it will be told.
+/// How long a client waits for a response.
 const WAIT: Duration = Duration::from_millis(500);
 
-/// What all of it together may cost a node, in bytes.
+/// The limit on a node's memory growth over the whole test, in bytes.
 const MEMORY_MAX: u64 = 96 << 20;
 
-/// gRPC's code for a method that is not there.
+/// The gRPC code UNIMPLEMENTED.
 const NO_SUCH_METHOD: &str = "12";
 
-/// The message of empty parts alone: legs of a booking, passports of a conversation.
+/// The case with only empty submessages: items of a booking, or identity headers of a peer stream.
 const EMPTY_PARTS: &str = "half a million empty parts";
 
-/// Bytes of a long run of garbage.
+/// The length of a long run of garbage, in bytes.
 const LONG: usize = 1 << 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -59,8 +59,8 @@ async fn whatever_is_sent_the_node_stays_and_books() {
         for (address, path) in methods {
             let code = call(address, path, body.clone()).await;
             eprintln!("{name}: {path} answers {code:?}");
-            // Where there is no such method nothing was tried. To a peer empty parts are a greeting
-            // by nobody, after which nothing is asked.
+            // UNIMPLEMENTED would mean that the input was never parsed. To a peer, empty parts are
+            // an anonymous handshake followed by no request.
             let greeted = name == EMPTY_PARTS && address == &peers && code.as_deref() == Some("0");
             let refused = code.is_some_and(|code| code != "0" && code != NO_SUCH_METHOD);
             assert!(refused || greeted, "{name}: {path} did not refuse it, seed {seed}");
@@ -84,7 +84,7 @@ async fn whatever_is_sent_the_node_stays_and_books() {
     }
 }
 
-/// What is no HTTP/2, or begins as such and goes wrong.
+/// Returns byte streams that are not HTTP/2, or that start as HTTP/2 and become invalid.
 fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
     let greeting = [PREFACE, SETTINGS].concat();
     let after = |rest: &[u8]| [&greeting, rest].concat();
@@ -97,12 +97,12 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
         chance.fill_bytes(&mut bytes);
         bytes
     };
-    // Headers that never end, piece after piece.
+    // An endless sequence of CONTINUATION frames.
     let mut endless = after(&frame(1, 0, 1, &[0x82]));
     for _ in 0..2_000 {
         endless.extend(frame(9, 0, 1, &[0, 1, b'a', 1, b'b']));
     }
-    // Streams that are opened and taken back at once.
+    // Streams that are opened and reset at once.
     let mut taken_back = greeting.clone();
     for nth in 0..2_000 {
         let stream = 2 * nth + 1;
@@ -136,7 +136,7 @@ fn streams(chance: &mut StdRng) -> Vec<(&'static str, Vec<u8>)> {
     ]
 }
 
-/// What is good HTTP/2, and no message.
+/// Returns request bodies that are valid HTTP/2 but not valid gRPC messages.
 fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
     let framed = |flag: u8, declared: u32, payload: &[u8]| {
         Bytes::from([&[flag], &declared.to_be_bytes()[..], payload].concat())
@@ -147,12 +147,12 @@ fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
     let mut noise = vec![0; 4_096];
     chance.fill_bytes(&mut noise);
     let cut = chance.random_range(1..5);
-    // Legs within legs: a field of a message, whose length is right, again and again.
+    // Deeply nested submessages, each with a correct length.
     let nested = (0..2_000).fold(Vec::new(), |inner: Vec<u8>, _| {
         let (low, high) = ((inner.len() & 0x7f) as u8 | 0x80, (inner.len() >> 7) as u8 & 0x7f);
         if inner.len() > 16_000 { inner } else { [&[0x0a, low, high][..], &inner].concat() }
     });
-    // Half a million empty legs are a megabyte on the way, and many in memory.
+    // Half a million empty items take one megabyte on the wire, and many in memory.
     let many = [0x0a, 0].repeat(500_000);
     vec![
         ("an empty body", Bytes::new()),
@@ -171,12 +171,12 @@ fn bodies(chance: &mut StdRng) -> Vec<(&'static str, Bytes)> {
     ]
 }
 
-/// Sends bytes and looks for a moment at what comes back.
+/// Sends raw bytes and briefly drains the response.
 async fn shout(address: &str, bytes: &[u8]) {
     let mut stream = TcpStream::connect(address).await.expect("the node takes connections");
     let until = Instant::now() + WAIT;
     let talk = async {
-        // It may be cut in the middle: that is the other side's right.
+        // The server may close the connection before all bytes are sent.
         drop(stream.write_all(bytes).await);
         let mut answer = vec![0; 16 << 10];
         while let Ok(1..) = stream.read(&mut answer).await {}
@@ -184,8 +184,8 @@ async fn shout(address: &str, bytes: &[u8]) {
     drop(tokio::time::timeout_at(until.into(), talk).await);
 }
 
-/// Calls a method with a body of any bytes: the code with which it was refused, or none when the
-/// connection was cut instead.
+/// Calls a method with an arbitrary body. Returns the gRPC status code, or `None` if the connection
+/// was closed.
 async fn call(address: &str, path: &str, body: Bytes) -> Option<String> {
     let stream = TcpStream::connect(address).await.expect("the node takes connections");
     let (sender, connection) = h2::client::handshake(stream).await.ok()?;
@@ -200,7 +200,7 @@ async fn ask(sender: SendRequest<Bytes>, address: &str, path: &str, body: Bytes)
     let mut sender = sender.ready().await.ok()?;
     let request = greeting::call(address, path);
     let (answer, mut up) = sender.send_request(request, false).ok()?;
-    // What is refused early need not be sent to its end.
+    // The server may reject the request before the whole body is sent.
     drop(up.send_data(body, true));
     let answer = answer.await.ok()?;
     let text = |headers: &tonic::codegen::http::HeaderMap| {
@@ -216,7 +216,7 @@ async fn ask(sender: SendRequest<Bytes>, address: &str, path: &str, body: Bytes)
     text(&rest.trailers().await.ok()??)
 }
 
-/// Books at one node at once, as if nothing had happened.
+/// Checks that a booking at this node succeeds on the first attempt.
 async fn book(desk: &Desk, at: usize, after: &str) {
     let taken = |place: &str| {
         let pages = desk.notes.pages();

@@ -1,4 +1,4 @@
-//! A node that hangs: its connections stay open, and nothing comes back.
+//! A hung node: its connections stay open, but it never responds.
 
 use crate::support::client::within;
 use crate::support::desk::{booking, legs};
@@ -14,17 +14,17 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::{Consistency, GrantResponse, ListBookingsRequest, ListBookingsResponse};
 
-/// How long one request is asked for again and again.
+/// How long one request is retried.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Within this another node leads: the lease, an election, and as much again for a busy machine.
+/// The deadline for a new leader: the lease, an election, and as much again for a busy machine.
 const SUCCESSION: Duration = Duration::from_secs(5);
 
-/// What a command is given, and the part of it that one hung server may cost.
+/// A command's timeout, and the part of it that one hung server may consume.
 const COMMAND_SECONDS: u64 = 16;
 const COMMAND_SHARE: Duration = Duration::from_secs(6);
 
-/// Questions and bookings that wait in a hung node's sockets until it wakes.
+/// The number of reads, and of bookings, queued in a hung node's sockets until it resumes.
 const WAITING: usize = 16;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -41,9 +41,9 @@ async fn a_hung_node_costs_little_and_says_nothing_stale_once_it_wakes() {
     verdict(&mut cluster, &desk, load, "two nodes that hung").await;
 }
 
-/// Stops a node for some seconds in the midst of everything, and looks at what it says afterwards.
+/// Suspends a node for a few seconds under load, and checks its responses after it resumes.
 async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
-    // Connected before it hangs, and without any doubt whether it lives: what is sent here arrives.
+    // Connect before it hangs, without keep-alive, so that requests sent here do arrive.
     let address = format!("http://{}", cluster.nodes[hung].address);
     let endpoint = Endpoint::from_shared(address).expect("an address");
     let patient = endpoint.connect().await.expect("a node that runs takes connections");
@@ -58,7 +58,7 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
     let given = desk.notes.given() - before;
     assert!(given > 0, "{who}: nothing was booked while it hung");
 
-    // Acknowledged by the others before anybody asks the one that hangs.
+    // The other nodes acknowledge this booking before any read is sent to the hung one.
     let place = desk.nation.ward();
     let (id, person) = booked(desk, place).await;
     desk.notes.tell(&person, Told::Booked { id, place: place.clone() });
@@ -100,7 +100,7 @@ async fn hang(cluster: &mut Cluster, desk: &Desk, hung: usize, who: &str) {
     cluster.ready().await;
 }
 
-/// Waits until a node that does not hang says that one of them leads.
+/// Waits until a running node reports a leader other than the hung one.
 async fn led_by_another(desk: &Desk, hung: usize) {
     let asked = (hung + 1) % 3;
     let until = Instant::now() + SUCCESSION;
@@ -114,7 +114,7 @@ async fn led_by_another(desk: &Desk, hung: usize) {
     }
 }
 
-/// Books with the program, which asks the hung server first.
+/// Books with the CLI, which tries the hung server first. Returns the time taken.
 async fn book_at_the_command_line(cluster: &Cluster, desk: &Desk, hung: usize) -> Duration {
     let turns = [hung, (hung + 1) % 3, (hung + 2) % 3];
     let servers = turns.map(|at| cluster.nodes[at].address.clone()).join(",");
@@ -142,7 +142,7 @@ async fn booked(desk: &Desk, place: &String) -> (u64, Bytes) {
     (granted.grants[0].id, person)
 }
 
-/// Linearizable questions that lie in the sockets of a node that hangs.
+/// Sends linearizable reads that queue in the hung node's sockets.
 fn ask_in_advance(
     channel: &Channel,
     place: &str,
@@ -159,7 +159,7 @@ fn ask_in_advance(
     questions
 }
 
-/// Bookings that lie there too. Half of those who sent them give up before it wakes.
+/// Sends bookings that queue there too. Half of them time out before the node resumes.
 fn book_in_advance(
     channel: &Channel,
     desk: &Desk,

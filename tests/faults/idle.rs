@@ -1,4 +1,4 @@
-//! Thousands of connections on which nothing is asked, and a node whose descriptors end.
+//! Tests with thousands of idle connections, and with a node that runs out of file descriptors.
 
 use crate::support::client::within;
 use crate::support::desk::{booking, legs};
@@ -16,19 +16,19 @@ use tonic::transport::Endpoint;
 use wire::v1::ErrorReason;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-/// Idle connections of the normal run; `CUPO_IDLE` asks for more.
+/// Default number of idle connections. Set `CUPO_IDLE` for more.
 const IDLE: usize = 1_000;
 
-/// What one of them may cost the server, in bytes: a few times what was measured.
+/// Maximum server memory per idle connection, in bytes: a few times the measured value.
 const BYTES_PER_CONNECTION_MAX: u64 = 64 << 10;
 
-/// Descriptors of the node that has few; a quarter of them are for callers.
+/// File descriptor limit of the constrained node. A quarter of them are for client connections.
 const FEW: u32 = 256;
 
-/// How long one request is asked for again and again.
+/// How long one request is retried.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// An acknowledgement of the server's settings.
+/// An HTTP/2 SETTINGS frame with the ACK flag.
 const ACKNOWLEDGED: &[u8] = b"\0\0\0\x04\x01\0\0\0\0";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -44,7 +44,7 @@ async fn thousands_of_idle_connections_cost_little_and_hinder_nobody() {
     let desk = Desk::new(cluster.client(), nation, PATIENCE);
     let load = Load::start(&desk, 4, 5);
     let busy = cluster.leader().await;
-    // What booking itself takes is there before it is measured.
+    // Let the booking load reach its steady memory use before taking the baseline.
     tokio::time::sleep(Duration::from_secs(1)).await;
     let before = cluster.nodes[busy].memory();
     let began = Instant::now();
@@ -78,7 +78,7 @@ async fn where_the_descriptors_end_callers_are_told_and_the_node_recovers() {
     let desk = Desk::new(cluster.client(), nation, PATIENCE);
     let load = Load::start(&desk, 2, 9);
     let address = cluster.nodes[few].address.clone();
-    // The desks are connected already: they keep their seats.
+    // The load clients connect first, so they keep their connections.
     tokio::time::sleep(Duration::from_millis(300)).await;
     let (mut seated, mut turned_away) = (Vec::new(), 0);
     for _ in 0..2 * FEW {
@@ -89,7 +89,7 @@ async fn where_the_descriptors_end_callers_are_told_and_the_node_recovers() {
     }
     eprintln!("{} were let in, {turned_away} turned away", seated.len());
     assert!(turned_away > 0, "{FEW} descriptors are enough for {} connections", seated.len());
-    // Those who were let in only to be told have gone when this one comes.
+    // Retry until the connections that were accepted only to receive an error have been closed.
     let told = loop {
         let told = book_once(&desk, &address).await.expect_err("no seat is free");
         if told.code() == tonic::Code::Unavailable && reason_of(&told).is_some() {
@@ -114,7 +114,7 @@ async fn where_the_descriptors_end_callers_are_told_and_the_node_recovers() {
     assert!(words.contains("others are turned away"), "{words}");
 }
 
-/// Opens a connection as a client of HTTP/2 does, and waits for the server's greeting.
+/// Opens an HTTP/2 connection and waits for the server's first frame.
 async fn greet(address: &str) -> std::io::Result<TcpStream> {
     let mut stream = TcpStream::connect(address).await?;
     stream.write_all(&[PREFACE, SETTINGS].concat()).await?;
@@ -124,7 +124,7 @@ async fn greet(address: &str) -> std::io::Result<TcpStream> {
     Ok(stream)
 }
 
-/// Books by a connection of its own, and asks only once.
+/// Books over a new connection, without retries.
 async fn book_once(desk: &Desk, address: &str) -> Result<(), Status> {
     let person = somebody();
     let request = booking(legs([desk.nation.ward()]), &person);
@@ -136,7 +136,7 @@ async fn book_once(desk: &Desk, address: &str) -> Result<(), Status> {
     service.book(within(Duration::from_secs(3), request)).await.map(drop)
 }
 
-/// Takes as many descriptors as the system allows this process, and says how many.
+/// Raises this process's file descriptor limit to the hard limit and returns the resulting limit.
 fn raise_descriptors() -> u64 {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).is_ok();

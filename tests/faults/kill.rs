@@ -1,4 +1,4 @@
-//! Servers that die at any instant.
+//! Kills servers at random times under load.
 
 use crate::support::story::{said, seed};
 use crate::support::{Cluster, Desk, Load, Nation, verdict};
@@ -6,10 +6,10 @@ use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use std::time::Duration;
 
-/// Kills of the normal run; `CUPO_KILLS` asks for more.
+/// Default number of kills. Set `CUPO_KILLS` for more.
 const KILLS: u32 = 4;
 
-/// How long one request is asked for again and again: an election, a restart, and some more.
+/// How long one request is retried: enough for an election and a restart, plus a margin.
 const PATIENCE: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -20,7 +20,7 @@ async fn whoever_is_killed_whenever_what_was_acknowledged_is_there_once() {
     let mut chance = StdRng::seed_from_u64(seed);
 
     let mut cluster = Cluster::start().await;
-    // Some room for each kill, so that there is something to give until the last.
+    // Scale capacity with the number of kills, so that places are still free at the end.
     let clinics = 12 + kills / 8;
     let nation = Nation::found(&cluster.client(), clinics, 4).await;
     let desk = Desk::new(cluster.client(), nation, PATIENCE);
@@ -30,10 +30,10 @@ async fn whoever_is_killed_whenever_what_was_acknowledged_is_there_once() {
         tokio::time::sleep(Duration::from_millis(chance.random_range(200..1_800))).await;
         let victim = chance.random_range(0..cluster.nodes.len());
         cluster.nodes[victim].kill();
-        // Sometimes the others go on alone for a while, sometimes it is back before they noticed.
+        // The node may stay down for a while, or restart before the others notice.
         tokio::time::sleep(Duration::from_millis(chance.random_range(0..1_500))).await;
         cluster.nodes[victim].start();
-        // Half of the next kills come before this one has caught up.
+        // Half of the time, the next kill comes before this node has caught up.
         if chance.random_bool(0.5) {
             cluster.ready().await;
         }

@@ -1,4 +1,5 @@
-//! Links between the nodes that delay, throttle, fall silent one way or both, and tear.
+//! Injects faults into the links between nodes: delay, throttling, one-way and two-way partitions,
+//! and connection resets.
 
 use crate::support::proxy::Links;
 use crate::support::story::two_of_three;
@@ -7,31 +8,31 @@ use rand::Rng;
 use rand::rngs::StdRng;
 use std::time::Duration;
 
-/// How long the links are bad in the normal run; `CUPO_SECONDS` asks for more.
+/// Default duration of fault injection, in seconds. Set `CUPO_SECONDS` for more.
 const SECONDS: u64 = 8;
 
-/// What befalls links.
+/// A link fault.
 #[derive(Clone, Copy, Debug)]
 enum Fault {
-    /// Each piece takes up to this many milliseconds, one way.
+    /// Delays each chunk in one direction by up to this many milliseconds.
     Slow { from: usize, to: usize, milliseconds: u64 },
-    /// So many bytes pass in a second, one way.
+    /// Limits one direction to this many bytes per second.
     Narrow { from: usize, to: usize, rate: u32 },
-    /// Nothing passes one way; connections stay open.
+    /// Blocks one direction. Connections stay open.
     OneWay { from: usize, to: usize },
-    /// Nothing passes between two nodes; connections stay open, and new ones are let in.
+    /// Blocks both directions between two nodes. Connections stay open, and new ones are accepted.
     Between { one: usize, other: usize },
-    /// A node speaks and hears nothing.
+    /// The node can send but receives nothing.
     Deaf { node: usize },
-    /// A node hears and cannot speak.
+    /// The node can receive but sends nothing.
     Mute { node: usize },
-    /// A node neither hears nor speaks.
+    /// The node can neither send nor receive.
     Alone { node: usize },
-    /// Connections one way are reset in the middle of a message.
+    /// Resets the connections of one direction in the middle of a message.
     Torn { from: usize, to: usize },
 }
 
-/// Kinds of faults.
+/// Number of fault kinds.
 const KINDS: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -43,7 +44,7 @@ async fn whatever_the_links_do_what_was_acknowledged_is_there_once() {
         let fault = Fault::drawn(kind, chance);
         fault.befall(links);
         tokio::time::sleep(Duration::from_millis(chance.random_range(200..1_200))).await;
-        // Sometimes the next one comes on top of it.
+        // Sometimes skip healing, so that faults overlap.
         if chance.random_bool(0.7) {
             links.heal();
             tokio::time::sleep(Duration::from_millis(chance.random_range(0..500))).await;

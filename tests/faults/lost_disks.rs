@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 use wire::v1::{ErrorReason, GetStatusResponse};
 
-/// The first number of a restored cluster is at least this.
+/// Lower bound for the first ID, fencing token and revision of a restored cluster.
 const NUMBERS_FROM: u64 = 1_000_000_000;
 
-/// How long servers may take until they agree.
+/// How long to wait for the servers to become ready.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// A cluster at a terminal, and what was booked on it.
+/// A cluster operated from a shell, and the bookings made on it.
 struct Story {
     terminal: Terminal,
     nation: Nation,
@@ -41,7 +41,7 @@ impl Story {
         Self { terminal, nation, slots, booked: Vec::new() }
     }
 
-    /// Books so many more slots, each another one.
+    /// Books `count` more slots, all different.
     fn book(&mut self, count: usize) {
         for _ in 0..count {
             let slot = &self.slots[self.booked.len()];
@@ -51,15 +51,15 @@ impl Story {
         }
     }
 
-    /// The facility's own list, as it prints it.
+    /// Exports the facility's bookings to `bookings.csv`.
     fn list(&mut self) {
         let facility = self.nation.facilities[0].replace("facilities/", "");
         let list = format!("cupo booking list --facility {facility} -o csv > bookings.csv");
         self.terminal.types(&list).done();
     }
 
-    /// Compares the facility's list with the cluster's: these are missing, and all others are there
-    /// once.
+    /// Compares the facility's export with the cluster. Asserts that exactly the bookings in
+    /// `missing` are lost and all others exist once.
     fn judge(&mut self, missing: &[String]) {
         let compare = "cupo booking compare bookings.csv -o json";
         let compared = self.terminal.types(compare);
@@ -84,14 +84,14 @@ impl Story {
         assert_eq!(there, all.collect::<BTreeSet<_>>());
     }
 
-    /// Nobody takes the restored cluster for the lost one.
+    /// Asserts that clients cannot mistake the restored cluster for the lost one.
     async fn is_noticed(&mut self) {
         let client = client(&self.terminal);
         ready(&client, &self.terminal).await;
         let status = client.status(1).await.expect("it answers");
         assert_eq!((status.incarnation, status.level), (2, status.known_level));
         assert_eq!(status.task_failures, []);
-        // A ward counts anew, and speaks to the new incarnation, before its beds are given.
+        // A ward's beds can be booked only after it reports its census to the new incarnation.
         let ward = self.nation.ward().clone();
         let book = format!("cupo booking create {ward} -o json");
         let refused = self.terminal.types(&book);
@@ -135,8 +135,8 @@ async fn ready(client: &Client, terminal: &Terminal) {
     }
 }
 
-/// Two machines are gone. Of the third disk only the journal can be read; it goes further than the
-/// copy, and the lost ones went further still.
+/// Two machines are lost, and only the journal of the third is readable. That journal is ahead of
+/// the backup but behind the lost nodes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn two_of_three_nodes_are_lost_and_the_page_is_followed() {
     let mut story = Story::begin().await;
@@ -254,7 +254,7 @@ async fn other_identity_keys_are_rejected_at_restore_and_at_start() {
         assert!(said.err.contains(cause) && !data.exists(), "{said:?}");
     }
 
-    // Like the data of a release, these record no fingerprints.
+    // Remove the key fingerprints, which data written by a released version does not have.
     single.0.types("rm lost/node/key-fingerprints").done();
     let said = single.restore(2, "--from lost");
     assert_eq!(said.told("reason"), Some("LOSS_NOT_ACCEPTED"));

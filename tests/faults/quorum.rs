@@ -1,4 +1,4 @@
-//! Without a majority nothing is promised, and everything comes back by itself.
+//! Tests that no write is acknowledged without a quorum, and that the cluster recovers on its own.
 
 use crate::support::client::within;
 use crate::support::desk::{booking, legs};
@@ -14,15 +14,15 @@ use wire::v1::{
     Consistency, ErrorReason, GrantResponse, ListBookingsRequest, ListBookingsResponse,
 };
 
-/// How long a node may take to notice that it is alone.
+/// How long a node may take to detect that it has lost the quorum.
 const NOTICE: Duration = Duration::from_secs(10);
 
-/// How two nodes go missing.
+/// How the other two nodes fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Missing {
-    /// They are there and do nothing, as a machine that hangs.
+    /// The processes are paused, like a hung machine.
     Stopped,
-    /// They are gone, as a machine without power.
+    /// The processes are killed, like a machine that lost power.
     Killed,
 }
 
@@ -32,7 +32,7 @@ async fn without_a_majority_bookings_are_refused_with_a_time_and_old_answers_go_
     let nation = Nation::found(&cluster.client(), 2, 1).await;
     let desk = Desk::new(cluster.client(), nation, Duration::from_secs(20));
     let leader = cluster.leader().await;
-    // Once the leader is left alone, and once a follower.
+    // Isolate the leader first, then a follower.
     for (alone, missing) in [(leader, Missing::Stopped), ((leader + 1) % 3, Missing::Killed)] {
         check(&mut cluster, &desk, alone, missing).await;
     }
@@ -40,13 +40,13 @@ async fn without_a_majority_bookings_are_refused_with_a_time_and_old_answers_go_
 
 async fn check(cluster: &mut Cluster, desk: &Desk, alone: usize, missing: Missing) {
     let case = format!("node {} alone, the others {missing:?}", alone + 1);
-    // A ward has room for all that is asked for here, answered or not.
+    // The ward has enough beds for all requests in this test, acknowledged or not.
     let place = desk.nation.ward();
     let person = somebody();
     let granted = desk.book(legs([place]), &person).await.expect("there is a majority");
     let id = granted.grants[0].id;
     desk.notes.tell(&person, Told::Booked { id, place: granted.grants[0].place.clone() });
-    // The one that will be alone has it, too.
+    // Wait until the surviving node has the booking too.
     cluster.agreed().await;
 
     let others = [(alone + 1) % 3, (alone + 2) % 3];
@@ -102,8 +102,8 @@ async fn check(cluster: &mut Cluster, desk: &Desk, alone: usize, missing: Missin
     }
 }
 
-/// What a lone node answers once it has noticed. Until then an outcome may be unknown: such a
-/// request may come to a booking once the others are back.
+/// Books on the isolated node until it returns `NoQuorum`, and returns that error. The outcome of
+/// earlier attempts is unknown: they may still commit when the other nodes return.
 async fn refusal(client: &Client, at: usize, place: &String, desk: &Desk) -> Status {
     let until = Instant::now() + NOTICE;
     loop {

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Feeds arbitrary bytes to every reader, with libFuzzer: `tests/fuzz/run.sh [SECONDS] [TARGET…]`.
-# Ten seconds for each target where nothing else is said. Needs a C++ compiler beside Rust.
-# It begins with the examples in the tree, which `seeds` writes (`tests/fuzz/run.sh seeds`), and goes
-# on where the last run on this machine ended. What is found lies in target/fuzz/found.
+# Fuzzes every parser with libFuzzer: `tests/fuzz/run.sh [SECONDS] [TARGET…]`. The default is ten
+# seconds per target. Needs a C++ compiler as well as Rust. It starts from the seed corpus in the
+# tree, which `tests/fuzz/run.sh seeds` writes, and continues from the last run on this machine.
+# Findings are saved in target/fuzz/found.
 set -euo pipefail
 cd "$(dirname "$0")"
 seconds=${1:-10}
@@ -16,13 +16,14 @@ if [ "$seconds" = seeds ]; then
 fi
 mkdir -p "$work/found"
 
-# The compiler's own coverage counters, as libFuzzer reads them; no sanitizer, so that the stable
-# compiler does. The readers have no unsafe code for one to look at.
+# Use the compiler's coverage counters for libFuzzer, without a sanitizer, so that stable Rust
+# suffices. The parsers have no unsafe code for a sanitizer to check.
 coverage="-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4"
 coverage+=" -Cllvm-args=-sanitizer-coverage-inline-8bit-counters"
 coverage+=" -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares"
 host=$(rustc -vV | sed -n 's/^host: //p')
-# With a target named, flags do not reach build scripts, which have no fuzzer to count for.
+# With an explicit target, the flags do not apply to build scripts, which are not linked with the
+# fuzzer.
 RUSTFLAGS="$coverage -Ccodegen-units=1 --cfg fuzzing" CARGO_TARGET_DIR="$work" \
     cargo build --release --target "$host"
 

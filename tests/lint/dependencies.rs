@@ -1,12 +1,12 @@
-//! What may be depended on, as `.deny.toml` says: licences, sources, and who may use what. The same
-//! file serves `cargo deny`, which also knows which crates have known faults.
+//! Enforces the dependency policy in `.deny.toml`: licences, sources, and which crates may use
+//! which. `cargo deny` reads the same file and also checks security advisories.
 
 use crate::support::program::root;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::process::Command;
 
-/// Where crates come from, whatever mirror they are taken from.
+/// The source of all crates, regardless of the mirror used.
 const REGISTRY: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 #[test]
@@ -67,7 +67,7 @@ fn a_licence_is_allowed_when_one_of_a_choice_is() {
     }
 }
 
-/// What cargo says of all packages that are built on this machine.
+/// Returns cargo's metadata for all packages built on this platform.
 fn metadata() -> Value {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let platform = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
@@ -78,7 +78,7 @@ fn metadata() -> Value {
     serde_json::from_slice(&output.stdout).expect("cargo speaks JSON")
 }
 
-/// Who uses each package directly.
+/// Returns the direct dependents of each package.
 fn users<'a>(told: &'a Value, names: &BTreeMap<&str, &'a str>) -> BTreeMap<&'a str, Vec<&'a str>> {
     let mut users: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for node in told["resolve"]["nodes"].as_array().expect("cargo resolves packages") {
@@ -94,8 +94,8 @@ fn word<'a>(value: &'a Value, key: &str) -> &'a str {
     value[key].as_str().unwrap_or_default()
 }
 
-/// Whether an SPDX expression, in which older crates write a slash for a choice, is met by these
-/// licences. Brackets are understood around a choice; other mixtures are refused, not guessed.
+/// Returns whether these licences satisfy an SPDX expression, in which older crates write a slash
+/// for OR. Only parentheses around a choice are understood; other nesting is rejected, not guessed.
 fn is_allowed(license: &str, allowed: &[&str]) -> bool {
     let license = license.replace('/', " OR ");
     let one = |one: &str| allowed.contains(&one.trim().trim_end_matches('+'));

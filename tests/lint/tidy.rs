@@ -1,18 +1,18 @@
-//! The house rules that a machine can hold: what is not checked is not a rule.
+//! Checks the project's source conventions and dependency rules.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-/// Columns of a line.
+/// Maximum line width.
 const COLUMNS_MAX: usize = 100;
-/// Lines of a file, tests apart: beyond it a room wants a wall.
+/// Maximum number of lines per file, excluding tests. Split longer files.
 const FILE_LINES_MAX: usize = 500;
-/// Lines of a function.
+/// Maximum number of lines per function.
 const FUNCTION_LINES_MAX: usize = 70;
-/// Lines of a crate's `lib.rs`.
+/// Maximum number of lines in a crate's `lib.rs`.
 const LIB_LINES_MAX: usize = 80;
 
-/// Words that must not stand in the sources, each with what to do instead.
+/// Text that is banned from the sources, each with advice on what to do instead.
 const BANNED: [(&str, &str); 6] = [
     (concat!("TO", "DO"), "do it, or say in an issue what is missing"),
     (concat!("FIX", "ME"), "fix it"),
@@ -36,7 +36,7 @@ fn sources_are_tidy() {
     assert!(found.is_empty(), "\n{found}");
 }
 
-/// An ignored test that `tests/run.sh` does not know would never run anywhere.
+/// An ignored test whose requirement `tests/run.sh` does not know would never run.
 #[test]
 fn every_ignored_test_names_a_requirement_that_the_runner_checks() {
     let runner = std::fs::read_to_string(root().join("tests/run.sh")).expect("there is a runner");
@@ -72,7 +72,7 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
     let mut found = Vec::new();
     for (number, line) in text.lines().enumerate() {
         let number = number + 1;
-        // Tables of data keep a row on a line.
+        // Test files are exempt, so that data tables can keep one row per line.
         let is_table = path.components().any(|part| part.as_os_str() == "tests");
         if line.chars().count() > COLUMNS_MAX && !is_table {
             found.push(format!("{number}: more than {COLUMNS_MAX} columns"));
@@ -98,7 +98,8 @@ fn problems(path: &Path, text: &str) -> Vec<String> {
     found
 }
 
-/// Lines before the tests that stand at a file's end; a file of tests may be named anywhere.
+/// Returns the number of lines before the inline test module. `mod tests;` declarations do not
+/// count as its start.
 pub(super) fn own_lines(text: &str) -> usize {
     let lines: Vec<&str> = text.lines().collect();
     let begins = |pair: &[&str]| {
@@ -107,7 +108,7 @@ pub(super) fn own_lines(text: &str) -> usize {
     lines.windows(2).position(begins).unwrap_or(lines.len())
 }
 
-/// Functions of more lines than one can hold in the head.
+/// Returns a message for each function longer than `FUNCTION_LINES_MAX`.
 fn long_functions(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     let mut open: Option<(usize, usize)> = None;

@@ -1,4 +1,4 @@
-//! What the manual tells people to type does what the manual says.
+//! Runs the commands shown in the manuals and checks that they work as documented.
 
 use crate::support::cluster::turn;
 use crate::support::program::{Said, cupo, root};
@@ -7,13 +7,13 @@ use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-/// A command of a page, and what the page shows of its answer.
+/// A command in a manual, and the output shown for it.
 struct Typed {
     command: String,
     shown: Vec<String>,
 }
 
-/// Every command in the `console` blocks of a page: the lines that begin with `$ `.
+/// Returns the commands in a manual's `console` blocks: the lines that begin with `$ `.
 fn typed(page: &str) -> Vec<Typed> {
     let text = std::fs::read_to_string(root().join(page)).expect("the page is there");
     let mut found: Vec<Typed> = Vec::new();
@@ -31,12 +31,12 @@ fn typed(page: &str) -> Vec<Typed> {
     found
 }
 
-/// Numbers that the page shows, each with the one that this cluster gave instead.
+/// Maps the IDs shown in the manual to the IDs that this cluster returned.
 #[derive(Default)]
 struct Numbers(BTreeMap<String, String>);
 
 impl Numbers {
-    /// Compares what a page shows of an answer with the answer, line by line.
+    /// Matches the documented output with the actual output, line by line, and records the IDs.
     fn learn(&mut self, typed: &Typed, answer: &str) {
         for line in &typed.shown {
             let (title, shown) = line.split_once(' ').expect("a title and a value");
@@ -46,7 +46,7 @@ impl Numbers {
         }
     }
 
-    /// A command of the page with the numbers of this cluster.
+    /// Returns the command with the manual's IDs replaced by this cluster's.
     fn put_into(&self, command: &str) -> String {
         let is_number = |c: char| c.is_ascii_hexdigit() || c == '-';
         let words = command.split_inclusive(|c| !is_number(c)).map(|word| {
@@ -58,11 +58,11 @@ impl Numbers {
     }
 }
 
-/// A small demo, which ends with the test.
+/// A small demo process, stopped on drop.
 struct Demo(Child);
 
 impl Demo {
-    /// Starts it, and waits until it says what to type.
+    /// Starts the demo and waits until it prints its instructions.
     fn start(data: &Path) -> Self {
         let mut demo = cupo(&["--lang", "en", "demo", "--facilities", "128", "--rate", "1"]);
         demo.args(["--for", "300s", "--data"]).arg(data).stdout(Stdio::piped());
@@ -70,7 +70,7 @@ impl Demo {
         let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines();
         let ready = lines.by_ref().map_while(Result::ok).any(|line| line.contains("kill -9"));
         assert!(ready, "the demo ended before it was ready");
-        // It goes on telling how it stands, and would stop if nobody read that.
+        // Drain stdout: the demo keeps printing its status and would block on a full pipe.
         std::thread::spawn(move || lines.for_each(drop));
         Self(child)
     }
@@ -138,7 +138,7 @@ async fn run_pages(pages: &[String]) -> usize {
     count
 }
 
-/// The blocks of a page in one language.
+/// Returns a manual's code blocks in the given language.
 fn blocks(page: &str, language: &str) -> Vec<String> {
     let text = std::fs::read_to_string(root().join(page)).expect("the page is there");
     let begun = format!("```{language}\n");

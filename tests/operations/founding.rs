@@ -1,5 +1,5 @@
-//! A cluster is founded with a policy, or the founding is not over: somebody answers for it, an
-//! attempt that was cut short goes on, and one that is over is not repeated.
+//! Bootstrap is complete only with a policy: it needs an operator as author, resumes if
+//! interrupted, and cannot be repeated once finished.
 
 use crate::support::Cluster;
 
@@ -8,7 +8,7 @@ const OPERATOR: [&str; 2] = ["--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_founding_that_was_cut_short_is_finished_with_a_policy() {
-    // The servers are one cluster, and nobody had the time to put a policy.
+    // The servers have formed a cluster, but no policy has been installed.
     let mut cluster = Cluster::start().await;
     let show = ["policy", "show"];
     assert_eq!(cluster.ask(&show).await.code, Some(3), "nothing is judged yet");
@@ -20,13 +20,13 @@ async fn a_founding_that_was_cut_short_is_finished_with_a_policy() {
     }
     assert_eq!(cluster.ask(&show).await.code, Some(3), "who was refused changed nothing");
 
-    // It goes on though one of them is down by now.
+    // Bootstrap resumes even though one node is down.
     let other = (cluster.leader().await + 1) % cluster.nodes.len();
     cluster.nodes[other].kill();
     let init = [&INIT[..], &OPERATOR].concat();
     let said = cluster.ask(&init).await;
     assert!(said.err.contains("version 1") && said.err.contains("cupo policy put"), "{said:?}");
-    // The level cannot be raised without that node, and the operator is told so.
+    // The feature level cannot be raised without that node, so the operator gets a warning.
     assert!(said.err.contains("warning: the cluster is founded but"), "{said:?}");
     assert!(said.err.contains("cupo cluster upgrade"), "{said:?}");
     assert_eq!(said.done().lines().count(), 4, "a heading and three members");

@@ -1,4 +1,4 @@
-//! A lost node is replaced by a new one, which takes everything from the others.
+//! Replaces a lost node with a new one, which gets all its state from the other members.
 
 use crate::support::nation::put_institution;
 use crate::support::observer::judge;
@@ -8,11 +8,11 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 
-/// Entries of the log that a checkpoint leaves in it: with more, a new node cannot have all of them
-/// and gets the checkpoint.
+/// Number of raft log entries retained after a checkpoint. With more entries than this, a new node
+/// needs the checkpoint to catch up.
 const ENTRIES_KEPT: u64 = 2_000;
 
-/// How long writing that many may take.
+/// Time limit for writing that many entries.
 const WRITING: Duration = Duration::from_secs(60);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -56,8 +56,8 @@ async fn a_new_node_takes_the_place_of_a_lost_one_and_has_everything() {
     strangers(&mut cluster).await;
 }
 
-/// A member that lost its data voted in ways that nobody remembers: under its old number it does
-/// not start again.
+/// A member that lost its data has also lost its raft votes, so it must not restart under its old
+/// ID.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_lost_its_disk_does_not_return_under_its_number() {
     let mut cluster = Cluster::start().await;
@@ -85,7 +85,7 @@ async fn a_node_that_lost_its_disk_does_not_return_under_its_number() {
     drop(nation);
 }
 
-/// A member's number is its own: another node that has it is not let in.
+/// Asserts that a node cannot join with the ID of an existing member.
 async fn doubled(cluster: &mut Cluster, new: u64) {
     cluster.add(new);
     let double = cluster.nodes.last_mut().expect("one was just added");
@@ -101,7 +101,8 @@ async fn doubled(cluster: &mut Cluster, new: u64) {
     assert!(!stranger.ready && stranger.members.is_empty(), "{stranger:?}");
 }
 
-/// A node with other settings, or of another cluster, is not let in, and told why.
+/// Asserts that a node with different settings, or from another cluster, is rejected with the
+/// reason.
 async fn strangers(cluster: &mut Cluster) {
     for (number, own, theirs, why) in [
         (6, "name = \"three\"", "name = \"four\"", "another cluster"),
@@ -132,7 +133,7 @@ fn copy_with(from: &Path, to: &Path, own: &str, theirs: &str) {
     fs::write(to, text.replace(own, theirs)).expect("a new file");
 }
 
-/// Waits until a new node answers.
+/// Waits until a new node responds.
 async fn answers(cluster: &Cluster, client: &Client, at: usize) {
     let until = Instant::now() + Duration::from_secs(10);
     while client.status(at).await.is_err() {
@@ -141,7 +142,7 @@ async fn answers(cluster: &Cluster, client: &Client, at: usize) {
     }
 }
 
-/// Writes more entries than a checkpoint leaves in the log.
+/// Writes more log entries than are retained after a checkpoint.
 async fn write_much(desk: &Desk, leader: usize) {
     let until = Instant::now() + WRITING;
     loop {
@@ -165,7 +166,7 @@ async fn write_much(desk: &Desk, leader: usize) {
     }
 }
 
-/// Waits until the head of a node's log is gone.
+/// Waits until the node has purged the start of its raft log.
 async fn purged(client: &Client, at: usize) {
     let until = Instant::now() + WRITING;
     loop {

@@ -1,9 +1,9 @@
-//! A planned restart of everything, one after the other, under load.
+//! Tests a rolling restart of all nodes under load.
 
 use crate::support::{Client, Cluster, Desk, Load, Nation, verdict};
 use std::time::Duration;
 
-/// Within this every request has its answer, whoever is restarted meanwhile.
+/// Every request must complete within this time, even during a restart.
 const DEADLINE: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -12,7 +12,7 @@ async fn restarting_all_nodes_in_turn_under_load_refuses_nothing() {
     let nation = Nation::found(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), nation, DEADLINE);
     let load = Load::start(&desk, 4, 7);
-    // The leader goes last, so that leadership moves as late, and as little, as it can.
+    // Restart the leader last, so that leadership changes as late and as rarely as possible.
     let leader = cluster.leader().await;
     for at in [leader + 1, leader + 2, leader].map(|at| at % 3) {
         let before = desk.notes.given();
@@ -21,7 +21,7 @@ async fn restarting_all_nodes_in_turn_under_load_refuses_nothing() {
         assert!(since > 0, "nothing was booked while node {} was restarted", at + 1);
     }
     let pages = verdict(&mut cluster, &desk, load, "all nodes restarted in turn").await;
-    // A node that stops sends its callers to the next one; nobody says that nobody leads.
+    // A stopping node sends its clients to another node. No client may see a "no leader" error.
     for reason in pages.passing.keys() {
         let harmless = ["Stopping", "(Unavailable)", "(Unknown)", "(Cancelled)"];
         assert!(harmless.contains(&reason.as_str()), "on the way: {:?}", pages.passing);
@@ -29,9 +29,9 @@ async fn restarting_all_nodes_in_turn_under_load_refuses_nothing() {
     assert!(pages.longest < DEADLINE, "somebody waited {:?}", pages.longest);
 }
 
-/// Restarts one node. Whoever is connected to one of the other two notices nothing at all: each
-/// request is sent once, to that node, and is answered within its deadline, though the leader that
-/// it is forwarded to goes.
+/// Restarts one node and asserts that clients of the other two are unaffected: each request
+/// succeeds on its first attempt and within its deadline, even if the leader that it is forwarded
+/// to stops.
 async fn restart(cluster: &mut Cluster, desk: &Desk, at: usize) {
     let leader = cluster.leader().await;
     let mut loyal = Vec::new();

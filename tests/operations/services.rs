@@ -9,7 +9,8 @@ async fn run(cluster: &Cluster, line: &str) -> Said {
     cluster.ask(&line.split(' ').collect::<Vec<_>>()).await
 }
 
-/// A cluster at the newest level, and the CLUES of one of its facilities.
+/// Starts a cluster at the newest feature level. Returns it with the CLUES of one of its
+/// facilities.
 async fn cluster_with_facility() -> (Cluster, String) {
     let cluster = Cluster::start().await;
     let nation = Nation::found(&cluster.client(), 1, 1).await;
@@ -17,7 +18,7 @@ async fn cluster_with_facility() -> (Cluster, String) {
     (cluster, nation.facilities[0].replace("facilities/", ""))
 }
 
-/// Repeats a read until its output has the text: a node may be a moment behind the leader.
+/// Repeats a read until its output contains `text`, because a node may lag behind the leader.
 async fn read_until(cluster: &Cluster, line: &str, text: &str) -> Said {
     for _ in 0..100 {
         let said = run(cluster, line).await;

@@ -1,4 +1,4 @@
-//! Shared settings that change while there are data.
+//! Tests changing the cluster-wide settings of a cluster that has data.
 
 use crate::support::{Cluster, Nation};
 

@@ -1,4 +1,4 @@
-//! An upgrade of each released program by the built one, node after node, under load.
+//! Tests a rolling upgrade under load from each released binary to the current one.
 
 use crate::support::cluster::READY_TIMEOUT;
 use crate::support::{Cluster, Desk, Load, Nation, verdict};
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-/// Within this every request has its answer, whoever is replaced meanwhile.
+/// Every request must complete within this time, even while a node is replaced.
 const DEADLINE: Duration = Duration::from_secs(5);
 
 const UPGRADE: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
@@ -28,7 +28,7 @@ async fn a_cluster_of_each_release_is_upgraded_in_turn_and_loses_nothing() {
     }
 }
 
-/// Runs a release at its newest feature level, and replaces it with the built program.
+/// Runs a release at its newest feature level, and replaces it with the current binary.
 async fn upgrade(packed: &Path) {
     let mut cluster = Cluster::files().await;
     let released = unpack(packed, cluster.directory());
@@ -49,7 +49,7 @@ async fn upgrade(packed: &Path) {
     let (first, second) = ((last + 1) % 3, (last + 2) % 3);
     replace(&mut cluster, &desk, first, None).await;
     replace(&mut cluster, &desk, second, None).await;
-    // Right after a release both programs have the same newest level.
+    // Right after a release, both binaries have the same newest feature level.
     let new = known_level(&cluster, first).await;
     assert!(new >= old, "the built program knows level {new}, the release {old}");
     let early = cluster.ask(&UPGRADE).await;
@@ -60,14 +60,14 @@ async fn upgrade(packed: &Path) {
     } else {
         early.done();
     }
-    // As long as the level is not raised everybody may go back.
+    // A node can be downgraded as long as the feature level has not been raised.
     replace(&mut cluster, &desk, first, Some(&released)).await;
     replace(&mut cluster, &desk, first, None).await;
     replace(&mut cluster, &desk, last, None).await;
 
     cluster.ask(&UPGRADE).await.done();
     books_more(&desk, "after the level was raised").await;
-    // Under load the nodes are rarely at one revision, so ask each for its level alone.
+    // Under load the nodes are rarely at the same revision, so poll each node's level separately.
     for at in 0..cluster.nodes.len() {
         let until = Instant::now() + READY_TIMEOUT;
         while desk.client.status(at).await.expect("it runs").level != new {
@@ -87,7 +87,7 @@ async fn upgrade(packed: &Path) {
     assert!(pages.longest < DEADLINE, "somebody waited {:?}", pages.longest);
 }
 
-/// Stops a node and starts it with another program; none for the built one.
+/// Restarts a node with another binary. `None` selects the current one.
 async fn replace(cluster: &mut Cluster, desk: &Desk, at: usize, program: Option<&Path>) {
     cluster.nodes[at].stop().await;
     cluster.nodes[at].program = program.map(Path::to_owned);
@@ -96,7 +96,7 @@ async fn replace(cluster: &mut Cluster, desk: &Desk, at: usize, program: Option<
     books_more(desk, &format!("after node {} was replaced", at + 1)).await;
 }
 
-/// Waits until the load has been given another place.
+/// Waits until the load is granted another place.
 async fn books_more(desk: &Desk, when: &str) {
     let (before, until) = (desk.notes.given(), Instant::now() + READY_TIMEOUT);
     while desk.notes.given() == before {
@@ -105,12 +105,14 @@ async fn books_more(desk: &Desk, when: &str) {
     }
 }
 
-/// The newest feature level of a node's program. The first release reports none, and has level 1.
+/// Returns the newest feature level that a node's binary supports. The first release reports none
+/// and has level 1.
 async fn known_level(cluster: &Cluster, at: usize) -> u32 {
     cluster.client().status(at).await.expect("it runs").known_level.max(1)
 }
 
-/// The released program cannot go on from what a higher level left, says so, and does no harm.
+/// Asserts that the released binary exits with a clear error on data of a higher feature level, and
+/// leaves the data usable.
 async fn refuse(cluster: &mut Cluster, at: usize, released: &Path) {
     cluster.nodes[at].stop().await;
     cluster.nodes[at].program = Some(released.to_owned());
@@ -123,7 +125,7 @@ async fn refuse(cluster: &mut Cluster, at: usize, released: &Path) {
     cluster.ready().await;
 }
 
-/// Unpacks a released program into a directory.
+/// Unpacks a released binary into a directory.
 fn unpack(packed: &Path, into: &Path) -> PathBuf {
     let program = into.join("released");
     let unpacked = File::create(&program).expect("the directory can be written");

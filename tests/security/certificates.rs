@@ -1,5 +1,5 @@
-//! A cluster under bookings moves to TLS, all its certificates are renewed, and some are revoked:
-//! nobody is refused but the revoked.
+//! Under booking load, a cluster moves to TLS, renews all its certificates and revokes some. Only
+//! the revoked ones are rejected.
 
 use crate::faults::network::{among_namespaces, machines};
 use crate::support::client::within;
@@ -20,13 +20,13 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusRequest};
 
-/// Within this every request has its answer.
+/// The timeout of each request.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// How long new files may take until they count, on a busy machine.
+/// How long a node may take to load new files on a busy machine.
 const SEEN_WITHIN: Duration = Duration::from_secs(15);
 
-/// The directory of the cluster's authority.
+/// The directory of the cluster's CA.
 struct Certificates(PathBuf);
 
 impl Certificates {
@@ -45,7 +45,7 @@ impl Certificates {
         }
     }
 
-    /// Names its files in the settings of a node.
+    /// Adds the TLS files to a node's configuration.
     fn secure(&self, node: &Node) {
         let (files, config, node) = (self.0.display(), &node.config, node.number);
         let text = fs::read_to_string(config).expect("it was written");
@@ -57,7 +57,7 @@ impl Certificates {
         fs::write(config, tls).expect("it can be written");
     }
 
-    /// How somebody calls who presents the certificate of this name.
+    /// Returns the client TLS settings that present the named certificate.
     fn outgoing(&self, name: &str) -> Outgoing {
         let (own, key) = (self.0.join(format!("{name}.pem")), self.0.join(format!("{name}.key")));
         let authority = self.0.join("authority.pem");
@@ -65,7 +65,7 @@ impl Certificates {
     }
 }
 
-/// A node's address among namespaces. Its certificate is good for loopback as well.
+/// Returns a node's address in the network namespaces. Its certificate is also valid for loopback.
 fn machine(nth: usize) -> Ipv4Addr {
     Ipv4Addr::new(10, 77, 0, nth as u8 + 1)
 }
@@ -79,13 +79,13 @@ async fn is_answered(client: &Client, at: usize) -> bool {
     ClusterServiceClient::new(client.channel(at)).get_status(request).await.is_ok()
 }
 
-/// How often every node has taken up new files, at least.
+/// Returns the smallest number of TLS file reloads among the nodes.
 fn changes(cluster: &Cluster) -> usize {
     let of = |node: &Node| node.words().matches("the files of TLS have changed").count();
     cluster.nodes.iter().map(of).min().unwrap_or_default()
 }
 
-/// Waits until something is so.
+/// Waits until a condition holds.
 async fn comes<F: Future<Output = bool>>(what: &str, mut is: impl FnMut() -> F) {
     let until = Instant::now() + SEEN_WITHIN;
     while !is().await {
@@ -106,7 +106,7 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
     certificates.make("author operator:1");
     certificates.make("facility OCIMB000011");
 
-    // Node by node, as it is on one machine: the others still speak plainly.
+    // Restart node by node. On one machine the others can still use plaintext meanwhile.
     for at in 0..3 {
         certificates.secure(&cluster.nodes[at]);
         cluster.nodes[at].stop().await;
@@ -121,7 +121,7 @@ async fn certificates_change_under_bookings_and_only_the_revoked_are_refused() {
 
     let given = desk.notes.given();
     certificates.nodes(90);
-    // Two renewals between two looks at the files would count as one.
+    // Two renewals between two polls of the files would count as one.
     comes("every node has its new files", async || changes(&cluster) >= 1).await;
     certificates.make("author operator:1");
     let follower = (cluster.leader().await + 1) % 3;
@@ -260,7 +260,7 @@ async fn change_keys() {
     cluster.begin().await;
     assert!(!is_answered(&plain, 0).await, "nothing plain is taken from another machine");
 
-    // One ward is kept apart for whoever has a token: there every booking must succeed.
+    // Reserve one ward for the token holders, so that each of their bookings must succeed.
     let mut nation = Nation::found(&cluster.client(), 12, 4).await;
     let ward = nation.ward().clone();
     nation.room.remove(&ward);
@@ -282,7 +282,7 @@ async fn change_keys() {
         }
         comes("desks go on booking", async || desk.notes.given() > given).await;
     }
-    // Nodes that meet anew know each other by their new keys.
+    // After reconnecting, nodes authenticate each other with their new keys.
     cluster.nodes[0].stop().await;
     cluster.nodes[0].start();
     verdict(&mut cluster, &desk, load, "keys changed between machines").await;
@@ -296,7 +296,7 @@ async fn book_at_each(cluster: &Cluster, certificates: &Certificates, token: &st
         request.metadata_mut().insert("authorization", bearer);
         BookingServiceClient::new(channel).book(request).await
     };
-    // A slow machine may hold an election meanwhile: that is no refusal of anybody.
+    // A slow machine may hold an election meanwhile, which is not an authentication failure.
     let passing = |status: &Status| {
         assert_ne!(reason_of(status), Some(ErrorReason::LoginUnproven), "{status:?}");
         assert_eq!(auth::Unsecured::behind(status), None);

@@ -1,6 +1,7 @@
-//! Identifiers end at the edge: after people were registered, fed, verified, mistyped, merged and
-//! erased by CURP, after names, social security numbers and fingerprints came in requests that were
-//! refused and in envelopes that were not, no byte that a cluster wrote or said holds one.
+//! Tests that personal identifiers never pass the gateway. People are registered, affiliated,
+//! verified, mistyped and erased by CURP, and names, social security numbers and fingerprints are
+//! sent in rejected requests and in sealed envelopes. Afterwards, no file or response of the
+//! cluster may contain any of them.
 
 use crate::support::client::request_id;
 use crate::support::program::{cupo, run};
@@ -17,13 +18,13 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person as Named;
 
-/// Somebody of the register.
+/// The operator who makes the registry calls.
 const ASKER: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
-/// People of the story. Each is registered, fed and verified; some are mistyped or erased.
+/// Number of people. All are registered and affiliated; some are verified, mistyped or erased.
 const PEOPLE: usize = 300;
 
-/// Those of them about whom a note is sealed, one at a time: each takes six runs of the program.
+/// Number of people who get a sealed note. Small, because each takes six CLI runs.
 const NOTED: usize = 4;
 
 fn by_curp(text: &str) -> Option<v1::PersonReference> {
@@ -57,7 +58,7 @@ async fn no_byte_written_or_said_says_who_somebody_is() {
     said += &verified(&channel, &everybody).await;
     said += &noted(&cluster, &nation, &everybody[1..=NOTED]).await;
     said += &erased(&channel, &everybody).await;
-    // A planned stop writes everything that is still in memory.
+    // A graceful stop flushes everything that is still in memory.
     for node in &mut cluster.nodes {
         node.stop().await;
     }
@@ -68,8 +69,8 @@ async fn no_byte_written_or_said_says_who_somebody_is() {
     assert_eq!(secrets.find(said.as_bytes()), None, "callers were told");
 }
 
-/// Whoever reads a log could be whoever is named in a token that stands there: a good one, another
-/// cluster's, one that was changed, and one that is none at all.
+/// Anyone who reads a token in a log could impersonate its subject. Checks a valid token, another
+/// cluster's, a modified one and a malformed one.
 #[tokio::test(flavor = "multi_thread")]
 async fn no_log_says_what_somebody_signed_in_with() {
     let elsewhere = TempDir::new().expect("a temporary directory");
@@ -111,7 +112,7 @@ async fn no_log_says_what_somebody_signed_in_with() {
     for node in &mut cluster.nodes {
         node.stop().await;
     }
-    // The parts of a token are looked for: whoever has one of them has half of it.
+    // Search for each part of a token separately, because a partial leak matters too.
     let parts: Vec<String> =
         tokens.iter().flat_map(|token| token.split('.')).map(str::to_owned).collect();
     let secrets = Secrets::these("a token", &parts);
@@ -119,7 +120,7 @@ async fn no_log_says_what_somebody_signed_in_with() {
     assert_eq!(secrets.find(said.as_bytes()), None, "callers were told");
 }
 
-/// One key for all nodes, which its owner alone may read; and everything is logged.
+/// Gives all nodes the same identity key, readable only by its owner, and turns on debug logging.
 fn give_keys(cluster: &Cluster) {
     let keys = cluster.directory().join("identity-keys.toml");
     let secret: String =
@@ -144,8 +145,9 @@ async fn register(
     people.register_person(asked).await.map(tonic::Response::into_inner)
 }
 
-/// A wrong last digit; a CURP, a social security number and a name where none belongs; and a
-/// fingerprint, which belongs nowhere: refused, and not repeated.
+/// Sends requests that must be rejected, and returns the errors: a wrong check digit; a CURP, a
+/// social security number and a name in the wrong fields; and a fingerprint, which is never
+/// accepted.
 async fn refused(channel: &Channel, somebody: &Somebody) -> String {
     let Somebody { curp, nss, name, fingerprint } = somebody;
     let digit = if curp.ends_with('0') { '1' } else { '0' };
@@ -164,7 +166,7 @@ async fn refused(channel: &Channel, somebody: &Somebody) -> String {
     for person in wrong.into_iter().chain([Some(read)]) {
         said += &format!("{:?}", register(channel, person).await.expect_err("it belongs nowhere"));
     }
-    // What is not sealed is no envelope.
+    // An unsealed note is rejected as an envelope.
     let attach = v1::AttachEnvelopeRequest {
         name: "bookings/0".to_owned(),
         sealed: somebody.note().into(),
@@ -214,9 +216,9 @@ async fn verified(channel: &Channel, everybody: &[Somebody]) -> String {
     said
 }
 
-/// Notes with everything that says who somebody is, sealed to the hospital where they are booked,
-/// handed over, and opened there. What desk and hospital have in files is theirs, not the
-/// cluster's.
+/// Seals a note with each person's identifiers for the hospital where they are booked, attaches it
+/// and releases it. Returns the CLI output. The desk's and hospital's own files are outside the
+/// cluster and are not scanned.
 async fn noted(cluster: &Cluster, nation: &Nation, some: &[Somebody]) -> String {
     let files = TempDir::new().expect("a temporary directory");
     let name = |name: &str| files.path().join(name).display().to_string();
@@ -256,7 +258,7 @@ async fn noted(cluster: &Cluster, nation: &Nation, some: &[Somebody]) -> String 
     said + &told
 }
 
-/// A value of the one record that a command printed as JSON.
+/// Returns a field of the single record that a command printed as JSON.
 fn value(printed: &str, key: &str) -> String {
     let printed: serde_json::Value = serde_json::from_str(printed).expect("it is JSON");
     let record = printed.as_array().map_or(&printed, |records| &records[0]);

@@ -1,4 +1,5 @@
-//! Somebody who asks any node, and asks again under the same request id until there is an answer.
+//! A test client that retries across nodes, with the same request ID, until it gets a final
+//! response.
 
 use auth::Outgoing;
 use hyper_util::rt::TokioIo;
@@ -13,11 +14,11 @@ use tower::service_fn;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusRequest, GetStatusResponse, InitializeRequest, Member};
 
-/// How long one attempt at one node may take: longer than an election, so that a request that is
-/// being forwarded is not given up too early.
+/// Timeout of one attempt at one node. Longer than an election, so that a forwarded request is not
+/// abandoned too early.
 const ATTEMPT: Duration = Duration::from_secs(3);
 
-/// The pause once all nodes were asked in vain.
+/// Pause after an attempt has failed at every node.
 const PAUSE: Duration = Duration::from_millis(25);
 
 /// Connections to all nodes.
@@ -28,14 +29,14 @@ pub struct Client {
 }
 
 impl Client {
-    /// Somebody who asks the nodes at these addresses.
+    /// Creates a client for the nodes at these addresses.
     pub fn new<'a>(addresses: impl Iterator<Item = &'a str>) -> Self {
         let channel =
             |address| endpoint(address).connect_timeout(Duration::from_millis(500)).connect_lazy();
         Self { channels: addresses.map(channel).collect(), turn: AtomicUsize::new(0) }
     }
 
-    /// The same under TLS.
+    /// Creates a client that connects over TLS.
     pub fn secured<'a>(addresses: impl Iterator<Item = &'a str>, tls: &Outgoing) -> Self {
         let channel = |address: &str| {
             let (tls, address) = (tls.clone(), address.to_owned());
@@ -47,19 +48,19 @@ impl Client {
         Self { channels: addresses.map(channel).collect(), turn: AtomicUsize::new(0) }
     }
 
-    /// The connection to one node.
+    /// Returns the channel to one node.
     pub fn channel(&self, at: usize) -> Channel {
         self.channels[at].clone()
     }
 
-    /// How a node stands.
+    /// Returns a node's status.
     pub async fn status(&self, at: usize) -> Result<GetStatusResponse, Status> {
         let mut client = ClusterServiceClient::new(self.channel(at));
         let request = within(Duration::from_secs(1), GetStatusRequest {});
         Ok(client.get_status(request).await?.into_inner())
     }
 
-    /// Makes one cluster of the servers with these numbers and addresses, and puts no policy.
+    /// Bootstraps a cluster from the servers with these IDs and addresses, without a policy.
     pub async fn found(&self, members: impl Iterator<Item = (u64, String)>) {
         let member = |(id, address)| Member { id, address, voter: true };
         let request = InitializeRequest { members: members.map(member).collect() };
@@ -67,8 +68,8 @@ impl Client {
         founded.expect("the servers are in no cluster yet");
     }
 
-    /// Asks node after node, each time the same, until one has an answer that settles the matter or
-    /// the time is over. What was answered in between goes to `passing`.
+    /// Sends the same request to each node in turn until it gets a final response or `patience`
+    /// elapses. Passes each transient error to `passing`.
     pub async fn insist<M, T, F>(
         &self,
         message: M,
@@ -111,24 +112,24 @@ fn endpoint(address: &str) -> Endpoint {
         .keep_alive_timeout(Duration::from_secs(1))
 }
 
-/// A message with a deadline.
+/// Wraps a message in a request with a deadline.
 pub fn within<M>(time: Duration, message: M) -> Request<M> {
     let mut request = Request::new(message);
     request.set_timeout(time);
     request
 }
 
-/// The reason a node gave; none when nobody was there to refuse.
+/// Returns the error reason that a node sent, or `None` for a transport error.
 pub fn reason_of(status: &Status) -> Option<ErrorReason> {
     wire::reason::from_name(&status.get_details_error_info()?.reason)
 }
 
-/// Whether the cluster decided and will not decide otherwise.
+/// Returns whether the error is final, so that a retry would give the same result.
 pub fn settles(reason: ErrorReason) -> bool {
     wire::reason::row(reason).settles()
 }
 
-/// A fresh request id.
+/// Returns a new request ID.
 pub fn request_id() -> String {
     uuid::Uuid::now_v7().to_string()
 }

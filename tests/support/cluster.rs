@@ -1,4 +1,4 @@
-//! Three servers on ports and in a directory of their own, with the settings of `cluster/three`.
+//! A cluster of three servers with its own ports and directory, configured like `cluster/three`.
 
 use super::client::Client;
 use super::node::Node;
@@ -14,35 +14,35 @@ use tempfile::TempDir;
 use tokio::sync::{Mutex, MutexGuard};
 use wire::v1::GetStatusResponse;
 
-/// How long three servers may take to answer and agree, after whatever was done to them.
+/// How long the servers may take to respond and converge after a fault.
 pub const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How far above its port a node hears its peers, in `cluster/three`.
+/// Offset from a node's client port to its peer port, as in `cluster/three`.
 const PEER_OFFSET: u16 = 100;
 
-/// Ports of servers lie in this range: below those the system gives to callers.
+/// Range of server ports, below the ephemeral range.
 const PORTS: std::ops::Range<u16> = 18_000..31_000;
 
-/// Nodes that a cluster may have ports for: three, and those that take the place of one.
+/// Maximum number of nodes per cluster: the initial three, plus replacements.
 const NODES_MAX: u16 = 8;
 
-/// How far above its port a node is believed to be, where there is a proxy before it.
+/// Offset from a node's real port to the port of the proxy in front of it.
 const PROXIED_OFFSET: u16 = 5;
 
-/// One cluster at a time: two of them on a small machine would take each other's time to agree.
+/// Allows one cluster at a time: on a small machine, two would starve each other of CPU.
 static TURN: Mutex<()> = Mutex::const_new(());
 
-/// Waits until no cluster of this process runs, and keeps others from beginning: for a story that
-/// another process tells.
+/// Waits until no other cluster of this process is running, and blocks new ones while the guard is
+/// held. For tests whose servers run outside [`Cluster`].
 pub async fn turn() -> MutexGuard<'static, ()> {
     TURN.lock().await
 }
 
-/// A cluster. Its processes and files end with it.
+/// A test cluster. Dropping it kills its processes and deletes its files.
 pub struct Cluster {
-    /// Its nodes; the first has number 1.
+    /// The nodes. The first has ID 1.
     pub nodes: Vec<Node>,
-    /// How its clients call, where they do so under TLS.
+    /// The clients' TLS configuration, if TLS is used.
     pub tls: Option<Outgoing>,
     directory: TempDir,
     port: u16,
@@ -51,15 +51,14 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Three servers that have become one cluster and know a leader.
+    /// Starts and bootstraps three servers, and waits for a leader.
     pub async fn start() -> Self {
         let mut cluster = Self::files().await;
         cluster.begin().await;
         cluster
     }
 
-    /// The same as an operator does it: with the policy that comes with the program, and with keys
-    /// for the identifiers of people.
+    /// Starts a cluster as an operator would: with the default policy and with identity keys.
     pub async fn with_identity_keys() -> Self {
         let mut cluster = Self::files().await;
         let keys = cluster.directory().join("identity.toml");
@@ -78,12 +77,12 @@ impl Cluster {
         cluster
     }
 
-    /// The files of three servers, and no process.
+    /// Writes the configuration of three servers without starting them.
     pub async fn files() -> Self {
         Self::files_on(|_| Ipv4Addr::LOCALHOST).await
     }
 
-    /// The files of three servers, each of which has an address of its own.
+    /// Writes the configuration of three servers, each with the address that `host` returns.
     pub async fn files_on(host: fn(usize) -> Ipv4Addr) -> Self {
         let turn = turn().await;
         let directory = tempfile::tempdir().expect("a temporary directory");
@@ -98,8 +97,8 @@ impl Cluster {
         cluster
     }
 
-    /// Starts the servers, makes one cluster of them, and waits until all of them know a leader. It
-    /// has no policy: desks of these stories book for numbers that nobody registered.
+    /// Starts the servers, bootstraps the cluster, and waits until all nodes know the leader. No
+    /// policy is set, because the tests book for unregistered person numbers.
     pub async fn begin(&mut self) {
         self.run().await;
         let members = self.nodes.iter().map(|node| (node.number, node.address.clone()));
@@ -107,7 +106,7 @@ impl Cluster {
         self.ready().await;
     }
 
-    /// Three servers that became one cluster through a proxy: each believes its peers to be there.
+    /// Starts a cluster whose members reach each other through a proxy.
     pub async fn behind_proxy(seed: u64) -> (Self, Proxy) {
         let mut cluster = Self::files().await;
         cluster.run().await;
@@ -121,17 +120,17 @@ impl Cluster {
         (cluster, proxy)
     }
 
-    /// The port on which a node hears its peers.
+    /// Returns a node's real peer port.
     pub fn peer_port(&self, at: usize) -> u16 {
         self.port + PEER_OFFSET + at as u16
     }
 
-    /// The port on which its peers believe it to hear them, where there is a proxy.
+    /// Returns the proxy port through which peers reach a node.
     pub fn peer_port_behind(&self, at: usize) -> u16 {
         self.peer_port(at) + PROXIED_OFFSET
     }
 
-    /// Starts the servers and waits until they answer.
+    /// Starts the servers and waits until they respond.
     async fn run(&mut self) {
         for node in &mut self.nodes {
             node.start();
@@ -146,12 +145,12 @@ impl Cluster {
         }
     }
 
-    /// Writes the file of one more node, with the settings of the first one of `cluster/three`.
+    /// Writes the configuration of another node, based on node 1 of `cluster/three`.
     pub fn add(&mut self, number: u64) -> &mut Node {
         let nth = self.nodes.len();
         let address = format!("{}:{}", (self.host)(nth), self.port + nth as u16);
         assert!(self.nodes.len() < usize::from(NODES_MAX), "there are no more ports");
-        // Two may have the same number, which one of them must not.
+        // Name the files by position, because some tests give two nodes the same ID.
         let name = format!("node-{}", self.nodes.len() + 1);
         let node = Node::new(number, address, self.directory.path(), &name);
         let text = fs::read_to_string(root().join("cluster/three/node-1.toml"));
@@ -168,7 +167,7 @@ impl Cluster {
         self.nodes.last_mut().expect("one was just added")
     }
 
-    /// Somebody who asks all of its nodes.
+    /// Returns a client for all nodes.
     pub fn client(&self) -> Client {
         let addresses = self.nodes.iter().map(|node| node.address.as_str());
         match &self.tls {
@@ -177,24 +176,24 @@ impl Cluster {
         }
     }
 
-    /// The file that all nodes have.
+    /// Returns the path of the shared `cluster.toml`.
     pub fn file(&self) -> PathBuf {
         self.directory.path().join("cluster.toml")
     }
 
-    /// Its directory.
+    /// Returns the cluster's temporary directory.
     pub fn directory(&self) -> &Path {
         self.directory.path()
     }
 
-    /// Runs a command against it, in English unless the words say otherwise.
+    /// Runs a CLI command against the cluster, in English unless the arguments set a language.
     pub async fn ask(&self, words: &[&str]) -> Said {
         let mut command = cupo(&[]);
         command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.file()).args(words);
         tokio::task::spawn_blocking(|| run(command)).await.expect("a command does not panic")
     }
 
-    /// Waits until every node that runs is ready: it knows a leader and has heard it.
+    /// Waits until every running node is ready, which means that it has heard from a leader.
     pub async fn ready(&mut self) {
         let client = self.client();
         let until = Instant::now() + READY_TIMEOUT;
@@ -206,7 +205,7 @@ impl Cluster {
         }
     }
 
-    /// Where in `nodes` the leader is.
+    /// Returns the leader's index in `nodes`.
     pub async fn leader(&self) -> usize {
         let client = self.client();
         let until = Instant::now() + READY_TIMEOUT;
@@ -222,8 +221,8 @@ impl Cluster {
         }
     }
 
-    /// Waits until all running nodes have the same revision, and answers how each stands then:
-    /// at equal revisions their digests are equal.
+    /// Waits until all running nodes are at the same revision, asserts that their digests are
+    /// equal, and returns their statuses.
     pub async fn agreed(&mut self) -> Vec<GetStatusResponse> {
         let client = self.client();
         let until = Instant::now() + READY_TIMEOUT;
@@ -267,8 +266,8 @@ impl Drop for Cluster {
     }
 }
 
-/// The first of some ports in a row that nobody has, and neither those for their peers. Where the
-/// search begins depends on the process, so that two runs at once do not meet.
+/// Returns the first of a run of free ports whose peer ports are free too. The search starts at an
+/// offset derived from the process ID, so that concurrent test runs do not collide.
 pub fn free_ports() -> u16 {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let steps = (PORTS.end - PORTS.start) / 10;

@@ -1,4 +1,4 @@
-//! Desks that take places, and what they write down of it.
+//! Load generator: simulated booking desks that record the outcome of each request.
 
 use super::client::{Client, reason_of, request_id};
 use super::nation::{Nation, somebody};
@@ -18,36 +18,37 @@ use wire::v1::{
     GrantResponse, Leg, Place, ReleaseHoldRequest, place,
 };
 
-/// How long a hold is kept: the least there may be, so that abandoned ones end within the test.
+/// Hold duration in seconds: the minimum allowed, so that abandoned holds expire during the test.
 pub const HOLD_SECONDS: u32 = 5;
 
-/// The pause between two people at one desk.
+/// Pause between two patients at one desk.
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// Places that everybody wants: they are soon full, and what is refused there must stay refused.
+/// Number of contended places. They fill up quickly, and requests rejected there must never take
+/// effect.
 const WANTED: usize = 64;
 
-/// Somebody who takes places at a nation's facilities.
+/// A client that holds and books places at the synthetic country's facilities.
 #[derive(Clone, Debug)]
 pub struct Desk {
-    /// Whom it asks.
+    /// The client that sends the requests.
     pub client: Arc<Client>,
-    /// Where.
+    /// The facilities and places to book.
     pub nation: Arc<Nation>,
-    /// Where it writes down what it was told.
+    /// The record of request outcomes.
     pub notes: Arc<Notes>,
-    /// How long it goes on asking for one answer.
+    /// How long one request is retried.
     pub patience: Duration,
 }
 
-/// Desks at work until they are told to stop.
+/// Desks that run until they are stopped.
 pub struct Load {
     stop: Arc<AtomicBool>,
     desks: JoinSet<()>,
 }
 
 impl Load {
-    /// So many desks, each drawing its people from the seed.
+    /// Starts `desks` concurrent desks, with RNGs derived from `seed`.
     pub fn start(desk: &Desk, desks: u64, seed: u64) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let mut load = Self { stop: Arc::clone(&stop), desks: JoinSet::new() };
@@ -64,7 +65,7 @@ impl Load {
         load
     }
 
-    /// Lets everybody finish.
+    /// Stops the desks and waits for their current requests to finish.
     pub async fn stop(mut self) {
         self.stop.store(true, Ordering::Relaxed);
         while let Some(ended) = self.desks.join_next().await {
@@ -74,13 +75,13 @@ impl Load {
 }
 
 impl Desk {
-    /// A desk that writes into notes of its own.
+    /// Creates a desk with an empty history.
     pub fn new(client: Client, nation: Nation, patience: Duration) -> Self {
         let (client, nation) = (Arc::new(client), Arc::new(nation));
         Self { client, nation, notes: Arc::default(), patience }
     }
 
-    /// Serves one person.
+    /// Runs one random booking workflow for a new person and records its outcome.
     pub async fn serve(&self, chance: &mut StdRng) {
         let (legs, person) = (self.legs(chance), somebody());
         let what = chance.random_range(0..100);
@@ -103,7 +104,7 @@ impl Desk {
         }
     }
 
-    /// Up to four places, half of the time among those that everybody wants.
+    /// Picks up to four candidate places, half of the time from the contended ones.
     fn legs(&self, chance: &mut StdRng) -> Vec<Leg> {
         let all: Vec<&String> = self.nation.room.keys().collect();
         let some = if chance.random_bool(0.5) { &all[..WANTED.min(all.len())] } else { &all };
@@ -111,7 +112,7 @@ impl Desk {
         legs(some.choose_multiple(chance, count).copied())
     }
 
-    /// Books the first place that has room.
+    /// Books the first candidate that has free capacity.
     pub async fn book(&self, legs: Vec<Leg>, person: &Bytes) -> Result<GrantResponse, Status> {
         let request = booking(legs, person);
         let passing = |status: &Status| self.notes.passing(status);
@@ -131,7 +132,7 @@ impl Desk {
         };
         match self.client.insist(request, self.patience, passing, cancel).await {
             Ok(_) => Ok(Told::Ended { id: id(&granted) }),
-            // It waited past its deadline and was not carried out: the booking stands.
+            // The cancellation missed its deadline and was not applied, so the booking remains.
             Err(status) if reason_of(&status) == Some(ErrorReason::TooLate) => Ok(booked(granted)),
             Err(status) => Err(status),
         }
@@ -161,7 +162,7 @@ impl Desk {
         let confirm = |channel, request| async move {
             BookingServiceClient::new(channel).confirm_hold(request).await
         };
-        // A hold that expires while nobody answers is refused, and leaves nothing.
+        // If the hold expires during an outage, the confirmation is rejected and nothing remains.
         self.client.insist(request, self.patience, passing, confirm).await?;
         Ok(booked(held))
     }
@@ -180,13 +181,13 @@ impl Desk {
     }
 }
 
-/// What asks for the first of these places that has room.
+/// Builds one booking item with these places as candidates.
 pub fn legs<'a>(places: impl IntoIterator<Item = &'a String>) -> Vec<Leg> {
     let place = |name: &String| Place { place: Some(place::Place::Name(name.clone())) };
     vec![Leg { candidates: places.into_iter().map(place).collect() }]
 }
 
-/// A request of its own to book for somebody.
+/// Builds a booking request for `person` with a new request ID.
 pub fn booking(legs: Vec<Leg>, person: &Bytes) -> BookRequest {
     let (person, request_id) = (person.clone(), request_id());
     BookRequest { legs, person, request_id, ..Default::default() }

@@ -1,14 +1,14 @@
-//! HTTP/2 as it looks to whoever speaks it by hand.
+//! Building blocks for tests that speak raw HTTP/2.
 
 use tonic::codegen::http::{Request, Version};
 
-/// The first thing that a client of HTTP/2 says.
+/// The HTTP/2 client connection preface.
 pub const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
-/// Settings that change nothing.
+/// An empty SETTINGS frame.
 pub const SETTINGS: &[u8] = &[0, 0, 0, 4, 0, 0, 0, 0, 0];
 
-/// The head of a call of gRPC.
+/// Builds the headers of a gRPC call.
 pub fn call(address: &str, path: &str) -> Request<()> {
     Request::builder()
         .version(Version::HTTP_2)

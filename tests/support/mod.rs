@@ -1,7 +1,7 @@
-//! What every story needs: three real servers, somebody who asks them, a small nation, and an
-//! observer who writes down what was answered.
+//! Test support: a cluster of three real servers, a retrying client, a small synthetic country, and
+//! an observer that records the responses.
 //!
-//! Enter at [`Cluster::start`].
+//! Start at [`Cluster::start`].
 
 pub mod client;
 pub mod cluster;

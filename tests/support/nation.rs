@@ -1,4 +1,4 @@
-//! A small nation: hospitals with one ward each, and clinics with one agenda each.
+//! A small synthetic country: hospitals with one ward each, and clinics with one agenda each.
 
 use super::client::{Client, request_id};
 use bytes::Bytes;
@@ -16,35 +16,36 @@ use wire::v1::{
     Report, ServiceKind, ServiceRecord, Specialty, StreamCapacityRequest, report,
 };
 
-/// How long founding steps may take each.
+/// Timeout of each setup request.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Slots of each clinic, and people each has room for.
+/// Number of slots per clinic. `SLOT_ROOM` is the capacity of each slot.
 const SLOTS: u32 = 14 * 32;
 const SLOT_ROOM: u32 = 2;
 
-/// Beds of each hospital, all of them free.
+/// Number of beds per hospital, all free.
 pub const BEDS: u32 = 40;
 
-/// Whose facilities they are, without an author.
+/// The institution that owns all facilities.
 const INSTITUTION: &str = "IMB";
 
-/// A nation as it stands on a cluster.
+/// The facilities and places that were created on a cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Nation {
-    /// `facilities/{clues}` of each.
+    /// The facilities' resource names (`facilities/{clues}`).
     pub facilities: Vec<String>,
-    /// Every place by name, with its room.
+    /// The capacity of each place, by name.
     pub room: BTreeMap<String, u32>,
 }
 
-/// A person nobody else has: 16 bytes.
+/// Returns a random 16-byte person number.
 pub fn somebody() -> Bytes {
     Bytes::copy_from_slice(&rand::random::<[u8; 16]>())
 }
 
 impl Nation {
-    /// Registers so many clinics and hospitals, publishes agendas from tomorrow on, and reports.
+    /// Registers the clinics and hospitals, publishes agendas starting tomorrow, and reports all
+    /// beds as free.
     pub async fn found(client: &Client, clinics: u32, hospitals: u32) -> Self {
         let mut nation = Self::default();
         nation.register(client, clinics, hospitals).await;
@@ -60,12 +61,12 @@ impl Nation {
         nation
     }
 
-    /// A place with room for many: the first hospital's ward.
+    /// Returns the first hospital's ward, a place with a large capacity.
     pub fn ward(&self) -> &String {
         self.room.keys().find(|name| name.contains("/services/")).expect("a nation has wards")
     }
 
-    /// Places for few: every slot of its clinics.
+    /// Returns all clinic slots, which have a small capacity.
     pub fn slots(&self) -> impl Iterator<Item = &String> {
         self.room.keys().filter(|name| name.contains("/slots/"))
     }
@@ -86,12 +87,12 @@ impl Nation {
     }
 }
 
-/// The code of a clinic's consulting room, as an import gives it.
+/// The service code that an import gives a clinic's consulting room.
 const VISITS: &str = "general-practice";
-/// The code of a hospital's ward, as an import gives it.
+/// The service code that an import gives a hospital's ward.
 pub const WARD: &str = "bed-general";
 
-/// Registers an institution by its letters.
+/// Registers an institution with this code.
 pub async fn put_institution(client: &Client, letters: &str) {
     let institution = Institution {
         name: format!("institutions/{letters}"),
@@ -135,7 +136,7 @@ fn record(nth: u32, hospital: bool) -> FacilityRecord {
     }
 }
 
-/// Publishes two weeks of a clinic's slots from tomorrow on, and answers them with their room.
+/// Publishes two weeks of slots for a clinic, starting tomorrow, and returns their capacities.
 pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
     let tomorrow = (now.as_secs() / 86_400 + 1) * 86_400 + 14 * 3_600;
@@ -162,14 +163,14 @@ pub async fn publish(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     (0..SLOTS).map(|index| (name(index), SLOT_ROOM)).collect()
 }
 
-/// Reports a hospital's ward with all beds free, and answers it with its room.
+/// Reports all beds of a hospital's ward as free, and returns the ward's capacity.
 pub async fn report(client: &Client, facility: &str) -> BTreeMap<String, u32> {
     assert_eq!(say(client, facility, 1, 1).await, None, "a good report");
     BTreeMap::from([(format!("{facility}/services/{WARD}"), BEDS)])
 }
 
-/// Says to an incarnation of the cluster that all beds of a hospital's ward are free; answers why
-/// that was refused.
+/// Reports all beds of a hospital's ward as free to the given cluster incarnation. Returns the
+/// reason if the report is rejected.
 pub async fn say(
     client: &Client,
     facility: &str,
@@ -191,7 +192,7 @@ pub async fn say(
         items: vec![CapacityItem { sequence: 1, item: Some(Item::Report(report)) }],
         ..Default::default()
     };
-    // The stream stays open until its answer is here.
+    // Keep the stream open until the response arrives.
     let up = tokio_stream::once(request).chain(tokio_stream::pending());
     let mut service = CapacityServiceClient::new(client.channel(0));
     let answers = service.stream_capacity(up).await.expect("a stream opens");

@@ -1,4 +1,4 @@
-//! One server: its files, its process, and what can be done to it.
+//! One server: its files, and control over its process.
 
 use super::program::{bare, cupo};
 use std::fs::{self, File};
@@ -6,34 +6,34 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
-/// How long a process may take to end once it was told to.
+/// How long a process may take to exit.
 const END_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// One server of a cluster. Its process ends with it.
+/// One server of a test cluster. Dropping it kills its process.
 #[derive(Debug)]
 pub struct Node {
-    /// Its number, from 1.
+    /// The node ID, starting at 1.
     pub number: u64,
-    /// Where callers reach it.
+    /// The address that clients connect to.
     pub address: String,
-    /// Its own file.
+    /// The node's configuration file.
     pub config: PathBuf,
-    /// The cluster's file, when it is not the one beside its own.
+    /// The cluster file, if not the one next to the node's configuration.
     pub cluster: Option<PathBuf>,
-    /// Its program, when it is not the built one.
+    /// The binary to run, if not the one just built.
     pub program: Option<PathBuf>,
-    /// The words of the command that runs its program, such as one with other bounds; by default
-    /// there is none. It must become the program, not only begin it.
+    /// A command that wraps the binary, for example to set resource limits. Empty by default. It
+    /// must `exec` the binary, not run it as a child.
     pub run_by: Vec<String>,
-    /// Where its data are.
+    /// The data directory.
     pub data: PathBuf,
-    /// Where its output goes.
+    /// The file that receives stdout and stderr.
     pub log: PathBuf,
     child: Option<Child>,
 }
 
 impl Node {
-    /// A server that does not run yet; its files bear this name.
+    /// Creates a stopped node whose files are named after `name`.
     pub fn new(number: u64, address: String, directory: &Path, name: &str) -> Self {
         Self {
             number,
@@ -48,7 +48,7 @@ impl Node {
         }
     }
 
-    /// Starts its process; whether it can serve is seen by asking it.
+    /// Starts the process without waiting for it to be ready.
     pub fn start(&mut self) {
         assert!(self.child.is_none(), "node {} runs already", self.number);
         let open = || File::options().create(true).append(true).open(&self.log);
@@ -75,16 +75,16 @@ impl Node {
         self.child = Some(command.spawn().expect("the program can be run"));
     }
 
-    /// `kill -9`, and waits until the system has taken the process away.
+    /// Sends `SIGKILL` and waits for the process to exit.
     pub fn kill(&mut self) {
         if let Some(mut child) = self.child.take() {
-            // It may have ended by itself in this instant.
+            // The process may have just exited on its own.
             drop(child.kill());
             child.wait().expect("a child can be waited for");
         }
     }
 
-    /// Asks it to stop, and waits until it has.
+    /// Sends `SIGTERM` and waits for a successful exit.
     pub async fn stop(&mut self) -> ExitStatus {
         self.signal("TERM");
         let status = self.ended().await;
@@ -92,7 +92,7 @@ impl Node {
         status
     }
 
-    /// Waits until it has ended by itself or because it was told to.
+    /// Waits for the process to exit.
     pub async fn ended(&mut self) -> ExitStatus {
         let child = self.child.as_mut().expect("the node runs");
         let until = Instant::now() + END_TIMEOUT;
@@ -107,24 +107,24 @@ impl Node {
         status
     }
 
-    /// Whether its process is there.
+    /// Returns whether the process is running.
     pub fn lives(&mut self) -> bool {
         self.child.as_mut().is_some_and(|child| child.try_wait().is_ok_and(|end| end.is_none()))
     }
 
-    /// The number of its process.
+    /// Returns the process ID.
     pub fn process(&self) -> u32 {
         self.child.as_ref().expect("the node runs").id()
     }
 
-    /// Sends it a signal by name.
+    /// Sends the named signal to the process.
     pub fn signal(&self, name: &str) {
         let process = self.process().to_string();
         let sent = Command::new("kill").arg(format!("-{name}")).arg(process).status();
         assert!(sent.is_ok_and(|status| status.success()), "SIG{name} cannot be sent");
     }
 
-    /// Bytes of memory it has at this moment.
+    /// Returns the resident memory in bytes.
     pub fn memory(&self) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.process()));
         let status = status.expect("the system tells of a process that runs");
@@ -133,12 +133,12 @@ impl Node {
         kibibytes.expect("it has memory") << 10
     }
 
-    /// Everything it wrote.
+    /// Returns the whole log.
     pub fn words(&self) -> String {
         fs::read_to_string(&self.log).unwrap_or_default()
     }
 
-    /// The end of what it wrote.
+    /// Returns the last 30 lines of the log.
     pub fn last_words(&self) -> String {
         let all = self.words();
         let lines: Vec<&str> = all.lines().collect();
@@ -152,7 +152,7 @@ impl Drop for Node {
     }
 }
 
-/// A command that runs another one, in the surroundings of that one.
+/// Makes `outer` run `inner`, with the environment of `inner`.
 fn inside(mut outer: Command, inner: &Command) -> Command {
     outer.arg(inner.get_program()).args(inner.get_args());
     for (variable, value) in inner.get_envs() {
@@ -164,7 +164,7 @@ fn inside(mut outer: Command, inner: &Command) -> Command {
     outer
 }
 
-/// Copies a directory that is not there yet, or is empty.
+/// Copies a directory recursively. The target must be absent or empty.
 pub fn copy_all(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("a new directory");
     for entry in fs::read_dir(from).expect("a directory to copy") {

@@ -1,4 +1,4 @@
-//! What an outside observer wrote down, and how it compares with what a node says afterwards.
+//! Records the outcomes that clients observed, and checks them against a node's final state.
 
 use super::client::{Client, within};
 use super::nation::Nation;
@@ -12,87 +12,87 @@ use wire::v1::{
     Commitment, CommitmentStatus, Consistency, ErrorReason, GetBookingRequest, ListBookingsRequest,
 };
 
-/// How long the ledger remembers what has ended.
+/// How long the ledger retains ended commitments.
 const REMEMBERED: Duration = Duration::from_secs(600);
 
-/// A person in a request, another one for each, so that a booking names the request it came from.
+/// A person number. Each request uses a new one, so a booking identifies the request that made it.
 pub type Person = Vec<u8>;
 
-/// What became of one request, as far as the observer was told.
+/// The outcome of one request, as the client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// It was sent, and nothing was answered yet.
+    /// The request was sent, and its outcome is unknown.
     Nothing,
-    /// Its place was given and confirmed.
+    /// The place was granted and confirmed.
     Booked { id: u64, place: String },
-    /// Its place is held, since then, and nobody will confirm it.
+    /// The place has been held since `since` and will never be confirmed.
     Abandoned { id: u64, since: Instant },
-    /// Its hold was given back, or its booking cancelled.
+    /// The hold was released, or the booking was cancelled.
     Ended { id: u64 },
-    /// It was refused: nothing may come of it.
+    /// The request was rejected and must have no effect.
     Refused,
 }
 
-/// The observer's notes.
+/// The shared, thread-safe history of requests.
 #[derive(Debug, Default)]
 pub struct Notes(Mutex<Pages>);
 
-/// What stands in them.
+/// The contents of the history.
 #[derive(Clone, Debug, Default)]
 pub struct Pages {
-    /// What became of each request.
+    /// The outcome of each request.
     pub told: BTreeMap<Person, Told>,
-    /// Requests that had no answer within their time, with what was seen last.
+    /// The last error of each request that timed out.
     pub unanswered: Vec<String>,
-    /// Answers that did not settle the matter, by their reason.
+    /// Number of transient errors, by reason.
     pub passing: BTreeMap<String, u32>,
-    /// The longest that anybody waited for an answer.
+    /// The longest time that a workflow took.
     pub longest: Duration,
 }
 
 impl Notes {
-    /// Writes down what became of a request.
+    /// Records the outcome of a request.
     pub fn tell(&self, person: &[u8], told: Told) {
         self.pages().told.insert(person.to_vec(), told);
     }
 
-    /// Writes down that nobody answered in time.
+    /// Records a request that timed out.
     pub fn unanswered(&self, status: &Status) {
         self.pages().unanswered.push(status.to_string());
     }
 
-    /// Writes down that somebody answered without settling the matter.
+    /// Records a transient error.
     pub fn passing(&self, status: &Status) {
         let reason = super::reason_of(status)
             .map_or_else(|| format!("({:?})", status.code()), |reason| format!("{reason:?}"));
         *self.pages().passing.entry(reason).or_default() += 1;
     }
 
-    /// Writes down how long somebody waited.
+    /// Records how long a workflow took.
     pub fn waited(&self, time: Duration) {
         let mut pages = self.pages();
         pages.longest = pages.longest.max(time);
     }
 
-    /// Takes over what another observer of the same nation was told.
+    /// Merges the outcomes recorded by another observer of the same country.
     pub fn take_over(&self, others: Pages) {
         self.pages().told.extend(others.told);
     }
 
-    /// How many places were given, whatever became of them.
+    /// Returns the number of places granted, including those later released.
     pub fn given(&self) -> usize {
         let pages = self.pages();
         pages.told.values().filter(|told| !matches!(told, Told::Nothing | Told::Refused)).count()
     }
 
-    /// The notes as they stand.
+    /// Locks and returns the records.
     pub fn pages(&self) -> MutexGuard<'_, Pages> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Every live hold and booking that a node has at the nation's facilities, with nothing that was
-/// acknowledged before left out.
+/// Lists all live holds and bookings at the country's facilities, with linearizable reads from one
+/// node.
 pub async fn live(client: &Client, at: usize, nation: &Nation) -> Vec<Commitment> {
     let mut bookings = BookingServiceClient::new(client.channel(at));
     let mut found = Vec::new();
@@ -117,7 +117,7 @@ pub async fn live(client: &Client, at: usize, nation: &Nation) -> Vec<Commitment
     found
 }
 
-/// Compares what was written down with what a node says: every sentence is a broken promise.
+/// Compares the recorded outcomes with a node's state. Returns one message per violation.
 pub async fn judge(client: &Client, at: usize, nation: &Nation, pages: &Pages) -> Vec<String> {
     let live = live(client, at, nation).await;
     let mut broken = misplaced(nation, pages, &live);
@@ -169,7 +169,7 @@ pub async fn judge(client: &Client, at: usize, nation: &Nation, pages: &Pages) -
     broken
 }
 
-/// What is wrong with live commitments whoever they are for.
+/// Returns the violations among live commitments: never requested, still held, or over capacity.
 fn misplaced(nation: &Nation, pages: &Pages, live: &[Commitment]) -> Vec<String> {
     let mut broken = Vec::new();
     let mut taken: BTreeMap<&str, u32> = BTreeMap::new();
@@ -191,7 +191,7 @@ fn misplaced(nation: &Nation, pages: &Pages, live: &[Commitment]) -> Vec<String>
     broken
 }
 
-/// How a commitment stands, or why that is not told.
+/// Returns a commitment's status, or the reason why the lookup failed.
 async fn ending(
     client: &Client,
     at: usize,

@@ -1,7 +1,8 @@
-//! A terminal at which the commands of a page are typed as they stand there.
+//! A shell that runs a manual's commands verbatim.
 //!
-//! It lies in a folder of its own with the examples of `cluster` in it. Only the ports are others: a
-//! second test or a demo may have those of the page. And all machines are this one.
+//! It works in a temporary directory with copies of the `cluster` examples. The ports are changed,
+//! because another test or a demo may use the documented ones, and all hosts are mapped to this
+//! machine.
 
 use super::cluster::{free_ports, turn};
 use super::program::{Said, cupo, root};
@@ -11,19 +12,19 @@ use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
 use tokio::sync::MutexGuard;
 
-/// The terminal. Servers that were begun at it end with it.
+/// A shell session. Dropping it kills the servers started in it.
 pub struct Terminal {
     folder: TempDir,
     port: u16,
-    /// Lines that set the surroundings of those that follow.
+    /// The `export` lines that apply to later commands.
     exports: Vec<String>,
-    /// What runs in the background, with its line.
+    /// Background processes, each with its command line.
     servers: Vec<(String, Child)>,
     _turn: MutexGuard<'static, ()>,
 }
 
 impl Terminal {
-    /// A terminal in a new folder, with nothing started.
+    /// Opens a session in a new directory.
     pub async fn open() -> Self {
         let turn = turn().await;
         let folder = tempfile::tempdir().expect("a temporary directory");
@@ -42,12 +43,12 @@ impl Terminal {
         terminal
     }
 
-    /// The folder in which everything is typed.
+    /// Returns the working directory.
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
 
-    /// Where a node listens.
+    /// Returns a node's listen address.
     pub fn address(&self, node: u16) -> String {
         format!("127.0.0.1:{}", self.port + node - 1)
     }
@@ -58,7 +59,7 @@ impl Terminal {
         })
     }
 
-    /// Types a line and waits for its end; what ends with `&` runs on.
+    /// Runs a command line and waits for it. A line that ends with `&` runs in the background.
     pub fn types(&mut self, line: &str) -> Said {
         let line = self.with_ports(line);
         if line.starts_with("export ") {
@@ -66,7 +67,7 @@ impl Terminal {
             return Said { code: Some(0), out: String::new(), err: String::new() };
         }
         if let Some(server) = line.strip_suffix(" &") {
-            // In the place of the shell, so that whoever ends it ends the server.
+            // `exec` replaces the shell, so that signals reach the server.
             let mut shell = self.shell(&format!("exec {server}"));
             let log = File::options().create(true).append(true).open(self.folder().join("log"));
             let log = log.expect("a log");
@@ -77,8 +78,8 @@ impl Terminal {
         self.shell(&line).output().expect("a shell").into()
     }
 
-    /// Types the commands of a section, one after the other; each must do what it says, but those
-    /// before which the page announces a reason: they end with it.
+    /// Runs a section's commands in order. Each must succeed, unless the manual says that it fails
+    /// with a given reason.
     pub fn follows(&mut self, section: &Section) {
         for Typed { line, reason } in &section.lines {
             let said = self.types(line);
@@ -92,7 +93,7 @@ impl Terminal {
     }
 
     fn shell(&self, line: &str) -> Command {
-        // `cupo` is the built program, without the surroundings of this test.
+        // `cupo` resolves to the built binary and does not inherit this test's cupo settings.
         let clean = cupo(&[]);
         let program = Path::new(clean.get_program()).parent().expect("it lies in a folder");
         let path = std::env::var("PATH").unwrap_or_default();
@@ -109,14 +110,14 @@ impl Terminal {
         shell
     }
 
-    /// The machine of a node is lost: its process at once, and its disk.
+    /// Simulates the loss of a machine: kills the node and deletes its data.
     pub fn lose(&mut self, node: u16) {
         self.end(node, "KILL");
         let data = self.folder().join(format!("data/three/node-{node}"));
         fs::remove_dir_all(data).expect("it had data");
     }
 
-    /// Stops a node as planned.
+    /// Stops a node gracefully.
     pub fn stop(&mut self, node: u16) {
         self.end(node, "TERM");
     }
@@ -131,7 +132,7 @@ impl Terminal {
         server.wait().expect("a child can be waited for");
     }
 
-    /// The end of what the servers wrote.
+    /// Returns the last 30 lines of the servers' log.
     pub fn log(&self) -> String {
         let all = fs::read_to_string(self.folder().join("log")).unwrap_or_default();
         let lines: Vec<&str> = all.lines().collect();
@@ -142,7 +143,7 @@ impl Terminal {
 impl Drop for Terminal {
     fn drop(&mut self) {
         for (_, server) in &mut self.servers {
-            // It may have ended by itself.
+            // The server may have exited already.
             drop(server.kill());
             drop(server.wait());
         }
@@ -152,14 +153,14 @@ impl Drop for Terminal {
     }
 }
 
-/// A command as it stands on a page.
+/// A command in a manual.
 struct Typed {
     line: String,
-    /// The reason with which it ends, where the page says so.
+    /// The error reason that the manual says it fails with, if any.
     reason: Option<String>,
 }
 
-/// The commands under a heading of a page.
+/// The commands under one heading of a manual.
 pub struct Section {
     lines: Vec<Typed>,
 }
@@ -174,7 +175,7 @@ impl Section {
             if line.starts_with("```") {
                 is_code = !is_code;
             } else if let Some(command) = line.strip_prefix("$ ").filter(|_| is_code) {
-                // `# …` says what it is for.
+                // Strip the trailing comment.
                 let line = command.split("  #").next().unwrap_or(command).trim_end().to_owned();
                 typed.push(Typed { line, reason: reason.take() });
             } else if let Some((_, rest)) = line.split_once("fails with `") {

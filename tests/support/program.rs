@@ -1,35 +1,35 @@
-//! The built program, run as anybody runs it.
+//! Runs the built binary as a user would.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::sync::OnceLock;
 
-/// What a command said, and how it ended.
+/// The output and exit code of a command.
 #[derive(Clone, Debug)]
 pub struct Said {
-    /// Its exit code; none when a signal ended it.
+    /// The exit code, or `None` if a signal killed the process.
     pub code: Option<i32>,
-    /// Data.
+    /// Standard output.
     pub out: String,
-    /// Everything else.
+    /// Standard error.
     pub err: String,
 }
 
 impl Said {
-    /// What stands behind a title on stderr, such as `reason`.
+    /// Returns the value of a `title: value` line on stderr, such as `reason`.
     pub fn told(&self, title: &str) -> Option<&str> {
         let head = format!("{title}: ");
         self.err.lines().rev().find_map(|line| line.strip_prefix(&head))
     }
 
-    /// The data, when the command was carried out.
+    /// Asserts that the command succeeded and returns its stdout.
     #[track_caller]
     pub fn done(self) -> String {
         assert_eq!(self.code, Some(0), "{}{}", self.out, self.err);
         self.out
     }
 
-    /// The data as JSON, when the command was carried out.
+    /// Asserts that the command succeeded and parses its stdout as JSON.
     #[track_caller]
     pub fn json(self) -> serde_json::Value {
         let out = self.done();
@@ -44,14 +44,15 @@ impl From<Output> for Said {
     }
 }
 
-/// The program with these arguments, and with nothing of the caller's surroundings.
+/// Returns a command for the built binary with these arguments, isolated from the user's cupo and
+/// locale settings.
 pub fn cupo(arguments: &[&str]) -> Command {
     let mut command = bare(program());
     command.args(arguments);
     command
 }
 
-/// Any program with nothing of the caller's surroundings.
+/// Returns a command for any program, isolated from the user's cupo and locale settings.
 pub fn bare(program: &Path) -> Command {
     let mut command = Command::new(program);
     for (variable, _) in std::env::vars_os() {
@@ -64,18 +65,18 @@ pub fn bare(program: &Path) -> Command {
     command
 }
 
-/// Runs a command to its end.
+/// Runs a command to completion.
 pub fn run(mut command: Command) -> Said {
     command.output().expect("the program can be run").into()
 }
 
-/// The project's root.
+/// Returns the workspace root.
 pub fn root() -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     folder.parent().expect("the package lies in the project").to_owned()
 }
 
-/// The built program beside this test; built now where it is missing.
+/// Returns the path of the built binary, and builds it if it is missing.
 fn program() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
     PROGRAM.get_or_init(|| {

@@ -1,28 +1,28 @@
-//! What says who somebody is, of people who are nobody, and a search for it in any bytes.
+//! Personal identifiers of fictitious people, and a scanner that finds them in any bytes.
 
 use identity::{Curp, Nss};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-/// The family name of all of them: no text of the program, of a library or of a disk has it.
+/// The surname of all test people, chosen not to occur in the binary, its libraries or its files.
 const FAMILY: &str = "Tecuanhuehuetzin";
 
-/// Somebody with everything that must end at the edge.
+/// A fictitious person with every kind of identifier that must not pass the gateway.
 #[derive(Clone, Debug)]
 pub struct Somebody {
     /// Their CURP.
     pub curp: String,
     /// Their social security number.
     pub nss: String,
-    /// What they are called.
+    /// Their full name.
     pub name: String,
-    /// A fingerprint as a reader gives it (ISO/IEC 19794-2): a heading and minutiae.
+    /// A fingerprint template (ISO/IEC 19794-2): a header and minutiae.
     pub fingerprint: Vec<u8>,
 }
 
 impl Somebody {
-    /// Another one for each number below 1,000.
+    /// Creates a person who is distinct for each `number` below 1,000.
     pub fn new(number: usize) -> Self {
         let scrambled = |at: usize| (number * 131 + at * 29 + at * at * 7) as u8;
         let minutiae = (0..48).map(scrambled);
@@ -34,7 +34,7 @@ impl Somebody {
         }
     }
 
-    /// A note that a physician might write, with all of it.
+    /// Returns a physician's note that contains all the identifiers.
     pub fn note(&self) -> Vec<u8> {
         let Self { curp, nss, name, fingerprint } = self;
         let text = format!("{name}\nCURP {curp}\nNSS {nss}\nhuella ");
@@ -42,7 +42,7 @@ impl Somebody {
     }
 }
 
-/// The last digit is the one the rule asks for.
+/// Generates a CURP with a valid check digit.
 fn curp(number: usize) -> String {
     let letter = |n: usize| char::from(b'B' + (n % 4) as u8);
     let (day, last) = (number % 28 + 1, number / 28);
@@ -63,7 +63,8 @@ fn nss(number: usize) -> String {
     all.into_iter().find(|text| Nss::parse(text).is_ok()).expect("one digit fits")
 }
 
-/// What is looked for, by its first two bytes: most places in most bytes are passed over at once.
+/// The byte patterns to search for, indexed by their first two bytes so that most offsets are
+/// skipped quickly.
 pub struct Secrets(Vec<Vec<Secret>>);
 
 struct Secret {
@@ -72,15 +73,15 @@ struct Secret {
 }
 
 impl Secrets {
-    /// Everything that says who these people are, as it is and as programs write bytes down.
+    /// Builds patterns for all identifiers of these people, both raw and in common text encodings.
     pub fn of(people: &[Somebody]) -> Self {
         let mut found = Self((0..1 << 16).map(|_| Vec::new()).collect());
         found.add("a name", FAMILY.into());
         for somebody in people {
-            // Without its last digit, so that a mistyped one is found too.
+            // Omit the check digit, so that a mistyped CURP is found too.
             found.add("a CURP", somebody.curp.as_bytes()[..17].into());
             found.add("a social security number", somebody.nss.as_bytes().into());
-            // The heading is everybody's.
+            // Skip the header, which all fingerprints share.
             let minutiae = &somebody.fingerprint[8..40];
             let hexadecimal = minutiae.iter().fold(String::new(), |mut text, byte| {
                 write!(text, "{byte:02x}").expect("a string takes what is written to it");
@@ -95,7 +96,7 @@ impl Secrets {
         found
     }
 
-    /// These texts.
+    /// Builds patterns for these strings, plus the shared surname.
     pub fn these(what: &'static str, texts: &[String]) -> Self {
         let mut found = Self::of(&[]);
         texts.iter().for_each(|text| found.add(what, text.as_bytes().into()));
@@ -106,7 +107,7 @@ impl Secrets {
         self.0[head(&bytes)].push(Secret { what, bytes });
     }
 
-    /// The first of them in these bytes, and where.
+    /// Returns the kind and offset of the first pattern found in `bytes`.
     pub fn find(&self, bytes: &[u8]) -> Option<(&'static str, usize)> {
         let pairs = 0..bytes.len().saturating_sub(1);
         pairs.into_iter().find_map(|at| {
@@ -116,7 +117,8 @@ impl Secrets {
         })
     }
 
-    /// Looks through every file below a directory; answers how many bytes there were.
+    /// Asserts that no file under a directory contains a pattern. Returns the number of bytes
+    /// scanned.
     #[track_caller]
     pub fn are_not_below(&self, directory: &Path) -> usize {
         let entries = fs::read_dir(directory).expect("it can be read");

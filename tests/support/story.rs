@@ -1,4 +1,4 @@
-//! A story of many faults that are drawn by lot, and told the same again from its seed.
+//! A scenario of random faults that can be repeated from its seed.
 
 use super::{Cluster, Desk, Load, Nation, verdict};
 use rand::rngs::StdRng;
@@ -8,16 +8,16 @@ use std::fmt::Debug;
 use std::str::FromStr;
 use std::time::{Duration, Instant};
 
-/// How long one request is asked for again and again: the longest fault, an election, and more.
+/// How long one request is retried: enough for the longest fault and an election, plus a margin.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Within this after the last fault somebody's booking is acknowledged.
+/// A booking must succeed within this time after the last fault.
 const RECOVERY: Duration = Duration::from_secs(10);
 
-/// Bookings that are judged, at least.
+/// Minimum number of granted places before the final check.
 const GIVEN_MIN: usize = 50;
 
-/// What whoever runs the tests says in a variable of the environment, if it is said at all.
+/// Parses an environment variable. Returns `None` if it is not set.
 #[track_caller]
 pub fn said<T: FromStr>(variable: &str) -> Option<T> {
     let text = std::env::var(variable).ok()?;
@@ -26,22 +26,23 @@ pub fn said<T: FromStr>(variable: &str) -> Option<T> {
     read
 }
 
-/// What everything is drawn from: `CUPO_SEED`, or another number each time.
+/// Returns `CUPO_SEED`, or a random seed if it is not set.
 pub fn seed() -> u64 {
     said("CUPO_SEED").unwrap_or_else(|| u64::from(rand::random::<u32>()))
 }
 
-/// Faults between nodes, one after the other, under load.
+/// A sequence of faults between nodes, injected under load.
 pub struct Story {
-    /// What it is drawn from.
+    /// The RNG seed.
     pub seed: u64,
     seconds: u64,
-    /// What tells it again.
+    /// The command that reproduces the scenario.
     name: String,
 }
 
 impl Story {
-    /// A story of so many seconds, unless `CUPO_SECONDS` says otherwise. The command repeats it.
+    /// Creates a scenario that lasts `seconds`, or `CUPO_SECONDS` if set. `command` is printed for
+    /// reproducing it.
     pub fn drawn(seconds: u64, command: &str) -> Self {
         let (seed, seconds) = (seed(), said("CUPO_SECONDS").unwrap_or(seconds));
         let name = format!("CUPO_SEED={seed} CUPO_SECONDS={seconds} {command}");
@@ -49,9 +50,9 @@ impl Story {
         Self { seed, seconds, name }
     }
 
-    /// Lets one fault after the other befall the nodes while desks book, heals what is left of
-    /// them, and judges. Each of the kinds comes once, in any order, before one comes again; the
-    /// one who lets it befall sees to it that it lasts.
+    /// Injects faults one after another under load, heals what remains, and checks the history.
+    /// Every kind occurs once, in random order, before any repeats. `befall` must wait for the
+    /// duration of its fault.
     pub async fn tell<F: Debug>(
         self,
         cluster: &mut Cluster,
@@ -60,7 +61,7 @@ impl Story {
         heal: impl FnOnce(),
     ) {
         let Self { seed, seconds, name } = self;
-        // Some room for each second, so that there is something to give until the last.
+        // Scale capacity with the duration, so that places are still free at the end.
         let clinics = 12 + u32::try_from(seconds).expect("not that long") / 8;
         let nation = Nation::found(&cluster.client(), clinics, 4).await;
         let desk = Desk::new(cluster.client(), nation, PATIENCE);
@@ -89,13 +90,13 @@ impl Story {
         };
         booked(desk.notes.given()).await;
         eprintln!("{faults} faults; booked again {:?} after the last", healed.elapsed());
-        // On a slow machine there may be little to judge until here.
+        // A slow machine may not have made enough bookings yet.
         booked(GIVEN_MIN).await;
         verdict(cluster, &desk, load, &name).await;
     }
 }
 
-/// One node and another one, of three.
+/// Picks two different nodes out of three.
 pub fn two_of_three(chance: &mut StdRng) -> (usize, usize) {
     let one = chance.random_range(0..3);
     (one, (one + chance.random_range(1..3)) % 3)

@@ -1,13 +1,14 @@
-//! The end of a story told under faults: the desks go home, and all nodes are judged.
+//! The final check of a fault scenario: stops the load and validates every node.
 
 use super::observer::{Pages, judge, live};
 use super::{Cluster, Desk, Load, desk};
 use std::time::Duration;
 
-/// Lets everybody finish, waits until what nobody confirmed has ended, and compares what was
-/// written down with what each node says. Answers the notes, for what else is to be seen in them.
+/// Stops the load, waits for unconfirmed holds to expire, and compares the recorded history with
+/// each node's state. Returns the records for further assertions.
 ///
-/// The story names itself, with what repeats it, in everything that is said of a broken promise.
+/// Every failure message includes `story`, which names the scenario or the command that reproduces
+/// it.
 pub async fn verdict(cluster: &mut Cluster, desk: &Desk, load: Load, story: &str) -> Pages {
     cluster.ready().await;
     load.stop().await;

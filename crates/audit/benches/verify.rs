@@ -1,5 +1,5 @@
-//! How fast an export is verified: `cargo bench -p audit`. Events of 100 bytes, as a booking's are,
-//! in batches of ten (a quiet cluster's) and of two hundred (a busy one's).
+//! Measures export verification: `cargo bench -p audit`. Events have 100 bytes, like those of a
+//! booking, and come in batches of 10 (a quiet cluster) and 200 (a busy one).
 
 use audit::export::{self, Base, Header};
 use audit::{Head, Jurisdiction, Signer, chain, leaf, verify};

@@ -1,18 +1,18 @@
-//! The chain that binds a batch to all before it: what `store` writes, computed afresh.
+//! The journal's hash chain, implemented independently of `store`.
 
 use sha2::{Digest, Sha256};
 
-/// A SHA-256.
+/// A SHA-256 hash.
 pub type Hash = [u8; 32];
 
 /// The head of the chain before the first batch.
 pub const GENESIS: Hash = [0; 32];
 
-/// What keeps these hashes apart from every other use of SHA-256.
+/// The domain separator for chain hashes.
 const DOMAIN: &[u8; 16] = b"cupo journal 1\n\0";
 
-/// The head after the batch of revisions `first..=last`: SHA-256 over the domain, the head before,
-/// both revisions as 8 little-endian bytes, and the batch's bytes.
+/// Returns the head after the batch of revisions `first..=last`: the SHA-256 of the domain, the
+/// previous head, both revisions as 8 little-endian bytes each, and the batch's bytes.
 #[must_use]
 pub fn chain(head: &Hash, first: u64, last: u64, payload: &[u8]) -> Hash {
     let mut prefix = [0; 64];

@@ -1,20 +1,20 @@
-//! Events, read only as far as an auditor must: how many, at which revision, and when. What
-//! happened is passed over, so that happenings this version has not heard of are counted too.
+//! A minimal event parser that reads only what an auditor needs: count, revisions and timestamps.
+//! It skips the event kind, so kinds unknown to this version are counted too.
 
-/// What a batch says of its events.
+/// A summary of a batch's events.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Count {
-    /// How many.
+    /// The number of events.
     pub events: u64,
-    /// The moment of the last one.
+    /// The timestamp of the last event.
     pub moment: u64,
 }
 
-/// Counts a batch's events (`Events` of `cupo/internal/v1/stored.proto`): revisions within
-/// `first..=last` and moments not before `since`, neither ever going back.
+/// Counts a batch's events (`Events` in `cupo/internal/v1/stored.proto`). Checks that revisions are
+/// within `first..=last`, that timestamps are not before `since`, and that neither decreases.
 ///
 /// # Errors
-/// What is wrong.
+/// A description of the first violation.
 pub(crate) fn count(
     payload: &[u8],
     first: u64,
@@ -46,7 +46,7 @@ pub(crate) fn count(
     Ok(Count { events, moment })
 }
 
-/// How far an event's revision and moment are from its batch's.
+/// Returns an event's revision and timestamp as offsets from its batch's.
 fn differences(mut input: Input<'_>) -> Result<(u64, u64), &'static str> {
     let (mut revision, mut moment) = (0, 0);
     while let Some((number, wire)) = input.key()? {
@@ -64,7 +64,7 @@ const FIXED64: u8 = 1;
 const DELIMITED: u8 = 2;
 const FIXED32: u8 = 5;
 
-/// Bytes of a protobuf message that are still to be read.
+/// The unread bytes of a protobuf message.
 struct Input<'a>(&'a [u8]);
 
 const SHORT: &str = "the events end in the middle of a value";
@@ -79,7 +79,7 @@ impl<'a> Input<'a> {
     }
 
     fn varint(&mut self) -> Result<u64, &'static str> {
-        // Nearly all are of one byte: keys, short lengths, small differences.
+        // Fast path: nearly all varints (keys, short lengths, small offsets) are one byte.
         if let [byte @ 0..=0x7f, rest @ ..] = self.0 {
             self.0 = rest;
             return Ok(u64::from(*byte));
@@ -126,11 +126,11 @@ impl<'a> Input<'a> {
 mod tests {
     use super::{Count, count};
 
-    /// A batch whose first event is at revision 5 and moment 100, with events this far from it.
+    /// Encodes a batch based at revision 5 and timestamp 100, with events at these offsets.
     pub fn batch(events: &[(u8, u8)]) -> Vec<u8> {
         let mut bytes = vec![8, 1, 16, 5, 25, 100, 0, 0, 0, 0, 0, 0, 0];
         for (revision, moment) in events {
-            // A happening that nobody knows, then the two differences.
+            // An unknown event kind, then the two offsets.
             bytes.extend([34, 8, 0xf2, 0x07, 1, 9, 80, *revision, 88, *moment]);
         }
         bytes

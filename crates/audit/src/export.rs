@@ -1,10 +1,11 @@
-//! An export of a journal, as a node writes it: a file of frames.
+//! The journal export format, as a node writes it: a file of frames.
 //!
-//! The magic, then a header (text), batches as they are in the journal, with a signed head every
-//! [`BATCHES_PER_HEAD`](crate::limits::BATCHES_PER_HEAD) batches and behind the last one, and an
-//! end (text), signed by the node that wrote it, which binds the header. A header that does not
-//! begin at revision 1 brings the tree's peaks before it: the root that follows from them and the
-//! batches must be the signed one, so they need no signature of their own.
+//! An export has the magic number, a text header, the journal's batches, and a text trailer. A
+//! signed head follows every [`BATCHES_PER_HEAD`](crate::limits::BATCHES_PER_HEAD) batches and the
+//! last batch. The trailer is signed by the exporting node and covers the header. If the export
+//! does not start at revision 1, the header includes the tree's peaks up to that point. They need
+//! no signature of their own, because the root computed from them and the batches must match the
+//! signed one.
 
 use crate::chain::{GENESIS, Hash};
 use crate::frame::{self, Kind, MAGIC};
@@ -16,45 +17,45 @@ use crate::lines::{Reader, TextError, Writer};
 use crate::tree::Frontier;
 use sha2::{Digest, Sha256};
 
-/// Where a journal stood before an export's first batch.
+/// The state of a journal before an export's first batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Base {
     /// The revision before the first batch.
     pub revision: u64,
-    /// The head of the chain there.
+    /// The chain head at that revision.
     pub chain: Hash,
-    /// Events before it.
+    /// The number of events up to that revision.
     pub events: u64,
-    /// The moment of the last of them, in UTC microseconds.
+    /// The timestamp of the last such event, in UTC microseconds.
     pub moment: u64,
-    /// The tree over the batches before it.
+    /// The Merkle tree over the batches up to that revision.
     pub tree: Frontier,
 }
 
 impl Base {
-    /// The beginning of every journal.
+    /// Returns the state of an empty journal.
     #[must_use]
     pub fn genesis() -> Self {
         Self { revision: 0, chain: GENESIS, events: 0, moment: 0, tree: Frontier::default() }
     }
 }
 
-/// What an export says of itself.
+/// The header of an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Header {
     /// The cluster's name.
     pub cluster: String,
     /// The cluster's incarnation.
     pub incarnation: u64,
-    /// The node that wrote it.
+    /// The ID of the exporting node.
     pub node: u64,
-    /// Where that node is.
+    /// The jurisdiction of the exporting node.
     pub from: Jurisdiction,
-    /// Where the export may be kept.
+    /// The jurisdiction in which the export may be stored.
     pub to: Jurisdiction,
-    /// Where the journal stood before.
+    /// The journal's state before the first batch.
     pub base: Base,
-    /// The last revision.
+    /// The last revision in the export.
     pub last: u64,
     /// The node's public key.
     pub key: [u8; 32],
@@ -64,7 +65,7 @@ const HEADER: &str = "cupo export 1";
 const END: &str = "cupo export end 1";
 
 impl Header {
-    /// The header's text.
+    /// Returns the header as text.
     #[must_use]
     pub fn text(&self) -> String {
         let mut lines = Writer::new(HEADER);
@@ -86,10 +87,10 @@ impl Header {
         lines.finish()
     }
 
-    /// The header in this text.
+    /// Parses a header.
     ///
     /// # Errors
-    /// The line that is not as it should be.
+    /// Identifies the line that is missing or invalid.
     pub fn parse(text: &str) -> Result<Self, TextError> {
         let mut lines = Reader::new(text, HEADER)?;
         let (cluster, incarnation) =
@@ -114,7 +115,7 @@ impl Header {
     }
 }
 
-/// The end of an export: how much there is, and which header it belongs to.
+/// The trailer of an export: the number of batches and the header's hash, signed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct End {
     pub batches: u64,
@@ -144,7 +145,7 @@ impl End {
     }
 }
 
-/// The bytes with which an export begins.
+/// Returns the first bytes of an export: the magic number and the header.
 #[must_use]
 pub fn begin(header: &Header) -> Vec<u8> {
     let mut out = MAGIC.to_vec();
@@ -152,18 +153,18 @@ pub fn begin(header: &Header) -> Vec<u8> {
     out
 }
 
-/// Adds a batch, as it is in the journal.
+/// Appends a batch, exactly as it is in the journal.
 pub fn batch(out: &mut Vec<u8>, first: u64, last: u64, head: &Hash, payload: &[u8]) {
     let (first, last) = (first.to_le_bytes(), last.to_le_bytes());
     frame::write(out, Kind::Batch, &[&first, &last, head, payload]);
 }
 
-/// Adds a signed head: of the batches so far.
+/// Appends a signed head that covers the batches so far.
 pub fn head(out: &mut Vec<u8>, head: &SignedHead) {
     frame::write(out, Kind::Head, &[head.text().as_bytes()]);
 }
 
-/// Adds the end, behind the signed head of the last batch.
+/// Appends the trailer, which must follow the last batch's signed head.
 pub fn end(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
     let hash = hash_of_header(header.text().as_bytes());
     let text = End::signed_text(batches, &hash);

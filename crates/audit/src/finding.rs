@@ -1,19 +1,19 @@
-//! What is wrong with an export, and where.
+//! Problems found while verifying an export, and their locations.
 
 use std::fmt;
 
-/// What is wrong, and where.
+/// A problem in an export, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// What is wrong.
+    /// The problem found.
     pub problem: Problem,
-    /// Where the frame that shows it begins, in bytes from the file's beginning.
+    /// The file offset of the frame in which it was found, in bytes.
     pub offset: u64,
-    /// The batch, counted in this file from 1; nothing when it is no batch.
+    /// The batch's number in this file, counting from 1. `None` if the frame is not a batch.
     pub batch: Option<u64>,
-    /// The first revision that is not vouched for any more.
+    /// The first revision that could not be verified.
     pub first: u64,
-    /// The last one, where it is known.
+    /// The last affected revision, if known.
     pub last: Option<u64>,
 }
 
@@ -30,60 +30,60 @@ impl fmt::Display for Finding {
     }
 }
 
-/// What is wrong.
+/// The kind of problem in an export.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
-    /// It is no export, or one of another version.
+    /// The file is not an export, or has another format version.
     #[error("this is no export of a journal that this version reads")]
     Foreign,
-    /// The file ends too early.
+    /// The file is truncated.
     #[error("the file ends before the export does")]
     Short,
-    /// Bytes follow the end.
+    /// The file has data after the trailer.
     #[error("the file goes on behind the export's end")]
     Long,
-    /// Bytes changed since they were written.
+    /// A frame does not match its checksum.
     #[error("bytes of this frame were changed: its checksum is another")]
     Checksum,
-    /// A frame is of no known kind, in a wrong place, or of an impossible size.
+    /// A frame has an unknown kind, a wrong position or an invalid size.
     #[error("a frame that does not belong here")]
     Frame,
-    /// A text is not of its form.
+    /// A text frame is malformed.
     #[error("{0}")]
     Text(crate::TextError),
     /// Revisions have a gap, overlap, or go back.
     #[error("the batch does not follow the one before: a gap or an overlap of revisions")]
     Gap,
-    /// The batch's bytes are not those that were chained.
+    /// A batch's content does not match its chain hash.
     #[error("the batch's content is not what its hash says")]
     Chain,
-    /// Events contradict their batch.
+    /// The events are inconsistent with their batch.
     #[error("{0}")]
     Events(&'static str),
-    /// A signature is not the key's.
+    /// A signature is invalid.
     #[error("the signature does not fit what is signed")]
     Signature,
-    /// The key is not one that is trusted.
+    /// The signing key is not trusted.
     #[error("signed by a key that is not among those trusted")]
     Stranger,
-    /// A signed head says something else than the batches before it.
+    /// A signed head does not match the batches before it.
     #[error(
         "a signed head says something else than the batches before it: they were changed \
          together with their hashes"
     )]
     Head,
-    /// The end says something else than what came before it.
+    /// The trailer does not match the rest of the export.
     #[error("the end says something else than what comes before it")]
     End,
 }
 
-/// Why an export is not vouched for.
+/// The reason why an export could not be verified.
 #[derive(Debug, thiserror::Error)]
 pub enum VerifyError {
-    /// Something is wrong with it.
+    /// The export is invalid.
     #[error("{0}")]
     Found(Finding),
-    /// It cannot be read.
+    /// The export could not be read.
     #[error("the export cannot be read: {0}")]
     Read(#[from] std::io::Error),
 }

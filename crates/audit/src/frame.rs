@@ -4,13 +4,13 @@ use crate::finding::Problem;
 use crate::limits::FRAME_BYTES_MAX;
 use std::io::{self, Read};
 
-/// What every export begins with.
+/// The magic number at the start of every export.
 pub(crate) const MAGIC: &[u8; 16] = b"cupo export 1\r\n\0";
 
-/// Bytes before a frame's content: length and checksum of 4 little-endian bytes each, and kind.
+/// The size of a frame's prefix: length and checksum (4 little-endian bytes each), and kind.
 pub(crate) const PREFIX_BYTES: usize = 9;
 
-/// What a frame is. The numbers are in files and never change their meaning.
+/// The kind of a frame. The values are stored in files and must never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub(crate) enum Kind {
@@ -32,7 +32,7 @@ impl Kind {
     }
 }
 
-/// Adds a frame to these bytes; its content comes in parts.
+/// Appends a frame whose content is the concatenation of `parts`.
 pub(crate) fn write(out: &mut Vec<u8>, kind: Kind, parts: &[&[u8]]) {
     let length: usize = parts.iter().map(|part| part.len()).sum();
     assert!(length <= FRAME_BYTES_MAX, "a batch of the journal is bounded by its own room");
@@ -46,7 +46,7 @@ pub(crate) fn write(out: &mut Vec<u8>, kind: Kind, parts: &[&[u8]]) {
     }
 }
 
-/// Over the length and the kind too: either of them changed is seen here.
+/// Computes a frame's checksum, which also covers its length and kind.
 fn checksum(length: u32, kind: u8, parts: &[&[u8]]) -> u32 {
     let mut hasher = crc32fast::Hasher::new();
     hasher.update(&length.to_le_bytes());
@@ -57,7 +57,7 @@ fn checksum(length: u32, kind: u8, parts: &[&[u8]]) -> u32 {
     hasher.finalize()
 }
 
-/// Why there is no next frame.
+/// The reason why the next frame could not be read.
 pub(crate) enum Stop {
     Found(Problem),
     Read(io::Error),
@@ -72,17 +72,17 @@ impl From<io::Error> for Stop {
     }
 }
 
-/// Reads frames one after the other into one buffer.
+/// Reads frames sequentially into one reused buffer.
 pub(crate) struct Frames<R> {
     input: R,
-    /// Where the frame that was read last begins.
+    /// The file offset of the last frame read.
     pub offset: u64,
     next: u64,
     pub content: Vec<u8>,
 }
 
 impl<R: Read> Frames<R> {
-    /// Behind the magic.
+    /// Checks the magic number and returns a reader positioned after it.
     pub fn new(mut input: R) -> Result<Self, Stop> {
         let mut magic = [0; MAGIC.len()];
         input.read_exact(&mut magic)?;
@@ -103,7 +103,7 @@ impl<R: Read> Frames<R> {
         if length as usize > FRAME_BYTES_MAX {
             return Err(Stop::Found(Problem::Frame));
         }
-        // Memory is taken as bytes come, not as a length promises.
+        // Grow the buffer as bytes arrive, instead of trusting the declared length.
         self.content.clear();
         let read = (&mut self.input).take(length.into()).read_to_end(&mut self.content)?;
         if read < length as usize {
@@ -116,7 +116,7 @@ impl<R: Read> Frames<R> {
         Kind::of(number).ok_or(Stop::Found(Problem::Frame))
     }
 
-    /// Nothing may follow the end.
+    /// Checks that no data follows the trailer.
     pub fn finish(&mut self) -> Result<(), Stop> {
         self.offset = self.next;
         if self.input.read(&mut [0])? == 0 { Ok(()) } else { Err(Stop::Found(Problem::Long)) }

@@ -1,4 +1,4 @@
-//! What a node signs: where its journal stands, and by which tree.
+//! Signed heads: a node's signed statement of its journal's position and Merkle root.
 
 use crate::chain::Hash;
 use crate::hexadecimal;
@@ -6,36 +6,36 @@ use crate::jurisdiction::Jurisdiction;
 use crate::lines::{Reader, TextError, Writer};
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 
-/// Where a journal stands. All but the node and its jurisdiction is equal on every node of the
-/// cluster that says it of the same revision.
+/// The state of a journal at one revision. Except for the node and its jurisdiction, it is the same
+/// on every node of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Head {
     /// The cluster's name.
     pub cluster: String,
     /// The cluster's incarnation.
     pub incarnation: u64,
-    /// The node that says it.
+    /// The ID of the signing node.
     pub node: u64,
-    /// Where that node is.
+    /// The jurisdiction of the signing node.
     pub jurisdiction: Jurisdiction,
     /// The last revision of the last batch.
     pub revision: u64,
-    /// How many batches there are: the tree's leaves.
+    /// The number of batches, which are the tree's leaves.
     pub batches: u64,
-    /// How many events there are in them.
+    /// The number of events in those batches.
     pub events: u64,
     /// The head of the chain after the last batch.
     pub chain: Hash,
-    /// The tree's root.
+    /// The root of the Merkle tree.
     pub root: Hash,
-    /// The moment of the last event, in UTC microseconds; 0 before the first.
+    /// The timestamp of the last event, in UTC microseconds, or 0 if there is none.
     pub moment: u64,
 }
 
-/// A head with the signature of the node that said it.
+/// A head with the signature of the node that issued it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignedHead {
-    /// What is said.
+    /// The signed content.
     pub head: Head,
     /// The node's public key (Ed25519).
     pub key: [u8; 32],
@@ -43,11 +43,11 @@ pub struct SignedHead {
     pub signature: [u8; 64],
 }
 
-/// What keeps these signatures apart from every other use of the key.
+/// The first line of the signed text, which acts as a domain separator.
 const TITLE: &str = "cupo head 1";
 
 impl Head {
-    /// The text that is signed.
+    /// Returns the text that is signed.
     #[must_use]
     pub fn text(&self) -> String {
         let mut lines = Writer::new(TITLE);
@@ -81,23 +81,23 @@ impl Head {
 }
 
 impl SignedHead {
-    /// Whether the signature is the key's over what is said.
+    /// Returns whether the signature is valid for this key and head.
     #[must_use]
     pub fn holds(&self) -> bool {
         is_signed(&self.key, self.head.text().as_bytes(), &self.signature)
     }
 
-    /// The head's text with the key and the signature behind it.
+    /// Returns the head's text, followed by the key and the signature.
     #[must_use]
     pub fn text(&self) -> String {
         let (key, signature) = (hexadecimal(&self.key), hexadecimal(&self.signature));
         format!("{}key = {key}\nsignature = {signature}\n", self.head.text())
     }
 
-    /// The signed head in this text; whether it holds is another question.
+    /// Parses a signed head, without verifying its signature.
     ///
     /// # Errors
-    /// The line that is not as it should be.
+    /// Identifies the line that is missing or invalid.
     pub fn parse(text: &str) -> Result<Self, TextError> {
         let mut lines = Reader::new(text, TITLE)?;
         let head = Head::read(&mut lines)?;
@@ -107,8 +107,8 @@ impl SignedHead {
     }
 }
 
-/// Whether the signature is the key's over these bytes. Weak keys, for which one signature fits
-/// several texts, do not count.
+/// Returns whether `signature` is valid for `key` and `bytes`. Rejects weak keys, for which one
+/// signature matches several messages.
 pub(crate) fn is_signed(key: &[u8; 32], bytes: &[u8], signature: &[u8; 64]) -> bool {
     let signature = Signature::from_bytes(signature);
     VerifyingKey::from_bytes(key).is_ok_and(|key| key.verify_strict(bytes, &signature).is_ok())
@@ -119,13 +119,13 @@ pub(crate) fn is_signed(key: &[u8; 32], bytes: &[u8], signature: &[u8; 64]) -> b
 pub struct Signer(SigningKey);
 
 impl Signer {
-    /// The key of this seed: 32 random bytes that nobody else knows.
+    /// Derives the key from a seed of 32 secret random bytes.
     #[must_use]
     pub fn new(seed: &[u8; 32]) -> Self {
         Self(SigningKey::from_bytes(seed))
     }
 
-    /// The public key.
+    /// Returns the public key.
     #[must_use]
     pub fn key(&self) -> [u8; 32] {
         self.0.verifying_key().to_bytes()
@@ -144,7 +144,7 @@ impl Signer {
 }
 
 impl std::fmt::Debug for Signer {
-    /// Only what everybody may know.
+    /// Prints only the public key.
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         out.debug_tuple("Signer").field(&hexadecimal(&self.key())).finish()
     }

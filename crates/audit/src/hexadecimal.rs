@@ -1,8 +1,8 @@
-//! Bytes as people read and copy them.
+//! Hexadecimal encoding and decoding.
 
 use std::fmt::Write;
 
-/// Two lower-case digits for each byte.
+/// Encodes each byte as two lower-case digits.
 #[must_use]
 pub fn hexadecimal(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len() * 2);
@@ -12,8 +12,8 @@ pub fn hexadecimal(bytes: &[u8]) -> String {
     text
 }
 
-/// The bytes of exactly so many pairs of lower-case digits; nothing for anything else, so that one
-/// value has one text.
+/// Decodes exactly `N` pairs of lower-case digits. Returns `None` for anything else, so that each
+/// value has one encoding.
 #[must_use]
 pub fn from_hexadecimal<const N: usize>(text: &str) -> Option<[u8; N]> {
     let digits = text.as_bytes();

@@ -1,18 +1,18 @@
-//! Under whose law data lie.
+//! The legal jurisdiction in which data is stored.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A country by its two letters of ISO 3166-1 (alpha-2), in capitals. Whether there is such a
-/// country is not judged: a cluster names those it allows.
+/// An upper-case ISO 3166-1 alpha-2 country code. Whether the country exists is not checked,
+/// because a cluster lists the ones it allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Jurisdiction([u8; 2]);
 
 impl Jurisdiction {
-    /// Mexico, where a node is unless it says otherwise.
+    /// Mexico, the default jurisdiction of a node.
     pub const MEXICO: Self = Self(*b"MX");
 
-    /// The two letters.
+    /// Returns the two-letter code.
     #[must_use]
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.0).unwrap_or("??")
@@ -25,7 +25,7 @@ impl fmt::Display for Jurisdiction {
     }
 }
 
-/// A text is no jurisdiction.
+/// The text is not a valid jurisdiction code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a jurisdiction is two capital letters of ISO 3166-1, such as MX")]
 pub struct NoJurisdiction;

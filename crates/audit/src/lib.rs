@@ -1,14 +1,15 @@
-//! What an auditor needs: the journal's hash chain and Merkle tree, signed heads, and exports.
+//! Tools for auditors: the journal's hash chain and Merkle tree, signed heads, and exports.
 //!
 //! Start at [`verify`], which checks an [`Export`](export) without a cluster, and at
-//! [`SignedHead`], [`Inclusion`] and [`Consistency`], which check what a node says. Nodes write
-//! with [`export`].
+//! [`SignedHead`], [`Inclusion`] and [`Consistency`], which check a node's claims. Nodes write
+//! exports with [`export`].
 //!
-//! Invariants: the chain is computed independently of `store`, so that an error there is noticed
-//! here; a changed byte of an export is found, and the batch or line it lies in is named; nothing
-//! read from a file can panic or use memory without bound.
+//! Invariants: the chain is computed independently of `store`, so that a bug there is detected
+//! here. Any changed byte of an export is detected, and its batch or line is reported. No input can
+//! cause a panic or unbounded memory use.
 //!
-//! Must not use: ledger, store, replica, tokio, clocks, files. Input comes as [`std::io::Read`].
+//! Must not use: ledger, store, replica, tokio, clocks, files. Input comes from a
+//! [`std::io::Read`].
 
 pub mod export;
 pub mod limits;

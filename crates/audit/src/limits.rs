@@ -1,20 +1,20 @@
-//! Every bound of this room, each with its reason.
+//! The limits of this crate, each with its rationale.
 
-/// The largest frame of an export: a batch of the journal is at most 32 MiB with its prefix.
+/// The maximum size of an export frame. A journal batch is at most 32 MiB, including its prefix.
 pub const FRAME_BYTES_MAX: usize = 33 << 20;
 
-/// The longest text of a header, a head or an end: a handful of short lines and 64 peaks.
+/// The maximum size of a header, head or trailer text: a few short lines and 64 peaks.
 pub const TEXT_BYTES_MAX: usize = 16 << 10;
 
-/// The most peaks of a tree: one for each bit of its size.
+/// The maximum number of peaks in a tree: one for each bit of its size.
 pub const PEAKS_MAX: usize = 64;
 
-/// The most hashes of a proof: two for each level.
+/// The maximum number of hashes in a proof: two for each level.
 pub const PROOF_HASHES_MAX: usize = 2 * PEAKS_MAX;
 
-/// Batches between the signed heads inside an export. What somebody changed together with all the
-/// hashes behind it is found by the next signature, and so within so many batches; a signature
-/// takes as long to check as some twenty batches of ten events.
+/// The number of batches between signed heads in an export. Tampering that also recomputes all
+/// later hashes is detected at the next signature, and so is located within this many batches.
+/// Verifying a signature takes as long as about twenty batches of ten events.
 pub const BATCHES_PER_HEAD: u64 = 4_096;
 
 const _: () = assert!(TEXT_BYTES_MAX < FRAME_BYTES_MAX);

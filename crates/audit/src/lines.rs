@@ -1,5 +1,5 @@
-//! What is signed, as text: one value a line, in a set order, so that equal values have equal bytes
-//! and an auditor reads them without us.
+//! The canonical text format of signed data: one value per line in a fixed order, so that equal
+//! values have equal bytes and an auditor can read them without this software.
 
 use std::fmt::{Display, Write};
 
@@ -7,7 +7,7 @@ use std::fmt::{Display, Write};
 pub(crate) struct Writer(String);
 
 impl Writer {
-    /// A text that begins with its title.
+    /// Starts a text with its title line.
     pub fn new(title: &str) -> Self {
         Self(format!("{title}\n"))
     }
@@ -21,11 +21,11 @@ impl Writer {
     }
 }
 
-/// A text is not of the form it should have.
+/// A text is malformed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the line `{key}` is missing, out of its order, or no such value")]
 pub struct TextError {
-    /// The line that was expected.
+    /// The key of the expected line.
     pub key: &'static str,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Reader<'a> {
         rest.map(Self).ok_or(TextError { key: title })
     }
 
-    /// The next line's value.
+    /// Returns the value of the next line.
     pub fn text(&mut self, key: &'static str) -> Result<&'a str, TextError> {
         let wrong = TextError { key };
         let (line, rest) = self.0.split_once('\n').ok_or_else(|| wrong.clone())?;
@@ -47,7 +47,7 @@ impl<'a> Reader<'a> {
         value.ok_or(wrong)
     }
 
-    /// The next line's value, as it is written and in no other way.
+    /// Parses the value of the next line, accepting only its canonical form.
     pub fn value<T: std::str::FromStr + Display>(
         &mut self,
         key: &'static str,
@@ -61,7 +61,7 @@ impl<'a> Reader<'a> {
         crate::from_hexadecimal(self.text(key)?).ok_or(TextError { key })
     }
 
-    /// Whether a line of this key comes next.
+    /// Returns whether the next line has this key.
     pub fn next_is(&self, key: &str) -> bool {
         self.0.strip_prefix(key).is_some_and(|rest| rest.starts_with(" = "))
     }

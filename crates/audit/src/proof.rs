@@ -1,48 +1,49 @@
-//! Proofs about the tree: that a batch is in it, and that one tree is the beginning of another.
-//! Made and judged as RFC 9162 §2.1.3 and §2.1.4 say.
+//! Merkle proofs that a batch is in the tree, and that one tree is a prefix of another. They are
+//! generated and verified as in RFC 9162 §2.1.3 and §2.1.4.
 
 use crate::chain::Hash;
 use crate::tree::join;
 
-/// The complete subtrees of a tree, wherever they are kept.
+/// Storage for the roots of a tree's complete subtrees.
 pub trait Nodes {
-    /// Why a subtree cannot be told.
+    /// The error returned when a subtree's root cannot be read.
     type Error;
 
-    /// The root of the `index`-th complete subtree of `2^level` leaves.
+    /// Returns the root of the `index`-th complete subtree of `2^level` leaves.
     ///
     /// # Errors
-    /// When it cannot be read.
+    /// Fails if it cannot be read.
     fn node(&self, level: u32, index: u64) -> Result<Hash, Self::Error>;
 }
 
-/// That a leaf is in a tree.
+/// A proof that a leaf is in a tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Inclusion {
-    /// The leaf's place, from 0.
+    /// The leaf's index, counting from 0.
     pub index: u64,
-    /// The tree's leaves.
+    /// The number of leaves in the tree.
     pub size: u64,
-    /// The subtrees beside the way from the leaf to the root.
+    /// The sibling hashes on the path from the leaf to the root.
     pub path: Vec<Hash>,
 }
 
-/// That a tree is the beginning of another.
+/// A proof that one tree is a prefix of another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consistency {
-    /// The earlier tree's leaves.
+    /// The number of leaves in the earlier tree.
     pub from: u64,
-    /// The later one's.
+    /// The number of leaves in the later tree.
     pub to: u64,
-    /// The subtrees from which both roots follow.
+    /// The subtree hashes from which both roots can be computed.
     pub path: Vec<Hash>,
 }
 
 impl Inclusion {
-    /// Proves that the leaf at `index` is in the tree of `size` leaves; nothing when it is not.
+    /// Proves that the leaf at `index` is in the tree of `size` leaves. Returns `None` if `index`
+    /// is out of range.
     ///
     /// # Errors
-    /// The nodes'.
+    /// Fails if a node cannot be read.
     pub fn prove<N: Nodes>(nodes: &N, index: u64, size: u64) -> Result<Option<Self>, N::Error> {
         if index >= size {
             return Ok(None);
@@ -62,8 +63,8 @@ impl Inclusion {
         Ok(Some(Self { index, size, path }))
     }
 
-    /// The root that follows from this leaf; nothing when the proof has another form than its
-    /// numbers ask for.
+    /// Computes the root from this leaf. Returns `None` if the path does not fit the proof's index
+    /// and size.
     #[must_use]
     pub fn root(&self, leaf: &Hash) -> Option<Hash> {
         if self.index >= self.size {
@@ -89,11 +90,11 @@ impl Inclusion {
 }
 
 impl Consistency {
-    /// Proves that the tree of `from` leaves is the beginning of that of `to`; nothing when there
-    /// is nothing to prove: none are fewer than all, and an empty tree is any tree's beginning.
+    /// Proves that the tree of `from` leaves is a prefix of the tree of `to` leaves. Returns `None`
+    /// if `from` exceeds `to`, or is 0, because an empty tree is a prefix of every tree.
     ///
     /// # Errors
-    /// The nodes'.
+    /// Fails if a node cannot be read.
     pub fn prove<N: Nodes>(nodes: &N, from: u64, to: u64) -> Result<Option<Self>, N::Error> {
         if from == 0 || from > to {
             return Ok(None);
@@ -117,7 +118,7 @@ impl Consistency {
         Ok(Some(Self { from, to, path }))
     }
 
-    /// Whether the later root continues the earlier one.
+    /// Returns whether the proof shows that the later tree extends the earlier one.
     #[must_use]
     pub fn holds(&self, earlier: &Hash, later: &Hash) -> bool {
         if self.from == 0 || self.from > self.to {
@@ -129,14 +130,14 @@ impl Consistency {
         self.roots(earlier) == Some((*earlier, *later))
     }
 
-    /// Both roots, as they follow from the path.
+    /// Computes both roots from the path.
     fn roots(&self, earlier: &Hash) -> Option<(Hash, Hash)> {
         let (mut at, mut last) = (self.from - 1, self.to - 1);
         while at & 1 == 1 {
             (at, last) = (at >> 1, last >> 1);
         }
         let mut path = self.path.iter();
-        // An earlier tree that is one complete subtree need not be told.
+        // If the earlier tree is one complete subtree, the path omits its root.
         let first = if self.from.is_power_of_two() { earlier } else { path.next()? };
         let (mut one, mut two) = (*first, *first);
         for hash in path {
@@ -157,12 +158,12 @@ impl Consistency {
     }
 }
 
-/// The largest power of two below a number of at least two.
+/// Returns the largest power of two below `count`, which must be at least 2.
 const fn half(count: u64) -> u64 {
     1 << (63 - (count - 1).leading_zeros())
 }
 
-/// The root over the leaves `low..high`, which begin where a subtree of that size does.
+/// Returns the root over the leaves `low..high`. `low` must be the start of a subtree of that size.
 fn range<N: Nodes>(nodes: &N, low: u64, high: u64) -> Result<Hash, N::Error> {
     let count = high - low;
     if count.is_power_of_two() {
@@ -179,7 +180,7 @@ mod tests {
     use crate::tree::{Frontier, leaf};
     use std::convert::Infallible;
 
-    /// All complete subtrees, kept per level.
+    /// All complete subtrees, by level.
     #[derive(Default)]
     struct Kept(Vec<Vec<Hash>>);
 
@@ -191,7 +192,7 @@ mod tests {
         }
     }
 
-    /// Trees of 0, 1, 2 … leaves: their nodes, and their roots.
+    /// Grows a tree to `size` leaves. Returns its nodes, and its root at each size from 0.
     fn grown(size: u64) -> (Kept, Vec<Hash>) {
         let (mut kept, mut frontier) = (Kept::default(), Frontier::default());
         let mut roots = vec![frontier.root()];

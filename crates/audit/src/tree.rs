@@ -1,14 +1,14 @@
-//! The Merkle tree over the batches, hashed as RFC 6962 §2.1 says.
+//! The Merkle tree over the batches, hashed as in RFC 6962 §2.1.
 //!
-//! These are lines of our own: `ct-merkle` keeps all leaves in memory and names its hash by a
-//! generic digest of another version, while a node keeps the nodes in its index (one row a batch)
-//! and an auditor needs the frontier alone.
+//! This is a custom implementation, because `ct-merkle` keeps all leaves in memory and depends on
+//! another version of the digest traits. Here a node stores the tree's nodes in its index (one row
+//! per batch), and an auditor needs only the frontier.
 
 use crate::chain::Hash;
 use sha2::{Digest, Sha256};
 
-/// The hash of a leaf: what a batch is known by, its revisions and the head of the chain after it.
-/// The head stands for its bytes, so that a proof needs none of them.
+/// Returns a batch's leaf hash, computed from its revisions and the chain head after it. The head
+/// covers the batch's bytes, so a proof does not need them.
 #[must_use]
 pub fn leaf(first: u64, last: u64, head: &Hash) -> Hash {
     let mut bytes = [0; 49];
@@ -18,7 +18,7 @@ pub fn leaf(first: u64, last: u64, head: &Hash) -> Hash {
     Sha256::digest(bytes).into()
 }
 
-/// The hash of two subtrees side by side.
+/// Returns the parent hash of two sibling subtrees.
 pub(crate) fn join(left: &Hash, right: &Hash) -> Hash {
     let mut bytes = [1; 65];
     bytes[1..33].copy_from_slice(left);
@@ -26,8 +26,8 @@ pub(crate) fn join(left: &Hash, right: &Hash) -> Hash {
     Sha256::digest(bytes).into()
 }
 
-/// A growing tree, of which only the peaks are kept: the roots of its complete subtrees, largest
-/// first, one for each bit of its size.
+/// An append-only tree that stores only its peaks: the roots of its complete subtrees, largest
+/// first, one for each set bit of its size.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Frontier {
     size: u64,
@@ -35,26 +35,27 @@ pub struct Frontier {
 }
 
 impl Frontier {
-    /// A tree of this size with these peaks; nothing when their number is not the size's.
+    /// Creates a tree from its size and peaks. Returns `None` if the number of peaks does not match
+    /// the size.
     #[must_use]
     pub fn new(size: u64, peaks: Vec<Hash>) -> Option<Self> {
         (peaks.len() == size.count_ones() as usize).then_some(Self { size, peaks })
     }
 
-    /// How many leaves there are.
+    /// Returns the number of leaves.
     #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
-    /// The peaks, largest first.
+    /// Returns the peaks, largest first.
     #[must_use]
     pub fn peaks(&self) -> &[Hash] {
         &self.peaks
     }
 
-    /// Adds a leaf and hands out every subtree it completes, from the leaf itself upwards: what
-    /// whoever keeps the tree's nodes has to keep.
+    /// Adds a leaf and calls `complete` for every subtree that it completes, from the leaf upwards.
+    /// These are the nodes that the caller must store to serve proofs.
     pub fn push(&mut self, leaf: Hash, mut complete: impl FnMut(&Hash)) {
         let mut top = leaf;
         complete(&top);
@@ -68,7 +69,7 @@ impl Frontier {
         debug_assert_eq!(self.peaks.len(), self.size.count_ones() as usize);
     }
 
-    /// The root: SHA-256 of nothing for an empty tree.
+    /// Returns the root. For an empty tree, this is the SHA-256 of the empty string.
     #[must_use]
     pub fn root(&self) -> Hash {
         let mut peaks = self.peaks.iter().rev();

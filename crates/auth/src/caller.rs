@@ -1,32 +1,33 @@
-//! What a certificate or a token proves of who calls.
+//! The identity that a certificate or token establishes.
 
 use ledger::model::{Author, Clues, InstitutionCode, PersonId};
 use sha2::{Digest, Sha256};
 
-/// Somebody who proved who they are.
+/// An authenticated caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Caller {
-    /// Who asks, as the log names them.
+    /// The caller's identity as recorded in the log.
     pub author: Author,
-    /// Where they work: they speak for this facility and for no other.
+    /// The only facility for which the caller may act.
     pub facility: Option<Clues>,
-    /// Whose they are: they look at people for this institution and for no other.
+    /// The only institution on whose behalf the caller may look up people.
     pub institution: Option<InstitutionCode>,
-    /// The person they are, of a citizen.
+    /// The caller's person id, if the caller is a citizen.
     pub person: Option<PersonId>,
-    /// Whether somebody has seen that the login is theirs: only then may a citizen permit anything.
+    /// Whether the account holder's identity was verified. Only verified citizens may give consent.
     pub verified: bool,
-    /// When their token was issued, in seconds of Unix time; 0 for a certificate.
+    /// The token's issue time in Unix seconds; 0 for a certificate.
     pub issued: u64,
-    /// Until when it holds, in seconds of Unix time.
+    /// The credential's expiry in Unix seconds.
     pub until: u64,
 }
 
-/// The least number of a caller whom somebody else named. Those below are given by hand.
+/// The lowest principal number derived from an external issuer's subject. Lower numbers are
+/// assigned manually.
 pub(crate) const NAMED_ELSEWHERE: u64 = 1 << 52;
 
-/// The number of whoever an issuer calls by this name: always the same, and the same on every node.
-/// It is less than 2⁵³, so that every program can hold it.
+/// Derives a principal number from an issuer and subject, identically on every node. It is below
+/// 2⁵³, so that every client can represent it exactly.
 #[must_use]
 pub fn principal(issuer: &str, subject: &str) -> u64 {
     let digest = Sha256::new().chain_update(issuer).chain_update("\n").chain_update(subject);

@@ -1,4 +1,5 @@
-//! Questions to issuers: short answers, in time, over a connection that nobody else reads.
+//! An HTTP client for identity providers, with size limits, timeouts and mandatory TLS except on
+//! localhost.
 
 use crate::Secret;
 use crate::limits::{ANSWER_BYTES_MAX, ANSWER_PATIENCE};
@@ -12,11 +13,11 @@ use ureq::http::Uri;
 use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 use ureq::{Agent, Body};
 
-/// Asks one issuer. Its errors are texts for logs and people; they repeat nothing that was sent.
+/// An HTTP client for one issuer. Its error messages never include request data.
 #[derive(Debug)]
 pub struct Web {
     agent: Agent,
-    /// Whether it is on this machine, where nobody else reads a plain connection.
+    /// Whether the issuer is on localhost, where plaintext is safe.
     is_here: bool,
 }
 
@@ -28,11 +29,11 @@ struct Named<T> {
 }
 
 impl Web {
-    /// Asks at this address, and where its answers lead. Trusts what these authorities certify (a
-    /// PEM file), or what the system trusts.
+    /// Creates a client for this URL and those it refers to. Trusts the CAs in a PEM file, or else
+    /// the system's.
     ///
     /// # Errors
-    /// What is wrong with the address or the authorities.
+    /// If the URL or the CA file is invalid.
     pub fn new(authorities: Option<&Path>, address: &str) -> Result<Self, Texts<String>> {
         let is_here = is_here(address);
         check(address, is_here)?;
@@ -52,18 +53,18 @@ impl Web {
         Ok(Self { agent: config.build().new_agent(), is_here })
     }
 
-    /// What asks, for an address that nobody else reads either.
+    /// Returns the HTTP agent after checking that the URL is secure.
     ///
     /// # Errors
-    /// When it is none.
+    /// If it is not.
     pub fn agent(&self, address: &str) -> Result<&Agent, Texts<String>> {
         check(address, self.is_here).map(|()| &self.agent)
     }
 
-    /// What the issuer of this name says that it offers (OpenID Connect Discovery).
+    /// Fetches an issuer's OpenID Connect discovery document.
     ///
     /// # Errors
-    /// It does not say so, or calls itself otherwise.
+    /// If there is no valid document, or it names a different issuer.
     pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
         let path = "/.well-known/openid-configuration";
         let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
@@ -72,10 +73,10 @@ impl Web {
         if name == issuer { Ok(offered) } else { Err(t!("auth-calls-itself", issuer, name)) }
     }
 
-    /// What stands at this address.
+    /// Fetches a URL.
     ///
     /// # Errors
-    /// Why there is no such answer.
+    /// If the request fails or the status is not successful.
     pub fn get(&self, address: &str) -> Result<String, Texts<String>> {
         check(address, self.is_here)?;
         let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
@@ -85,10 +86,10 @@ impl Web {
         if status.is_success() { Ok(text) } else { Err(t!("auth-address-status", address, status)) }
     }
 
-    /// What is answered to a form, also where it is refused.
+    /// Posts a form and returns the response body, whatever its status.
     ///
     /// # Errors
-    /// Why there is no such answer.
+    /// If the request fails.
     pub fn post(&self, address: &str, form: &[(&str, &str)]) -> Result<Secret, Texts<String>> {
         check(address, self.is_here)?;
         let said = |error: ureq::Error| describe(&error).map(|error| format!("{address}: {error}"));
@@ -115,13 +116,13 @@ fn read(mut body: Body) -> Result<String, ureq::Error> {
     body.with_config().limit(ANSWER_BYTES_MAX as u64).read_to_string()
 }
 
-/// Refuses what others could read or change on its way.
+/// Rejects a URL whose traffic could be read or modified in transit.
 fn check(address: &str, may_be_plain: bool) -> Result<(), Texts<String>> {
     let is_safe = address.starts_with("https://") || (may_be_plain && is_here(address));
     if is_safe { Ok(()) } else { Err(t!("auth-https-address-needed", address)) }
 }
 
-/// Whether this is an address of this machine.
+/// Returns whether the URL's host is localhost.
 pub fn is_here(address: &str) -> bool {
     let uri: Option<Uri> = address.parse().ok();
     uri.as_ref().and_then(Uri::host).is_some_and(|host| {
@@ -147,10 +148,10 @@ fn trusted(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>, Text
     }
 }
 
-/// The text of a short file.
+/// Reads a small text file.
 ///
 /// # Errors
-/// Why it is not to be had.
+/// If it is unreadable or too large.
 pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
     use std::io::Read;
     let mut text = String::new();
@@ -169,7 +170,7 @@ pub(crate) fn file(path: &Path) -> Result<String, Texts<String>> {
 mod tests {
     use super::*;
 
-    /// Addresses are judged here and never asked.
+    /// The URLs are only validated; no request is made.
     #[test]
     fn a_plain_address_is_asked_on_this_machine_alone() {
         for (address, is_safe) in [

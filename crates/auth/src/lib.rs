@@ -1,6 +1,6 @@
-//! Who calls: certificates, tokens, and what they prove.
+//! Authentication: certificates, tokens and the identities that they establish.
 //!
-//! Enter at [`Caller`], which is all that the rest of cupo knows of a login.
+//! Start at [`Caller`], which is all that the rest of cupo knows about an authenticated caller.
 
 mod caller;
 pub mod http_client;

@@ -1,11 +1,11 @@
-//! Bounds of what proves who calls.
+//! Limits and timeouts of authentication.
 
 use std::time::Duration;
 
-/// Bytes of a token: the room that callers' headers have for it.
+/// The maximum token size in bytes, set by the space available in request headers.
 pub const TOKEN_BYTES_MAX: usize = 8 << 10;
 
-/// Seconds between a token's issue and its end.
+/// The maximum token lifetime in seconds.
 pub const TOKEN_SECONDS_MAX: u64 = 24 * 60 * 60;
 
 /// Seconds by which Microsoft Entra ID backdates `iat`, so that its one-day application tokens
@@ -16,60 +16,59 @@ pub const BACKDATED_SECONDS: u64 = 5 * 60;
 const _: () =
     assert!(TOKEN_SECONDS_MAX + BACKDATED_SECONDS + LEEWAY_SECONDS < ledger::limits::LOGIN_SECONDS);
 
-/// Characters of a provider's error that are shown.
+/// The maximum characters shown of a provider's error.
 pub const PROVIDER_ERROR_CHARACTERS_MAX: usize = 500;
 
-/// Seconds by which the clock of an issuer may differ from ours.
+/// The tolerated clock skew between an issuer and this node, in seconds.
 pub const LEEWAY_SECONDS: u64 = 60;
 
-/// Bytes of a file, or of an issuer's answer.
+/// The maximum size of a file or an issuer's response, in bytes.
 pub const ANSWER_BYTES_MAX: usize = 256 << 10;
 
-/// Issuers of one `callers` file.
+/// The maximum issuers in a `callers` file.
 pub const ISSUERS_MAX: usize = 32;
 
-/// Keys that an issuer publishes.
+/// The maximum keys that an issuer may publish.
 pub const KEYS_MAX: usize = 32;
 
-/// Keys of cupo's own issuer, the older ones for tokens that still hold.
+/// The maximum keys of the built-in issuer, including older ones for tokens that are still valid.
 pub const OWN_KEYS_MAX: usize = 8;
 
-/// Tokens that are remembered as good.
+/// The capacity of the cache of validated tokens.
 pub const REMEMBERED_MAX: usize = 16_384;
 
-/// Citizens whom Llave MX is being asked about at once; whoever comes then tries again.
+/// The maximum concurrent Llave MX sign-ins. Further citizens must retry.
 pub const SIGN_INS_MAX: usize = 64;
 
-/// How often files are looked at again.
+/// The interval at which files are reloaded.
 pub const FILE_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The shortest time between two looks at a file, whatever tokens name.
+/// The minimum interval between reloads of a file triggered by unknown key ids.
 pub const FILE_PAUSE: Duration = Duration::from_millis(100);
 
-/// How often an issuer is asked for its keys when nothing else is the matter: so long goes a key on
-/// that the issuer has given up.
+/// The regular refresh interval of a remote issuer's keys, and so the longest that a retired key
+/// stays accepted.
 pub const KEYS_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
-/// The shortest time between two questions for an issuer's keys, whatever tokens name.
+/// The minimum interval between fetches of an issuer's keys triggered by unknown key ids.
 pub const KEYS_PAUSE: Duration = Duration::from_secs(10);
 
-/// How long a call waits for keys that its token made necessary.
+/// How long a call waits for a key refresh that its token triggered.
 pub const KEYS_PATIENCE: Duration = Duration::from_secs(2);
 
-/// How long an issuer may take for an answer.
+/// The timeout of a request to an issuer.
 pub const ANSWER_PATIENCE: Duration = Duration::from_secs(5);
 
-/// How often a provider is asked whether somebody confirmed their code, unless it says otherwise
-/// (RFC 8628, 3.2).
+/// The default polling interval of the device flow (RFC 8628, 3.2).
 pub const POLL_PAUSE: Duration = Duration::from_secs(5);
 
-/// How long somebody has to confirm a code, whatever their provider says.
+/// The maximum time that a user has to confirm a device code, even if the provider allows more.
 pub const CODE_PATIENCE: Duration = Duration::from_secs(30 * 60);
 
 const _: () = assert!(KEYS_PATIENCE.as_secs() < ANSWER_PATIENCE.as_secs());
 
-/// Proofs of possession that a node remembers, each until it is too old to be taken.
+/// The maximum DPoP proofs that a node stores for replay detection, each until it expires.
 pub const PROOFS_MAX: usize = 1 << 20;
 
-/// Those of one login: a thousand calls a second.
+/// The maximum stored DPoP proofs per caller; enough for 1,000 calls per second.
 pub const PROOFS_PER_LOGIN_MAX: usize = 1 << 16;

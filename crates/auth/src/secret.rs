@@ -1,17 +1,16 @@
-//! Texts that nobody else may see.
+//! Secret strings.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use zeroize::Zeroize;
 
-/// A text that proves something to whoever has it, as a token does: wiped when dropped, and shown
-/// only to whoever asks for it.
+/// A secret such as a token. It is zeroed on drop and redacted in debug output.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Secret(String);
 
 impl Secret {
-    /// The text itself.
+    /// Returns the secret text.
     #[must_use]
     pub fn reveal(&self) -> &str {
         &self.0

@@ -1,4 +1,5 @@
-//! Appointments: clinics publish their hours, people move visits, and the nation asks at 8:00.
+//! Appointment benchmarks: publishing schedules, transferring bookings, and the nationwide peak at
+//! 8:00.
 
 use super::bulk::{self, Messages};
 use super::command::{Field, SEED, say};
@@ -18,10 +19,10 @@ use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 
-/// Calls that are under way at once.
+/// Number of concurrent calls.
 const IN_FLIGHT: usize = 64;
 
-/// What is compared.
+/// The kind of operation measured.
 #[derive(Clone, Copy, PartialEq)]
 enum Change {
     Booking,
@@ -30,13 +31,14 @@ enum Change {
 }
 
 impl Field {
-    /// Measures a nation that was founded at this moment.
+    /// Runs the appointment benchmarks on a country that was loaded at `founded`.
     pub(super) async fn appointments(
         &self,
         wanted: BenchAppointments,
         founded: Moment,
     ) -> Result<(), DemoError> {
-        // Before the hours, which take many slots of the pool away: refusals would be measured.
+        // Run these before publishing schedules, which remove many slots of the pool and would
+        // cause rejections.
         for (name, change) in [("move", Change::Move), ("two-sided", Change::TwoSided)] {
             let (plain, other) = in_turns(
                 wanted.seconds,
@@ -88,7 +90,7 @@ impl Field {
         Ok(())
     }
 
-    /// Makes one kind of change for a while, and cancels what is left of it.
+    /// Runs one kind of operation for `seconds`, then cancels the remaining bookings.
     async fn changes(&self, change: Change, seconds: Duration) -> Result<Measure, DemoError> {
         let connections = self.leader().await?;
         let workers =

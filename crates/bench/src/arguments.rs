@@ -1,4 +1,4 @@
-//! `cupo bench`.
+//! Command-line arguments of `cupo bench`.
 
 use crate::limits::PEOPLE_MAX;
 use clap::{Args, Subcommand};
@@ -8,10 +8,10 @@ use input::values;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-/// Measurements. Each starts three servers of its own in a temporary directory.
+/// The benchmarks. Each starts its own three servers in a temporary directory.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Bench {
-    /// Everything, with ratios.
+    /// The main benchmarks, with a summary of ratios.
     #[command(about = say(t!("help-bench-all-following-ratios")))]
     All(BenchScale),
     /// One booking per call.
@@ -20,64 +20,64 @@ pub enum Bench {
     /// Many bookings per message.
     #[command(about = say(t!("help-bench-many-bookings-per-message")))]
     Bulk(BenchBulk),
-    /// Reports of wards.
+    /// Ward reports.
     #[command(about = say(t!("help-bench-reports-beds")))]
     Reports(BenchBulk),
     /// One search per call.
     #[command(about = say(t!("help-bench-search-per-call")))]
     Search(BenchUnary),
-    /// Hours, moves and the morning's rush.
+    /// Schedules, transfers and the morning peak.
     #[command(about = say(t!("help-bench-appointments-publishing")))]
     Appointments(BenchAppointments),
     /// One referral per call.
     #[command(about = say(t!("help-bench-referral-per-call-until")))]
     Refer(BenchUnary),
-    /// One person per call.
+    /// One patient verification per call.
     #[command(about = say(t!("help-bench-verification-per-call")))]
     Verify(BenchPeople),
-    /// Bookings for registered people, before their permission is asked for and after.
+    /// Bookings for registered patients, with and without the legal-basis check.
     #[command(about = say(t!("help-bench-bookings-without-checking")))]
     Permission(BenchPeople),
-    /// Bookings without encryption and logins, and with them.
+    /// Bookings with and without TLS and authentication.
     #[command(about = say(t!("help-bench-bookings-without-encryption")))]
     Login(BenchUnary),
-    /// Bookings while a large register is written into checkpoints.
+    /// Bookings while checkpoints of a large patient registry are written.
     #[command(about = say(t!("help-bench-bookings-while-large")))]
     Checkpoint(BenchPeople),
-    /// Time from the death of a leader to the next booking.
+    /// Time from killing the leader to the next booking.
     #[command(about = say(t!("help-bench-time-leader-death-next")))]
     Failover(BenchFailover),
-    /// What calls of the same size cost without a cluster behind them.
+    /// The baseline server, which takes calls of the same size but does no work.
     #[command(about = say(t!("help-bench-server-only-answers")))]
     EchoServer {
-        /// Where to listen.
+        /// The listen address.
         #[arg(long, default_value = "127.0.0.1:0", value_name = "HOST:PORT",
             help = say(t!("help-bench-where-listen")))]
         listen: SocketAddr,
     },
 }
 
-/// How large a nation, and how long a measurement.
+/// The size of the synthetic country and the duration of each measurement.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct BenchScale {
-    /// How many facilities.
+    /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = say(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
-    /// How long each measurement takes.
+    /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
         value_name = "10s", help = say(t!("help-bench-how-long-each-measurement")))]
     pub seconds: Duration,
-    /// Whether each booking is cancelled again, so that as many live all the time.
+    /// Whether to cancel each booking later, so that the number of live bookings stays constant.
     #[arg(long, help = say(t!("help-bench-cancel-each-booking-later")))]
     pub steady: bool,
 }
 
-/// One booking per call.
+/// Arguments of the benchmarks with one operation per call.
 #[derive(Clone, Debug, Args)]
 pub struct BenchUnary {
-    /// How large and how long.
+    /// Size and duration.
     #[command(flatten)]
     pub scale: BenchScale,
     /// Calls in flight.
@@ -85,21 +85,21 @@ pub struct BenchUnary {
         value_parser = clap::value_parser!(u32).range(1..=65_536),
         help = say(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
-    /// Calls per second; without it each call waits for one to end.
+    /// Calls per second (open loop). If unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
         help = say(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,
 }
 
-/// Hours, moves and the morning's rush.
+/// Arguments of the appointment benchmarks.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct BenchAppointments {
-    /// How many facilities.
+    /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = say(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
-    /// How long each measurement takes.
+    /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::duration,
         value_name = "10s", help = say(t!("help-bench-how-long-each-measurement")))]
     pub seconds: Duration,
@@ -108,20 +108,20 @@ pub struct BenchAppointments {
         value_parser = clap::value_parser!(u16).range(14..=365),
         help = say(t!("help-bench-how-many-days-ahead")))]
     pub days: u16,
-    /// Bookings a second.
+    /// Bookings per second.
     #[arg(long, default_value_t = 330, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
         help = say(t!("help-bench-bookings-second-ten")))]
     pub rate: u32,
 }
 
-/// A register of people.
+/// Arguments of the benchmarks that use a patient registry.
 #[derive(Clone, Debug, Args)]
 pub struct BenchPeople {
-    /// How large and how long.
+    /// Size and duration.
     #[command(flatten)]
     pub scale: BenchScale,
-    /// How many people.
+    /// Number of registered people.
     #[arg(long, default_value_t = 100_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(PEOPLE_MAX)),
         help = say(t!("help-bench-how-many-people")))]
@@ -131,19 +131,19 @@ pub struct BenchPeople {
         value_parser = clap::value_parser!(u32).range(1..=65_536),
         help = say(t!("help-bench-calls-flight")))]
     pub in_flight: Vec<u32>,
-    /// Calls per second; without it each call waits for one to end.
+    /// Calls per second (open loop). If unset, each call starts when another one ends.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000),
         help = say(t!("help-bench-calls-per-second-whether")))]
     pub rate: Option<u32>,
 }
 
-/// Many bookings or reports per message.
+/// Arguments of the benchmarks with many bookings or reports per message.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct BenchBulk {
-    /// How large and how long.
+    /// Size and duration.
     #[command(flatten)]
     pub scale: BenchScale,
-    /// Streams.
+    /// Number of streams.
     #[arg(long, default_value_t = 8, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=256),
         help = say(t!("help-bench-how-many-streams")))]
@@ -153,26 +153,26 @@ pub struct BenchBulk {
         value_parser = clap::value_parser!(u32).range(1..=8_192),
         help = say(t!("help-bench-operations-per-message")))]
     pub per_message: u32,
-    /// Messages of a stream in flight.
+    /// Messages in flight per stream.
     #[arg(long, default_value_t = 4, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=64),
         help = say(t!("help-bench-messages-sent-ahead")))]
     pub ahead: u32,
-    /// How often to say what the servers keep on disk; without it never.
+    /// Interval for printing the servers' disk usage. If unset, it is not printed.
     #[arg(long, value_parser = values::duration, value_name = "30s",
         help = say(t!("help-bench-how-often-show-servers")))]
     pub disk_every: Option<Duration>,
 }
 
-/// Deaths of leaders.
+/// Arguments of the failover benchmark.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct BenchFailover {
-    /// How many facilities.
+    /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = say(t!("help-bench-how-many-facilities")))]
     pub facilities: u32,
-    /// How many deaths.
+    /// Number of times to kill the leader.
     #[arg(long, default_value_t = 20, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
         help = say(t!("help-bench-how-many-deaths")))]

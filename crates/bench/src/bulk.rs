@@ -1,4 +1,4 @@
-//! Many bookings per message.
+//! Bulk benchmark: many bookings per message.
 
 use super::echo::person;
 use super::measure::Measure;
@@ -22,32 +22,31 @@ use wire::v1::{
     Author, BulkTake, ErrorReason, Operation, StreamBookingsRequest, StreamBookingsResponse,
 };
 
-/// How long the operations of a message may wait, in milliseconds.
+/// Timeout of a message's operations, in milliseconds.
 const TIMEOUT_MILLIS: u32 = 30_000;
 
-/// The largest message received: outcomes of 8,192 operations are under this.
+/// Maximum message size: enough for the outcomes of 8,192 operations.
 const MESSAGE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// How messages are sent.
+/// Parameters of a bulk run.
 #[derive(Clone, Copy, Debug)]
 pub struct Messages {
-    /// Over how many streams.
+    /// Number of streams.
     pub streams: u32,
-    /// Operations of one message.
+    /// Operations per message.
     pub per_message: u32,
-    /// Messages of a stream in flight.
+    /// Messages in flight per stream.
     pub ahead: u32,
-    /// How long.
+    /// Duration of the run.
     pub seconds: Duration,
-    /// Whether each booking is cancelled later. An operation is then a booking or a cancellation,
-    /// half of them each.
+    /// Whether each booking is cancelled later. Half of the operations are then cancellations.
     pub steady: bool,
 }
 
-/// Books as fast as the streams go.
+/// Books as fast as the streams allow.
 ///
 /// # Errors
-/// When a stream breaks: a measurement over a broken stream is none.
+/// Fails if a stream breaks, which invalidates the measurement.
 pub async fn book(
     connections: &Connections,
     pool: &Arc<Pool>,
@@ -69,10 +68,10 @@ pub async fn book(
     gather(streams).await
 }
 
-/// Cancels bookings, which is not measured.
+/// Cancels bookings as cleanup between measurements.
 ///
 /// # Errors
-/// When a stream breaks.
+/// Fails if the stream breaks.
 pub async fn cancel_all(connections: &Connections, booked: Vec<u64>) -> Result<Measure, Status> {
     let messages = Messages {
         streams: 1,
@@ -99,13 +98,13 @@ async fn gather(
     Ok((all, booked))
 }
 
-/// Where operations come from.
+/// Generates the operations of one stream.
 struct Source {
-    /// Places to book; none when only cancelling.
+    /// The places to book, or `None` when only cancelling.
     pool: Option<Arc<Pool>>,
     /// Bookings to cancel.
     cancel: VecDeque<u64>,
-    /// Who asks: what a desk booked nobody else cancels.
+    /// The author of the operations. Only the desk that made a booking may cancel it.
     author: Option<Author>,
     worker: u64,
     number: u64,
@@ -113,7 +112,7 @@ struct Source {
 }
 
 impl Source {
-    /// The next message's operations; none when there is nothing left to do.
+    /// Returns the next message's operations, or an empty list when there is nothing left to do.
     fn next(&mut self) -> Vec<Operation> {
         let count = self.messages.per_message as usize;
         let surplus = self.cancel.len() > count * self.messages.ahead as usize;
@@ -139,7 +138,7 @@ impl Source {
     }
 }
 
-/// A message that is under way.
+/// A message that awaits its response.
 struct UnderWay {
     sent: Instant,
     books: bool,
@@ -155,7 +154,7 @@ async fn drive(
     let mut client = BookingServiceClient::new(channel)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
-    // Only the first message names the stream.
+    // Only the first message carries the stream ID.
     let mut stream_id = Uuid::now_v7().to_string();
     let mut down = None;
     let mut queue = Some(queue);
@@ -190,7 +189,7 @@ async fn drive(
         let answer = answers.next().await;
         let answer = answer.ok_or_else(|| Status::unavailable("the stream ended"))??;
         if let Some(millis) = answer.retry_after_millis {
-            // Put off as a whole: the same message again under the same numbers.
+            // The whole message was deferred. Resend it with the same sequence numbers.
             measure.failed += u64::try_from(oldest.message.operations.len()).unwrap_or(0);
             tokio::time::sleep(Duration::from_millis(u64::from(millis))).await;
             let Some(again) = under_way.pop_front() else { break };

@@ -1,4 +1,4 @@
-//! `cupo bench`.
+//! Runs `cupo bench`.
 
 use super::bulk::{self, Messages};
 use super::disk;
@@ -29,25 +29,26 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
 use tokio::sync::mpsc;
 
-/// The nation's seed: measurements of two days are of the same nation.
+/// Fixed seed of the synthetic country, so that runs are comparable.
 pub(super) const SEED: u64 = 1;
 
-/// Connections to each server.
+/// Number of connections to each server.
 const CONNECTIONS: usize = 4;
 
-/// How long bulk messages are echoed at most: what an echo can do is known by then.
+/// Maximum duration of the bulk echo baseline, which is stable by then.
 const ECHO_MAX: Duration = Duration::from_secs(30);
 
-/// The pause before a server that died is started again: longer than an election.
+/// Pause before a killed server is restarted: longer than an election.
 const RESTART_PAUSE: Duration = Duration::from_secs(3);
 
-/// Messages as large as those of the peer that sends the largest.
+/// Operations per message in the large-message run. It matches the largest batch of the systems
+/// that cupo is compared with.
 const PEER_MESSAGE: u32 = 8_189;
 
-/// Measures what the command line asks for.
+/// Runs the benchmark selected on the command line.
 ///
 /// # Errors
-/// When the servers cannot be started, or a measurement breaks off.
+/// Fails if the servers cannot be started or a measurement is interrupted.
 pub async fn run(wanted: &Bench, now: Moment) -> Result<Exit, DemoError> {
     match wanted {
         Bench::EchoServer { listen } => {
@@ -114,7 +115,7 @@ pub async fn run(wanted: &Bench, now: Moment) -> Result<Exit, DemoError> {
     }
 }
 
-/// Measures on servers of its own, which end with it.
+/// Starts a test bed, runs `measure` on it, and shuts it down.
 async fn on<T>(
     facilities: u32,
     now: Moment,
@@ -126,12 +127,12 @@ async fn on<T>(
     measured
 }
 
-/// Three servers with a nation, and an echo beside them.
+/// Three servers loaded with a synthetic country, plus an echo server.
 pub(super) struct Field {
     directory: TempDir,
     pub(super) servers: Servers,
     pub(super) addresses: Vec<String>,
-    /// Under whose login calls are made, where they are secured.
+    /// The credentials for calls, if the cluster uses TLS and authentication.
     logins: Option<Logins>,
     disks: Vec<PathBuf>,
     pub(super) founded: Founded,
@@ -145,7 +146,7 @@ impl Field {
         Self::with(facilities, now, false).await
     }
 
-    /// The same, where everybody speaks TLS and callers prove who they are, or where nobody does.
+    /// Starts a test bed, with TLS and authentication if `secured` is set.
     async fn with(facilities: u32, now: Moment, secured: bool) -> Result<Self, DemoError> {
         let directory = tempfile::Builder::new().prefix("cupo-bench-").tempdir()?;
         let layout = Layout::create(directory.path())?;
@@ -184,12 +185,12 @@ impl Field {
         Ok(self.directory.close()?)
     }
 
-    /// Connections to every server: whoever reads may ask any of them.
+    /// Returns connections to all servers, for reads.
     pub(super) fn everybody(&self) -> Result<Connections, DemoError> {
         Ok(Connections::new(&self.addresses, CONNECTIONS)?)
     }
 
-    /// Connections to the leader alone: a client that knows better than to ask somebody who asks.
+    /// Returns connections to the leader only, which avoids forwarding.
     pub(super) async fn leader(&self) -> Result<Connections, DemoError> {
         let all = Connections::new(&self.addresses, 1)?;
         let known = status(&all.channel(0)).await?;
@@ -232,8 +233,8 @@ impl Field {
         self.failover(deaths).await
     }
 
-    /// Bookings one by one, in turns with the echo of the same calls; their ratios by how many were
-    /// in flight.
+    /// Measures single bookings, alternating with the echo baseline. Returns their ratio for each
+    /// number of calls in flight.
     async fn unary(&self, wanted: &BenchUnary) -> Result<BTreeMap<String, f64>, DemoError> {
         let mut ratios = BTreeMap::new();
         let steady = wanted.scale.steady;
@@ -307,7 +308,7 @@ impl Field {
         Ok(measured)
     }
 
-    /// Says so often what is on the servers' disks; or waits for ever.
+    /// Prints the servers' disk usage at the given interval, if any. Never returns.
     async fn disks(&self, connections: &Connections, every: Option<Duration>) -> Infallible {
         match every {
             Some(every) => disk::watch(&self.disks, &connections.channel(0), every, say).await,
@@ -340,7 +341,7 @@ impl Field {
         Ok(if deaths.broken.is_empty() { Exit::Done } else { Exit::Other })
     }
 
-    /// Cancels what was booked, so that the next measurement finds the same room.
+    /// Cancels the bookings, so that the next measurement starts with the same free capacity.
     pub(super) async fn clear(&self, booked: Vec<u64>) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         bulk::cancel_all(&connections, booked).await?;
@@ -366,7 +367,7 @@ fn operation(steady: bool, booking: &str) -> String {
 fn told(deaths: &Deaths) -> Value {
     let mut millis: Vec<u128> = deaths.gaps.iter().map(Duration::as_millis).collect();
     millis.sort_unstable();
-    // The smallest that so many of a hundred do not exceed.
+    // Nearest-rank percentile.
     let at = |percent: usize| {
         let place = (millis.len() * percent).div_ceil(100).saturating_sub(1);
         millis.get(place).copied().unwrap_or_default()
@@ -388,7 +389,7 @@ pub(super) fn say(line: &Value) {
     println!("{line}");
 }
 
-/// Starts the echo as a process of its own, as the servers are.
+/// Starts the echo server in its own process, like the real servers.
 async fn start_echo() -> Result<(Child, String), DemoError> {
     let mut child = Command::new(std::env::current_exe()?)
         .args(["bench", "echo-server"])

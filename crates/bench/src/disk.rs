@@ -1,4 +1,4 @@
-//! What the servers keep on disk while they work: a line every so often, by what it is for.
+//! Periodically reports the servers' disk usage, by subdirectory.
 
 use demo::founding::status;
 use serde_json::{Map, Value, json};
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use tonic::transport::Channel;
 
-/// Looks at the disks of all servers, and at how far one of them has come, until it is dropped.
+/// Reports the disk usage of all servers, and the revision of one, at every interval until dropped.
 pub async fn watch(
     disks: &[PathBuf],
     server: &Channel,
@@ -19,7 +19,7 @@ pub async fn watch(
     let began = Instant::now();
     loop {
         tokio::time::sleep(every).await;
-        // A server that is too busy to say where it stands is asked again with the next line.
+        // If the server is too busy to return its status, this line has no revision.
         let revision = status(server).await.map(|status| status.revision).ok();
         let sizes: io::Result<Vec<Value>> = disks.iter().map(|disk| parts(disk)).collect();
         match sizes {
@@ -36,7 +36,7 @@ pub async fn watch(
     }
 }
 
-/// The bytes of a server's directory, by the folder right below it.
+/// Returns the size in bytes of each top-level entry of a data directory.
 fn parts(disk: &Path) -> io::Result<Value> {
     let mut parts = Map::new();
     for entry in fs::read_dir(disk)? {
@@ -47,8 +47,8 @@ fn parts(disk: &Path) -> io::Result<Value> {
     Ok(Value::Object(parts))
 }
 
-/// The bytes of a file, or of all files below a directory. One that is removed meanwhile counts
-/// nothing.
+/// Returns the size in bytes of a file or a directory tree. A file that is removed meanwhile counts
+/// as zero.
 fn bytes(path: &Path) -> io::Result<u64> {
     let gone = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound => Ok(0),

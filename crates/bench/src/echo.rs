@@ -1,7 +1,8 @@
-//! The same calls without a cluster behind them: what gRPC itself costs on this machine.
+//! The echo server: a baseline for the cost of gRPC itself on this machine.
 //!
-//! It answers `Book`, `StreamBookings` and `Verify` with messages of the size a server answers, and
-//! decides nothing. The ratio of a booking to this is what agreement, storage and rules cost.
+//! It responds to `Book`, `StreamBookings` and `Verify` with messages of realistic size, and does
+//! no work. The ratio of real bookings to this baseline shows the cost of consensus, storage and
+//! business rules.
 
 use bytes::Bytes;
 use futures::Stream;
@@ -26,22 +27,22 @@ use wire::v1::{
     StreamBookingsResponse, VerifyRequest, VerifyResponse,
 };
 
-/// Serves until the process ends. Says where it listens in one line on stdout.
+/// Serves until the process ends. Prints the listen address as one line on stdout.
 ///
 /// # Errors
-/// When the address is not to be had.
+/// Fails if the address cannot be bound.
 pub async fn serve(listen: SocketAddr) -> io::Result<()> {
     let listener = TcpListener::bind(listen).await?;
     println!("{}", listener.local_addr()?);
     let connections = TcpListenerStream::new(listener).map(|connection| {
-        // Without it an answer waits for the acknowledgement of the one before it.
+        // Without `TCP_NODELAY`, a response waits for the ACK of the previous one.
         connection.and_then(|stream| stream.set_nodelay(true).map(|()| stream))
     });
     let server = Server::builder().add_service(Echo).add_service(EchoPeople);
     server.serve_with_incoming(connections).await.map_err(io::Error::other)
 }
 
-/// The service.
+/// The echo implementation of `BookingService`.
 #[derive(Clone, Copy, Debug)]
 struct Echo;
 
@@ -73,7 +74,7 @@ impl Service<HttpRequest<Body>> for Echo {
     }
 }
 
-/// The service for people, which only verifies.
+/// The echo implementation of `PeopleService`.
 #[derive(Clone, Copy, Debug)]
 struct EchoPeople;
 
@@ -181,7 +182,7 @@ impl StreamingService<StreamBookingsRequest> for EchoStream {
     }
 }
 
-/// A person for a request: nobody in particular, and never the same twice.
+/// Returns an unregistered person number that is unique for each `worker` and `number`.
 #[must_use]
 pub fn person(worker: u64, number: u64) -> Bytes {
     let mut bytes = [0; 16];

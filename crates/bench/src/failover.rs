@@ -1,5 +1,5 @@
-//! Time from the death of a leader to the next acknowledged booking, and whether anything was lost
-//! or doubled on the way.
+//! Measures the time from killing the leader to the next acknowledged booking, and checks that no
+//! booking was lost or duplicated.
 
 use super::echo;
 use super::measure::Measure;
@@ -17,39 +17,39 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-/// Callers that book all the time.
+/// Number of clients that book continuously.
 const CALLERS: u64 = 32;
 
-/// The pause of a caller between two bookings: a thousand bookings a second or so, which leaves the
-/// machine to the election.
+/// Pause between two bookings of one client. This gives about a thousand bookings per second, which
+/// leaves CPU for the election.
 const PAUSE: Duration = Duration::from_millis(25);
 
 /// The pause before a caller tries the next server.
 const RETRY_PAUSE: Duration = Duration::from_millis(10);
 
-/// The deadline of one try.
+/// Timeout of one attempt.
 const TRY_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How long everything runs undisturbed before the next death.
+/// How long the cluster runs undisturbed before each kill.
 const CALM: Duration = Duration::from_secs(2);
 
-/// How long the next booking may take at all.
+/// Maximum time to wait for the next booking.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What was found.
+/// The results of the failover benchmark.
 #[derive(Clone, Debug)]
 pub struct Deaths {
-    /// From each death to the next acknowledged booking that was asked for after it.
+    /// Time from each kill to the first acknowledged booking that was sent after it.
     pub gaps: Vec<Duration>,
     /// Bookings acknowledged.
     pub booked: usize,
-    /// Requests never answered.
+    /// Requests that never got a response.
     pub unanswered: usize,
-    /// Promises found broken.
+    /// Violations found by the final check.
     pub broken: BTreeSet<Broken>,
 }
 
-/// A death, and when the first booking asked for after it was acknowledged.
+/// The time of a kill, and of the first acknowledged booking that was sent after it.
 #[derive(Clone, Copy, Debug)]
 struct Death {
     at: Instant,
@@ -58,10 +58,11 @@ struct Death {
 
 type Shared = Arc<Mutex<Option<Death>>>;
 
-/// Kills leaders while callers book, and compares every node with what the callers were told.
+/// Kills the leader repeatedly under load, then checks every node against the outcomes that clients
+/// observed.
 ///
 /// # Errors
-/// When the cluster does not come back.
+/// Fails if the cluster does not recover.
 pub async fn failover(
     servers: &Servers,
     connections: &Connections,
@@ -146,7 +147,8 @@ async fn compare(
     })
 }
 
-/// Somebody who books all the time, and asks again under the same identity until answered.
+/// A client that books continuously and retries each request with the same ID until it gets a final
+/// response.
 struct Caller {
     connections: Connections,
     pool: Arc<Pool>,

@@ -1,4 +1,4 @@
-//! Bookings in JSON, over the same connections as those by gRPC.
+//! Bookings through the JSON API, over the same connections as gRPC.
 
 use bytes::Bytes;
 use http_body_util::BodyExt;
@@ -11,10 +11,10 @@ use tonic::transport::Channel;
 use tonic::{Code, Status};
 use uuid::Uuid;
 
-/// Books a place for somebody, and answers the booking's number.
+/// Books a place for a person and returns the booking's ID.
 ///
 /// # Errors
-/// When it is refused or not answered.
+/// Fails if the request is rejected or gets no response.
 pub async fn book(channel: &Channel, place: u64, person: &[u8]) -> Result<Option<u64>, Status> {
     let person = Uuid::from_slice(person).map_err(|error| Status::internal(error.to_string()))?;
     let booking = json!({

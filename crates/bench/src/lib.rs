@@ -1,10 +1,10 @@
-//! Measures a cluster of three processes on this machine: bookings one by one and in bulk, reports,
-//! searches, referrals, people verified, and how long a dead leader is missed. Each measurement is
-//! a line of JSON on stdout.
+//! Benchmarks a cluster of three processes on this machine: single and bulk bookings, reports,
+//! searches, referrals, patient verification and failover time. Each result is one line of JSON on
+//! stdout.
 //!
-//! Enter at [`run`]. What an operation is, is said in each line: a booking is one command, hold and
-//! confirmation at once; in a steady state as many operations are cancellations. The echo is the
-//! same calls, of the same sizes, to a process that decides nothing.
+//! Start at [`run`]. Each line states what counts as an operation. A booking is one command that
+//! holds and confirms at once; in steady-state mode, half of the operations are cancellations. The
+//! echo server is the baseline: it takes calls of the same size but does no work.
 
 mod appointments;
 mod arguments;

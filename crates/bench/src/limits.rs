@@ -1,9 +1,9 @@
-//! Bounds of the measurements.
+//! Limits of the benchmarks.
 
 use std::time::Duration;
 
 /// The deadline of a call.
 pub const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The most people of a measurement: so many different CURPs are made.
+/// Maximum number of people in a benchmark. The CURP generator produces this many distinct values.
 pub const PEOPLE_MAX: u32 = 8_000_000;

@@ -1,6 +1,5 @@
-//! What it costs a booking that nobody can listen and that callers prove who they are: the same
-//! bookings where connections are plain and callers are taken at their word, and where all of them
-//! are under TLS and each call brings a token.
+//! Measures the cost of TLS and authentication: the same bookings over plaintext without
+//! authentication, and over TLS with a token on each call.
 
 use super::command::{Field, say};
 use super::turns::in_turns;
@@ -18,10 +17,10 @@ pub fn lift_rate_limits(layout: &Layout) -> io::Result<()> {
     })
 }
 
-/// Bookings in turns on a plain and on a secured cluster, and their ratio by how many are in
-/// flight.
+/// Measures bookings alternately on a plain and a secured cluster, and prints their ratio for each
+/// number of calls in flight.
 pub async fn measure(plain: &Field, secured: &Field, wanted: &BenchUnary) -> Result<(), DemoError> {
-    // The same connections serve every turn, as they serve an app all day.
+    // Reuse the connections across rounds, as a long-running app would.
     let (to_plain, to_secured) = (plain.leader().await?, secured.leader().await?);
     for in_flight in wanted.in_flight.iter().copied() {
         let book = async |field: &Field, connections: &Connections, seconds| {

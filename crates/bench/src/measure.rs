@@ -1,4 +1,4 @@
-//! What a measurement counted, as one line of JSON.
+//! The counts and latencies of a measurement, printed as one line of JSON.
 
 use client::{reason_of, settles};
 use hdrhistogram::Histogram;
@@ -7,30 +7,30 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use tonic::{Response, Status};
 
-/// The longest latency told apart, in microseconds: a minute.
+/// Highest latency that the histogram tracks, in microseconds: one minute.
 const LATENCY_MICROS_MAX: u64 = 60_000_000;
 
-/// What was counted.
+/// The counts and latencies of one measurement.
 #[derive(Clone, Debug)]
 pub struct Measure {
-    /// Operations acknowledged: each is one command of its own.
+    /// Number of acknowledged operations. Each is a separate command.
     pub operations: u64,
-    /// How many of them were bookings, or reports where those are measured; the others are
+    /// Number of those operations that were bookings (or reports, in that benchmark). The rest are
     /// cancellations.
     pub counted: u64,
-    /// Operations refused by the ledger.
+    /// Number of operations that the ledger rejected.
     pub refused: u64,
-    /// Operations that were not answered or put off.
+    /// Number of operations that got no response or were deferred.
     pub failed: u64,
-    /// Why, of those that were answered, and how often.
+    /// Number of failed calls, by error reason or status code.
     failures: BTreeMap<String, u64>,
-    /// How long it took.
+    /// Elapsed time.
     pub took: Duration,
     latency: Histogram<u64>,
 }
 
 impl Measure {
-    /// Nothing counted yet.
+    /// Creates an empty measurement.
     #[must_use]
     pub fn new() -> Self {
         let latency = Histogram::new_with_max(LATENCY_MICROS_MAX, 3)
@@ -47,13 +47,13 @@ impl Measure {
         }
     }
 
-    /// A message or call was answered after this long.
+    /// Records the latency of a call or message.
     pub fn answered(&mut self, after: Duration) {
         let micros = u64::try_from(after.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
         self.latency.saturating_record(micros);
     }
 
-    /// Counts a call that was made at this instant, and gives its answer if it was carried out.
+    /// Counts a call that was sent at `asked`, and returns its response if it succeeded.
     pub fn count<T>(&mut self, asked: Instant, answer: Result<Response<T>, Status>) -> Option<T> {
         let answer = answer.inspect_err(|status| self.count_error(status)).ok()?;
         self.answered(asked.elapsed());
@@ -62,7 +62,7 @@ impl Measure {
         Some(answer.into_inner())
     }
 
-    /// Counts a call that was not carried out.
+    /// Counts a call that was rejected or failed.
     pub fn count_error(&mut self, status: &Status) {
         let reason = reason_of(status);
         if reason.is_some_and(settles) {
@@ -75,14 +75,14 @@ impl Measure {
         }
     }
 
-    /// Adds what was counted after this.
+    /// Adds a later measurement. The durations are summed.
     pub fn then(&mut self, later: &Self) {
         let took = self.took + later.took;
         self.add(later);
         self.took = took;
     }
 
-    /// Adds what somebody else counted at the same time.
+    /// Adds a concurrent measurement. The longer duration is kept.
     pub fn add(&mut self, other: &Self) {
         self.operations += other.operations;
         self.counted += other.counted;
@@ -92,23 +92,23 @@ impl Measure {
             *self.failures.entry(why.clone()).or_default() += count;
         }
         self.took = self.took.max(other.took);
-        // Both have the same bounds, which is all that can differ.
+        // This can fail only if the bounds differ, and they are equal.
         let _ = self.latency.add(&other.latency);
     }
 
-    /// Bookings or reports a second.
+    /// Returns bookings or reports per second.
     #[must_use]
     pub fn rate(&self) -> f64 {
         per_second(self.counted, self.took)
     }
 
-    /// The rate as a part of another's, to a thousandth.
+    /// Returns this rate divided by another's, rounded to three decimals.
     #[must_use]
     pub fn ratio_to(&self, other: &Self) -> f64 {
         (self.rate() / other.rate().max(1.0) * 1_000.0).round() / 1_000.0
     }
 
-    /// The line. `what` names the measurement and says what one operation is.
+    /// Returns the JSON result. `what` is the measurement's name.
     #[must_use]
     pub fn line(&self, what: &str, parameters: &Value) -> Value {
         let at = |quantile| self.latency.value_at_quantile(quantile);

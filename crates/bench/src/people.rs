@@ -1,4 +1,4 @@
-//! People of the measurements: nobody's CURPs, and the feed that brings them into the register.
+//! The benchmarks' people: fictitious CURPs, and the affiliation feed that registers them.
 
 use demo::Connections;
 use demo::people::OPERATOR;
@@ -9,13 +9,13 @@ use wire::v1;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person;
 
-/// The institution that answers for all of them.
+/// The institution that all of them are affiliated with.
 pub const INSTITUTION: &str = "IMS";
 
-/// Lines of a part of a feed.
+/// Number of lines per feed part.
 const LINES: usize = 256;
 
-/// Brings so many people into the register.
+/// Registers `people` people through an affiliation feed, and returns their CURPs.
 pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]>, tonic::Status> {
     let curps: Arc<[String]> = (0..people).map(curp).collect();
     let mut client = PeopleServiceClient::new(connections.channel(0));
@@ -39,19 +39,19 @@ pub async fn feed(connections: &Connections, people: u32) -> Result<Arc<[String]
     Ok(curps)
 }
 
-/// Whose turn it is in a worker's calls: everybody comes before anybody comes again, and no
-/// neighbours come one after the other.
+/// Picks the person for a worker's call. The order visits everyone before repeating and avoids
+/// consecutive entries.
 pub fn turn<T>(people: &[T], worker: usize, number: usize) -> Option<&T> {
     let whom = worker.wrapping_mul(104_729).wrapping_add(number.wrapping_mul(7_919));
     people.get(whom.checked_rem(people.len())?)
 }
 
-/// Somebody by their CURP.
+/// Builds a reference to a person by CURP.
 pub fn named(curp: &str) -> v1::PersonReference {
     v1::PersonReference { person: Some(Person::Curp(curp.to_owned())), ..Default::default() }
 }
 
-/// A CURP of nobody, another for each number below [`crate::limits::PEOPLE_MAX`].
+/// Returns a fictitious CURP, distinct for each number below [`crate::limits::PEOPLE_MAX`].
 fn curp(number: u32) -> String {
     const LETTERS: &[u8; 20] = b"BCDFGHJKLMNPQRSTVWXY";
     let mut rest = number as usize;

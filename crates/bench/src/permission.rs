@@ -1,5 +1,5 @@
-//! What the question "by what right" costs a booking: the same people, with the same permissions,
-//! book the same places where there is no policy that asks, and where there is one.
+//! Measures the cost of the legal-basis check: the same people, with the same consents, book the
+//! same places with and without a policy.
 
 use super::command::{Field, say};
 use super::measure::Measure;
@@ -19,15 +19,15 @@ use wire::v1;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
-/// People asked about in one call.
+/// Number of people verified per call.
 const VERIFIED: usize = 256;
 
-/// Permissions given at once.
+/// Number of concurrent consent requests.
 const CALLERS: usize = 64;
 
-/// Bookings for registered people who permit everything, in turns on a cluster without a policy and
-/// on one with it. Most facilities are of other institutions than theirs, so that most bookings
-/// rest on consent.
+/// Measures bookings for registered people who have given consent, alternately on a cluster without
+/// a policy and on one with it. Most facilities belong to other institutions, so most bookings
+/// depend on consent.
 pub async fn measure(
     unjudged: &Field,
     judged: &Field,
@@ -53,7 +53,7 @@ pub async fn measure(
     Ok(())
 }
 
-/// One of the two clusters, and who is registered there.
+/// One of the two clusters, and the people registered there.
 struct Side<'a> {
     field: &'a Field,
     connections: Connections,
@@ -78,7 +78,7 @@ impl<'a> Side<'a> {
     }
 }
 
-/// The numbers under which people are registered.
+/// Looks up the person numbers of these CURPs.
 async fn numbers(connections: &Connections, curps: &[String]) -> Result<Vec<Bytes>, Status> {
     let mut client = PeopleServiceClient::new(connections.channel(0));
     let mut numbers = Vec::with_capacity(curps.len());
@@ -95,7 +95,7 @@ async fn numbers(connections: &Connections, curps: &[String]) -> Result<Vec<Byte
     Ok(numbers)
 }
 
-/// Everybody permits everything, everywhere.
+/// Grants every person's consent for all institutions.
 async fn permit_all(connections: &Connections, persons: &Arc<[Bytes]>) -> Result<(), DemoError> {
     let mut callers = JoinSet::new();
     for caller in 0..CALLERS {

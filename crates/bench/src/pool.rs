@@ -1,10 +1,9 @@
-//! Places to book, each as often as it has room.
+//! A pool of places to book. Each appears as many times as its capacity.
 
 use demo::founding::{Published, slot_number};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Places by number, in an order that goes through all agendas before it returns to one, as people
-/// all over the country do.
+/// Place numbers, interleaved across all agendas to resemble nationwide demand.
 #[derive(Debug)]
 pub struct Pool {
     places: Vec<u64>,
@@ -12,7 +11,7 @@ pub struct Pool {
 }
 
 impl Pool {
-    /// The places of these agendas.
+    /// Builds a pool from the slots of these agendas.
     #[must_use]
     pub fn of(agendas: &[Published]) -> Self {
         let longest = agendas.iter().map(|agenda| agenda.shape.slots()).max().unwrap_or(0);
@@ -30,19 +29,19 @@ impl Pool {
         Self { places, next: AtomicUsize::new(0) }
     }
 
-    /// A place that has room; none when all were given.
+    /// Returns the next place with free capacity, or `None` if the pool is exhausted.
     pub fn take(&self) -> Option<u64> {
         self.places.get(self.next.fetch_add(1, Ordering::Relaxed)).copied()
     }
 
-    /// The same for those who soon cancel what they book: after the last place comes the first one
-    /// again. None when there is no place at all.
+    /// Like `take`, but wraps around, for callers that soon cancel their bookings. Returns `None`
+    /// only if the pool is empty.
     pub fn cycle(&self) -> Option<u64> {
         let next = self.next.fetch_add(1, Ordering::Relaxed);
         self.places.get(next.checked_rem(self.places.len())?).copied()
     }
 
-    /// Begins anew, after everything booked was cancelled.
+    /// Restarts from the first place. Call it after all bookings were cancelled.
     pub fn rewind(&self) {
         self.next.store(0, Ordering::Relaxed);
     }

@@ -1,4 +1,5 @@
-//! Referrals: one request per call, ranked and offered a held place by the cluster.
+//! Referral benchmark: one referral per call, for which the cluster ranks candidates, holds a place
+//! and makes an offer.
 
 use super::command::{Field, say};
 use super::measure::Measure;
@@ -21,8 +22,8 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 
 impl Field {
-    /// Plain bookings, in turns with referrals for beds near hospitals all over the country,
-    /// counted when they are answered with a place that was found, is held, and offered.
+    /// Measures plain bookings alternately with bed referrals near hospitals across the country. A
+    /// referral counts if its response has a place that is held and offered.
     pub(super) async fn refer(&self, wanted: &BenchUnary) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         let places: Arc<[v1::Position]> = positions(&connections).await?.into();
@@ -54,7 +55,7 @@ impl Field {
     }
 }
 
-/// Where hospitals stand.
+/// Returns the positions of all hospitals.
 pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Position>, DemoError> {
     let mut client = CatalogueServiceClient::new(connections.channel(0));
     let mut request = v1::ListFacilitiesRequest {
@@ -73,9 +74,9 @@ pub(super) async fn positions(connections: &Connections) -> Result<Vec<v1::Posit
     }
 }
 
-/// Keeps so many requests under way, and counts those that are answered with a bed kept for them.
-/// Then they are withdrawn, which is not measured: else tens of thousands would lie down near the
-/// same hospitals, and the search would be timed in a nation without free beds.
+/// Keeps `calls.in_flight` referrals in flight and counts those that get a bed held. Withdraws them
+/// afterwards, outside the measurement. Otherwise tens of thousands would fill the same hospitals,
+/// and later searches would run without free beds.
 async fn refer(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
@@ -124,7 +125,7 @@ async fn work(
     (measure, referred)
 }
 
-/// Gives all places back, as quickly as they were taken. What is not withdrawn ends by itself.
+/// Withdraws all referrals concurrently. Any that fail to close expire on their own.
 async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
     let mut workers = JoinSet::new();
     for (worker, names) in referred.into_iter().enumerate() {
@@ -145,8 +146,8 @@ async fn withdraw(connections: &Connections, referred: Vec<Vec<String>>) {
     while workers.join_next().await.is_some() {}
 }
 
-/// A bed near a hospital, for nobody in particular; it can wait for an answer, so that one place is
-/// held while it is offered.
+/// Builds an anonymous bed referral near a hospital. Its triage is green, so one place is held
+/// while it is offered.
 fn asking(near: v1::Position) -> v1::CreateReferralRequest {
     let bed = v1::BedNeed { area: v1::BedArea::General.into(), ..Default::default() };
     let kind = Some(v1::need::Kind::Bed(bed));

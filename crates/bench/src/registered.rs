@@ -1,5 +1,5 @@
-//! Measurements over a register of people: verifying them, and booking while their register is
-//! written into checkpoints.
+//! Benchmarks with a patient registry: verification, and booking while the registry is written to
+//! checkpoints.
 
 use super::command::{Field, say};
 use super::people;
@@ -16,11 +16,11 @@ use tonic::Request;
 use wire::v1::SaveSnapshotRequest;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 
-/// How long a checkpoint may take to be written: the longest deadline that servers take.
+/// Timeout for writing a checkpoint: the longest deadline that servers accept.
 const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(120);
 
 impl Field {
-    /// People verified one by one, and the echo of the same calls right before.
+    /// Measures one verification per call, alternating with the echo baseline.
     pub(super) async fn verify(&self, wanted: &BenchPeople) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         judge(&connections).await?;
@@ -50,8 +50,8 @@ impl Field {
         Ok(())
     }
 
-    /// Bookings while no checkpoint is asked for, and while the leader writes one after another.
-    /// They are for nobody who is registered, and nothing is judged.
+    /// Measures bookings without checkpoints, and then while the leader writes them continuously.
+    /// The bookings are for unregistered people, and no policy is set.
     pub(super) async fn checkpoint(&self, wanted: &BenchPeople) -> Result<(), DemoError> {
         let connections = self.leader().await?;
         people::feed(&connections, wanted.people).await?;
@@ -99,7 +99,7 @@ impl Field {
     }
 }
 
-/// Has one checkpoint after another written, and notes how many milliseconds each took.
+/// Saves checkpoints continuously, and records each one's duration in milliseconds.
 async fn save(connections: &Connections, took: &mut Vec<u64>) -> Result<Infallible, DemoError> {
     let mut client = ClusterServiceClient::new(connections.channel(0));
     loop {

@@ -1,4 +1,4 @@
-//! Reports of wards, many per message.
+//! Report benchmark: many ward reports per message.
 
 use super::bulk::Messages;
 use super::measure::Measure;
@@ -20,11 +20,11 @@ use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::stream_capacity_response::Message;
 use wire::v1::{CapacityItem, ErrorReason, StreamCapacityRequest};
 
-/// Reports as fast as the streams go. Each stream speaks for its share of the wards, in turn, and
-/// every report says something new.
+/// Sends reports as fast as the streams allow. Each stream cycles through its share of the wards,
+/// and every report differs from the previous one.
 ///
 /// # Errors
-/// When a stream breaks: a measurement over a broken stream is none.
+/// Fails if a stream breaks, which invalidates the measurement.
 pub async fn report(
     connections: &Connections,
     wards: &[Ward],
@@ -107,7 +107,7 @@ async fn drive(
     Ok(measure)
 }
 
-/// A ward's next report: one bed more or less than the last one said.
+/// Builds a ward's next report, with one bed more or fewer than the last.
 fn news(ward: &mut Ward, incarnation: u64) -> Item {
     let mut said: Statement = ward.simulated.count();
     if said.sequence.is_multiple_of(2) && said.available > 0 {

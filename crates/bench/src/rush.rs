@@ -1,6 +1,6 @@
-//! The nation at eight in the morning: people search at every server as the citizen's page does, at
-//! a steady rate, and one in ten books what was found. Before that, one person searches alone: what
-//! a search takes when it waits for no processor.
+//! The 8:00 peak benchmark: patients search at every server at a steady rate, as the web UI does,
+//! and one in ten books the result. A single client searches first, to measure latency without CPU
+//! contention.
 
 use super::command::{Field, SEED, say};
 use super::echo::person;
@@ -19,13 +19,13 @@ use synthetic::Chance;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{self, Specialty};
 
-/// Searches for each booking.
+/// Number of searches per booking.
 const SEARCHES: u32 = 10;
 
-/// Calls that may be under way; what is due beyond them counts as failed.
+/// Maximum number of calls in flight. Calls that are due beyond it count as failed.
 const IN_FLIGHT_MAX: usize = 2_048;
 
-/// What people look for, each as often.
+/// The specialties searched for, with equal probability.
 const SOUGHT: [Specialty; 4] = [
     Specialty::GeneralPractice,
     Specialty::FamilyMedicine,
@@ -34,7 +34,7 @@ const SOUGHT: [Specialty; 4] = [
 ];
 
 impl Field {
-    /// Measures the rush on a cluster that has so many bookings already.
+    /// Measures the peak on a cluster that already has `booked` bookings.
     pub(super) async fn rush(
         &self,
         wanted: BenchAppointments,
@@ -49,7 +49,7 @@ impl Field {
         let [searches, bookings] = on_one_thread(async move || {
             let mut chance = Chance::new(SEED, booked);
             let connections = Connections::new(&addresses, 1)?;
-            // Each server connects and draws its map before it is timed.
+            // Warm up: connect to each server and let it build its search index before timing.
             for channel in (0..addresses.len()).map(|turn| connections.channel(turn)) {
                 let first = search(&mut chance, &places, now);
                 BookingServiceClient::new(channel).search_places(first).await?;
@@ -66,8 +66,8 @@ impl Field {
         Ok(())
     }
 
-    /// Waits until the servers have indexed and saved what came before, for a minute at most: days
-    /// of events came in seconds.
+    /// Waits up to a minute for the servers to finish indexing and checkpointing. The setup wrote
+    /// days' worth of events in seconds.
     async fn settle(&self) {
         for _ in 0..12 {
             let before = self.processor_seconds();
@@ -101,7 +101,8 @@ impl Field {
         .await
     }
 
-    /// The processor time that each server has used; none where the system does not tell it.
+    /// Returns the CPU time that each server has used, in seconds. Empty if the OS does not report
+    /// it.
     fn processor_seconds(&self) -> Vec<f64> {
         let of = |process: u32| {
             let told = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
@@ -113,7 +114,7 @@ impl Field {
     }
 }
 
-/// Searches and bookings, whether or not earlier ones are answered.
+/// Sends searches and bookings at a fixed rate (open loop).
 async fn ask(
     connections: &Connections,
     wanted: BenchAppointments,
@@ -151,7 +152,8 @@ async fn ask(
     })
 }
 
-/// Six places with three days each, within half a year; every other person comes in the morning.
+/// Builds a search for six places with three days each, within half a year. Half of the searches
+/// ask for mornings only.
 fn search(chance: &mut Chance, places: &[v1::Position], now: Moment) -> v1::SearchPlacesRequest {
     let slot = v1::SlotNeed {
         specialty: (*chance.pick(&SOUGHT)).into(),

@@ -1,4 +1,4 @@
-//! Searches: the nearest places for a need, one call each.
+//! Search benchmark: one search for the nearest suitable places per call.
 
 use super::command::{Field, say};
 use super::measure::Measure;
@@ -20,12 +20,12 @@ use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::need::Kind;
 
-/// How many places are asked for: as many as the peers' query gives.
+/// Number of results requested: the same as the SQL query of the compared systems returns.
 const LIMIT: i32 = 8;
 
 impl Field {
-    /// Searches for a common bed, for a rare one, and for an appointment, near hospitals all over
-    /// the country.
+    /// Measures searches for a common bed, a rare bed and an appointment, near hospitals across the
+    /// country.
     pub(super) async fn search(&self, wanted: &BenchUnary) -> Result<(), DemoError> {
         let places: Arc<[v1::Position]> = positions(&self.everybody()?).await?.into();
         let bed =
@@ -60,8 +60,8 @@ impl Field {
     }
 }
 
-/// Measures from one thread, as `pgbench` measures the peers: the processors are for those who are
-/// measured.
+/// Runs a measurement on one thread, as `pgbench` does for the compared systems, which leaves the
+/// other cores to the servers.
 pub(super) async fn on_one_thread<T: Send + 'static>(
     measure: impl AsyncFnOnce() -> Result<T, DemoError> + Send + 'static,
 ) -> Result<T, DemoError> {
@@ -72,7 +72,7 @@ pub(super) async fn on_one_thread<T: Send + 'static>(
     measured.await.map_err(io::Error::other)?
 }
 
-/// Keeps so many searches under way. One that finds nothing is counted as refused.
+/// Keeps `calls.in_flight` searches in flight. A search without results counts as rejected.
 async fn search(
     connections: &Connections,
     places: &Arc<[v1::Position]>,
@@ -118,7 +118,7 @@ fn asking(near: v1::Position, kind: Kind) -> v1::SearchPlacesRequest {
     v1::SearchPlacesRequest {
         need: Some(v1::Need { kind: Some(kind), near: Some(near), ..Default::default() }),
         limit: LIMIT,
-        // The columns that the peers' query gives, and no more.
+        // Return only the columns that the compared systems' query returns.
         view: v1::CandidateView::Basic.into(),
         ..Default::default()
     }

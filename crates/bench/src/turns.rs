@@ -1,16 +1,17 @@
-//! Two measurements in turns: a machine whose speed changes by the minute changes it for both, and
-//! what one leaves behind is there for the other too.
+//! Interleaves two measurements, so that changes in machine speed and leftover state affect both
+//! equally.
 
 use super::measure::Measure;
 use std::time::Duration;
 
-/// How long one goes on before it is the other's turn.
+/// Duration of one measurement's slice.
 const TURN: Duration = Duration::from_secs(1);
 
-/// Measures two things in turns until each has had `seconds`; both are told how long a turn is.
+/// Alternates between two measurements until each has run for `seconds`. Each call receives the
+/// duration of its slice.
 ///
 /// # Errors
-/// Those of either.
+/// Returns the first error of either measurement.
 pub async fn in_turns<E>(
     seconds: Duration,
     mut one: impl AsyncFnMut(Duration) -> Result<Measure, E>,

@@ -1,4 +1,4 @@
-//! One booking per call.
+//! Unary benchmark: one booking per call.
 
 use super::echo::person;
 use super::json;
@@ -21,27 +21,27 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::place::Place as PlaceName;
 use wire::v1::{BookRequest, CancelBookingRequest, Leg, Place};
 
-/// Bookings each worker keeps before it cancels the oldest, in a steady state.
+/// Number of live bookings per worker in steady-state mode, beyond which the oldest is cancelled.
 const KEPT: usize = 16;
 
-/// Ticks a second of an open loop.
+/// Timer ticks per second in an open loop.
 const TICKS_PER_SECOND: u32 = 500;
 
-/// How calls are made.
+/// Parameters of a unary run.
 #[derive(Clone, Copy, Debug)]
 pub struct Calls {
-    /// How many at once.
+    /// Number of concurrent calls.
     pub in_flight: u32,
-    /// How long.
+    /// Duration of the run.
     pub seconds: Duration,
-    /// Whether each booking is cancelled later. An operation is then a booking or a cancellation.
+    /// Whether each booking is cancelled later. Cancellations then count as operations too.
     pub steady: bool,
-    /// Whether bookings are asked for in JSON, as apps do that speak no gRPC.
+    /// Whether to book through the JSON API, as apps without gRPC do.
     pub json: bool,
 }
 
-/// Keeps so many calls under way: each worker asks again when it is answered. Every booking is for
-/// somebody else, whom nobody has registered.
+/// Runs a closed loop: each worker sends its next call when the previous one returns. Every booking
+/// is for a different, unregistered person.
 pub async fn closed_loop(
     connections: &Connections,
     pool: &Arc<Pool>,
@@ -50,7 +50,7 @@ pub async fn closed_loop(
     closed_loop_for(connections, pool, calls, &Arc::default()).await
 }
 
-/// The same, for registered people by their numbers.
+/// Runs a closed loop for the registered people with these person numbers.
 pub async fn closed_loop_for(
     connections: &Connections,
     pool: &Arc<Pool>,
@@ -109,8 +109,8 @@ async fn work(
     (measure, live.into())
 }
 
-/// Sends so many calls a second, whether or not answers arrive. A latency counts from when the
-/// call was due, so that a server that stalls is not spared the calls it kept waiting.
+/// Runs an open loop at `rate` calls per second. Latency is measured from when a call was due,
+/// which avoids coordinated omission when the server stalls.
 pub async fn open_loop(
     connections: &Connections,
     pool: &Arc<Pool>,
@@ -155,13 +155,13 @@ pub async fn open_loop(
     (all, booked)
 }
 
-/// For whom a worker's next booking is.
+/// Returns the person for a worker's next booking.
 fn whom(registered: &[Bytes], worker: u64, number: u64) -> Bytes {
     let known = turn(registered, worker as usize, number as usize).cloned();
     known.unwrap_or_else(|| person(worker, number))
 }
 
-/// A booking of one place for somebody, as a desk sends it.
+/// Builds a desk's request to book one place for `person`.
 #[must_use]
 pub fn book(place: u64, person: Bytes) -> Request<BookRequest> {
     let candidate = Place { place: Some(PlaceName::Number(place)) };

@@ -1,4 +1,5 @@
-//! What a clinic's counter asks, one person per call: by CURP, of their own institution.
+//! Verification benchmark: a clinic's desk verifies one patient of its own institution per call, by
+//! CURP.
 
 use super::measure::Measure;
 use super::people::{INSTITUTION, named, turn};
@@ -13,7 +14,7 @@ use tonic::transport::Channel;
 use wire::v1::VerifyRequest;
 use wire::v1::people_service_client::PeopleServiceClient;
 
-/// Keeps so many calls under way: each worker asks again when it is answered.
+/// Runs a closed loop: each worker sends its next call when the previous one returns.
 pub async fn closed_loop(
     connections: &Connections,
     people: &Arc<[String]>,

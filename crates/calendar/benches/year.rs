@@ -1,8 +1,8 @@
-//! Hours for many services on one core, from shifts to slots and into the ledger: a year for a
-//! nation of 31,000 facilities with 10 services each, and 30 million slots whose horizon moves day
-//! by day.
+//! Measures schedule expansion on one core, from shifts to slots in the ledger. The cases are one
+//! year for 31,000 facilities with 10 services each, and 30 million slots whose horizon advances
+//! daily.
 //!
-//! `cargo bench -p calendar`; with `-- 10`, a tenth of both.
+//! Run `cargo bench -p calendar`. Add `-- 10` for a tenth of the size.
 
 use calendar::Zone;
 use calendar::schedule::{lay_out, roll, sessions};
@@ -42,7 +42,7 @@ fn resident_bytes() -> f64 {
     statm.split(' ').nth(1).and_then(|pages| pages.parse::<f64>().ok()).expect("pages") * 4_096.0
 }
 
-/// A ledger with so many facilities of ten services.
+/// Returns a ledger with `facilities` facilities of ten services each.
 fn founded(facilities: u32) -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("three letters");
@@ -58,9 +58,10 @@ fn founded(facilities: u32) -> Ledger {
     ledger
 }
 
-/// The act that publishes a service's hours, or that opens what is due of them.
+/// Returns the operation that publishes a service's schedule or, if it has one, releases the slots
+/// that are due.
 fn due(ledger: &Ledger, service: ServiceId, hours: &Schedule, now: Moment) -> Act {
-    // A tenth of them change their clocks.
+    // One service in ten is in a zone with daylight saving.
     let border = Zone::parse("America/Tijuana").ok().filter(|_| service.0.is_multiple_of(10));
     let there = border.unwrap_or(Zone::CAPITAL).into();
     let quotas = |from, until| Added(sessions(hours, there, from, until).expect("sessions"));
@@ -90,8 +91,8 @@ fn due(ledger: &Ledger, service: ServiceId, hours: &Schedule, now: Moment) -> Ac
     })
 }
 
-/// Publishes hours and moves their horizon for so many days. The ledger is given back, so that the
-/// next measurement does not get its memory.
+/// Publishes the schedules and advances their horizon for `days` days. Returns the ledger, so that
+/// the next measurement cannot reuse its memory.
 fn measure(what: &str, facilities: u32, hours: &Schedule, days: u64) -> Ledger {
     let (mut ledger, mut times) = (founded(facilities), Vec::new());
     let (before, mut now) = (resident_bytes(), NOW);

@@ -1,20 +1,20 @@
-//! What can be wrong with a zone, a date, a local time or a pattern.
+//! Errors for invalid zones, dates, local times and weekly patterns.
 
 use crate::limits::{PATTERN_DAYS_MAX, SLOT_SECONDS_MAX, YEAR_MAX, YEAR_MIN};
 use ledger::limits::SLOT_CAPACITY_MAX;
 use ledger::model::Moment;
 
-/// No such zone in the database this program was built with.
+/// The zone is not in the time zone database built into this binary.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{name}` is no IANA zone (database {version}); write it like America/Mexico_City")]
 pub struct UnknownZone {
-    /// What was asked for, cut to a readable length.
+    /// The requested name, truncated to a readable length.
     pub name: String,
-    /// The version of the database that was asked.
+    /// The version of the time zone database.
     pub version: &'static str,
 }
 
-/// A date or time that no calendar has.
+/// An invalid date or time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DateError {
     /// The year is out of bounds, or the month has no such day.
@@ -27,7 +27,7 @@ pub enum DateError {
         /// The day given.
         day: u32,
     },
-    /// The clock has no such time.
+    /// The hour, minute or second is out of range.
     #[error("{hour:02}:{minute:02}:{second:02} is no time of day; 00:00:00 to 23:59:59 are")]
     NoSuchTime {
         /// The hour given.
@@ -37,78 +37,78 @@ pub enum DateError {
         /// The second given.
         second: u32,
     },
-    /// The text is not written as a date.
+    /// The text is not in the date format.
     #[error("a date is written YYYY-MM-DD")]
     NotADate,
-    /// The text is not written as a time of day.
+    /// The text is not in the time-of-day format.
     #[error("a time of day is written HH:MM or HH:MM:SS")]
     NotATime,
-    /// The text is not written as RFC 3339.
+    /// The text is not an RFC 3339 timestamp.
     #[error("a moment is written like 2026-03-08T01:59:00-06:00 (RFC 3339)")]
     NotRfc3339,
-    /// The date and time are good, but lie before 1970 or after 9999.
+    /// The date and time are valid, but before 1970 or after 9999.
     #[error("the moment is outside {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }
 
-/// Why a local time names no single moment.
+/// The reason why a local time does not map to exactly one timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LocalTimeError {
-    /// Clocks were put forward over it: it never was.
+    /// The time was skipped when clocks went forward.
     #[error("that local time does not exist: clocks were put forward over it")]
     Gap {
-        /// The first moment after the clocks were put forward.
+        /// The first instant after the clocks went forward.
         resumes: Moment,
     },
-    /// Clocks were put back over it: it was twice.
+    /// The time was repeated when clocks went back.
     #[error("that local time exists twice: clocks were put back over it")]
     Fold {
-        /// The first of the two.
+        /// The first occurrence.
         earlier: Moment,
-        /// The second of the two.
+        /// The second occurrence.
         later: Moment,
     },
-    /// It lies before 1970 or after 9999 in UTC.
+    /// The time is before 1970 or after 9999 in UTC.
     #[error("that local time is outside {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }
 
-/// Why a weekly pattern cannot be laid out.
+/// The reason why a weekly pattern cannot be turned into slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatternError {
-    /// No day of the week is open.
+    /// The pattern has no weekdays.
     #[error("the pattern is open on no day of the week")]
     NoDays,
-    /// A slot has no length, or one longer than a day.
+    /// The slot length is zero or longer than a day.
     #[error("a slot lasts 1 to {SLOT_SECONDS_MAX} seconds, not {seconds}")]
     SlotLength {
-        /// Seconds given.
+        /// The given slot length, in seconds.
         seconds: u32,
     },
-    /// The next slot would begin before the last one ends.
+    /// The next slot would start before the previous one ends.
     #[error("slots of {length_seconds} s cannot begin every {step_seconds} s; they would overlap")]
     Step {
-        /// Seconds from one slot to the next.
+        /// The interval between slot starts, in seconds.
         step_seconds: u32,
-        /// Seconds a slot lasts.
+        /// The slot length, in seconds.
         length_seconds: u32,
     },
-    /// Nobody fits into a slot, or more people than a slot may have.
+    /// The slot capacity is zero or above the maximum.
     #[error("a slot has room for 1 to {SLOT_CAPACITY_MAX} people, not {capacity}")]
     Capacity {
-        /// People given.
+        /// The given capacity, in patients.
         capacity: u8,
     },
     /// Not even one slot fits between opening and closing.
     #[error("no slot fits between opening and closing")]
     NothingFits,
-    /// The period is empty or longer than is laid out at once.
+    /// The period is empty or longer than can be generated at once.
     #[error("a pattern is laid out for 1 to {PATTERN_DAYS_MAX} days, not {days}")]
     Days {
-        /// Days given.
+        /// The given period, in days.
         days: u16,
     },
-    /// The period leaves the years that are understood.
+    /// The period extends outside the supported years.
     #[error("the period is outside {YEAR_MIN} to {YEAR_MAX}")]
     OutOfRange,
 }

@@ -1,26 +1,26 @@
-//! The days of rest of the Ley Federal del Trabajo, artículo 74, as amended in the Diario Oficial
-//! of 30 September 2024. Election days (fracción IX) are set by other laws: an operator enters them
-//! among each institution's own days.
+//! The public holidays of the Ley Federal del Trabajo, artículo 74, as amended in the Diario
+//! Oficial of 30 September 2024. Election days (fracción IX) are set by other laws: an operator
+//! enters them as holidays of each institution.
 
 use crate::local::{LocalDate, Weekday};
 
 /// An official holiday.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Holiday {
-    /// What people call it.
+    /// The holiday's common name.
     pub name: &'static str,
     fraction: &'static str,
 }
 
 impl Holiday {
-    /// Where the law says so.
+    /// Returns the legal citation for the holiday.
     #[must_use]
     pub fn source(&self) -> String {
         format!("Ley Federal del Trabajo, art. 74, fr. {}", self.fraction)
     }
 }
 
-/// The official holiday on a date, if it is one.
+/// Returns the official holiday on a date, if any.
 #[must_use]
 pub fn holiday(date: LocalDate) -> Option<Holiday> {
     let monday = date.weekday() == Weekday::Monday;

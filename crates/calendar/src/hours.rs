@@ -1,32 +1,32 @@
-//! Which days and hours suit somebody, by the clocks of a place.
+//! The days and hours at which a patient can attend, in local time.
 
 use crate::limits::PATTERN_DAYS_MAX;
 use crate::local::{LocalDate, LocalTime, Weekdays};
 use crate::zone::Zone;
 use ledger::model::Moment;
 
-/// Minutes of a day.
+/// The number of minutes in a day.
 pub const DAY_MINUTES: u16 = 24 * 60;
 
-/// Days of the week and a part of the day.
+/// A set of weekdays and a range of the day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hours {
-    /// The days.
+    /// The days of the week.
     pub days: Weekdays,
-    /// From this minute of the day on.
+    /// The start, in minutes after midnight, inclusive.
     pub from_minute: u16,
-    /// Before this minute of the day; at most [`DAY_MINUTES`].
+    /// The end, in minutes after midnight, exclusive. At most [`DAY_MINUTES`].
     pub until_minute: u16,
 }
 
-/// A stretch of one day: from a moment on, and before another.
+/// A half-open time interval within one day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// The day.
+    /// The local date.
     pub date: LocalDate,
-    /// Where it begins.
+    /// The start, inclusive.
     pub from: Moment,
-    /// Where it ends.
+    /// The end, exclusive.
     pub until: Moment,
 }
 
@@ -34,8 +34,8 @@ impl Hours {
     /// All hours of all days.
     pub const ALL: Self = Self { days: Weekdays::ALL, from_minute: 0, until_minute: DAY_MINUTES };
 
-    /// The stretches between two moments that suit, a day each and in order; of at most
-    /// [`PATTERN_DAYS_MAX`] days from the first moment on.
+    /// Returns the matching intervals between two times, one per day and in order. Covers at most
+    /// [`PATTERN_DAYS_MAX`] days from `earliest`.
     pub fn stretches(
         self,
         zone: Zone,
@@ -92,7 +92,7 @@ mod tests {
                 "2027-03-18T08:00:00-07:00 2027-03-18T12:00:00-07:00",
             ]
         );
-        // What has begun is cut off.
+        // Intervals are clipped to the window.
         assert_eq!(
             told("2027-03-11T10:00:00-08:00", "2027-03-11T11:00:00-08:00"),
             ["2027-03-11T10:00:00-08:00 2027-03-11T11:00:00-08:00"]

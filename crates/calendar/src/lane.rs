@@ -1,4 +1,4 @@
-//! The shifts that are laid out together: slots overlap only across lanes.
+//! Lanes: groups of shifts whose slots are generated together. Slots can overlap only across lanes.
 
 use crate::DAY_MINUTES;
 use ledger::model::{Schedule, Shift};
@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 pub(crate) enum Lane {
     /// All shifts.
     Everyone,
-    /// The shifts of one practitioner, or those that name none.
+    /// The shifts of one practitioner, or those without a practitioner.
     Of(Option<u32>),
 }
 
 impl Lane {
-    /// The lanes of a schedule, ordered by staff number.
+    /// Returns the lanes of a schedule, ordered by staff number.
     pub fn all(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
         let numbers = schedule.shifts.iter().chain(&schedule.extras).map(|one| one.practitioner.0);
         if !by_practitioner || numbers.clone().all(|number| number.is_none()) {
@@ -27,7 +27,7 @@ impl Lane {
         self == Self::Everyone || self == Self::Of(shift.practitioner.0)
     }
 
-    /// Whether an extra session replaces this lane's usual slots at its time. Another
+    /// Returns whether an extra session replaces this lane's regular slots at that time. Another
     /// practitioner's session is a substitution, unless the day's `usual` shifts run in parallel.
     pub fn yields_to<'a>(self, extra: &Shift, usual: impl Iterator<Item = &'a Shift>) -> bool {
         if self.has(extra) || self == Self::Of(None) || extra.practitioner.0.is_none() {
@@ -40,7 +40,7 @@ impl Lane {
     }
 }
 
-/// When hours end, in minutes from the midnight before they begin.
+/// Returns the end of a time range, in minutes after the midnight before its start.
 pub(crate) const fn end(from_minute: u16, until_minute: u16) -> u16 {
     if until_minute > from_minute { until_minute } else { until_minute.saturating_add(DAY_MINUTES) }
 }

@@ -1,14 +1,14 @@
-//! A facility's local hours and the UTC moments they name, for the twelve Mexican zones and any
-//! other IANA zone.
+//! Converts between a facility's local time and UTC, for the twelve Mexican zones and any other
+//! IANA zone.
 //!
-//! Enter at [`Zone::parse`] and [`zone_of_municipality`]; [`schedule::lay_out`] turns opening
-//! hours into slots; [`rfc3339`] is how moments are written for programs.
+//! Start at [`Zone::parse`] and [`zone_of_municipality`]. [`schedule::lay_out`] turns opening hours
+//! into slots, and [`rfc3339`] is the machine-readable time format.
 //!
-//! Invariants: a moment turned to local time and back is the same moment; slots of a pattern never
-//! overlap, whatever clocks do; a local time that does not exist, or exists twice, is an error with
-//! both readings in it, never a silent guess.
+//! Invariants: converting a timestamp to local time and back gives the same timestamp. The slots of
+//! a pattern never overlap, even across clock changes. A skipped or repeated local time is an error
+//! that carries the alternatives, never a silent guess.
 //!
-//! Absent: the present (nothing here asks what time it is), threads, I/O.
+//! Must not use: the current time, threads, I/O.
 
 mod error;
 mod holidays;
@@ -33,6 +33,6 @@ pub use mexico::{BORDER_MUNICIPALITIES, MEXICAN_ZONES, zone_of_municipality};
 pub use pattern::WeeklyPattern;
 pub use zone::Zone;
 
-/// The version of the IANA time zone database whose rules this program knows, such as `2026a`.
-/// Two nodes of different versions may read the same local time differently, so it is shown.
+/// The version of the IANA time zone database in this binary, such as `2026a`. It is displayed
+/// because nodes with different versions may interpret the same local time differently.
 pub const TZ_DATA_VERSION: &str = chrono_tz::IANA_TZDB_VERSION;

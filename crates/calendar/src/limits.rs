@@ -1,25 +1,26 @@
-//! Every bound of the calendar, with its reason.
+//! The calendar's limits, each with its rationale.
 
 use ledger::limits::{SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX, ZONE_BYTES_MAX};
 
-/// The first year that is understood: moments count from 1970.
+/// The first supported year, because timestamps count from 1970.
 pub const YEAR_MIN: i32 = 1970;
 
-/// The last year that is understood: RFC 3339 writes years with four digits.
+/// The last supported year, because RFC 3339 years have four digits.
 pub const YEAR_MAX: i32 = 9999;
 
-/// Days one pattern is laid out for at once: two years, as far as an agenda may reach.
+/// The maximum number of days generated from a pattern at once: two years, the maximum extent of an
+/// agenda.
 pub const PATTERN_DAYS_MAX: u16 = 2 * 366;
 
-/// Seconds of a day on a clock that does not change.
+/// The number of seconds in a day without a clock change.
 pub const DAY_SECONDS: u32 = 86_400;
 
-/// The longest slot: a day.
+/// The maximum slot length: one day.
 pub const SLOT_SECONDS_MAX: u32 = DAY_SECONDS;
 
 const _: () = {
     assert!(YEAR_MIN < YEAR_MAX);
-    // A zone's name fits where the ledger keeps it.
+    // The longest zone name fits in the ledger's field.
     assert!("America/Argentina/ComodRivadavia".len() <= ZONE_BYTES_MAX);
     assert!(SLOTS_PER_AGENDA_MAX >= 1 && SLOT_CAPACITY_MAX >= 1);
 };

@@ -1,4 +1,4 @@
-//! Dates and times as a wall clock and a calendar on the wall show them.
+//! Local (wall-clock) dates and times.
 
 use crate::error::DateError;
 use crate::limits::{DAY_SECONDS, YEAR_MAX, YEAR_MIN};
@@ -6,18 +6,18 @@ use chrono::{Datelike, Days, NaiveDate, NaiveDateTime, NaiveTime, Timelike};
 use ledger::model::Day;
 use std::fmt;
 
-/// The day from which the ledger counts.
+/// The epoch of the ledger's day numbers.
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2000, 1, 1).expect("it is a date");
 
-/// A day of the calendar.
+/// A calendar date without a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LocalDate(NaiveDate);
 
 impl LocalDate {
-    /// The date with these numbers.
+    /// Creates a date from its year, month and day.
     ///
     /// # Errors
-    /// When the year is outside 1970 to 9999 or the month has no such day.
+    /// Fails if the year is outside 1970 to 9999 or the month has no such day.
     pub fn new(year: i32, month: u32, day: u32) -> Result<Self, DateError> {
         let wrong = DateError::NoSuchDate { year, month, day };
         if !(YEAR_MIN..=YEAR_MAX).contains(&year) {
@@ -26,51 +26,51 @@ impl LocalDate {
         NaiveDate::from_ymd_opt(year, month, day).map(Self).ok_or(wrong)
     }
 
-    /// The date written `YYYY-MM-DD`.
+    /// Parses a date in the format `YYYY-MM-DD`.
     ///
     /// # Errors
-    /// When it is written otherwise, or is no date.
+    /// Fails if the format is wrong or the date is invalid.
     pub fn parse(text: &str) -> Result<Self, DateError> {
         let [year, month, day] = numbers(text, '-', [4, 2, 2]).ok_or(DateError::NotADate)?;
         Self::new(i32::try_from(year).map_err(|_| DateError::NotADate)?, month, day)
     }
 
-    /// The day this many days later; `None` after the year 9999.
+    /// Returns the date `days` later, or `None` if that is after the year 9999.
     #[must_use]
     pub fn plus_days(self, days: u16) -> Option<Self> {
         let later = self.0.checked_add_days(Days::new(u64::from(days)))?;
         (later.year() <= YEAR_MAX).then_some(Self(later))
     }
 
-    /// The date that the ledger keeps under this number.
+    /// Converts a ledger day number to a date.
     #[must_use]
     pub fn of(day: Day) -> Self {
         Self(FIRST_DAY + Days::new(day.0.into()))
     }
 
-    /// Seconds since 1970 at which that date begins in UTC.
+    /// Returns the Unix time, in seconds, at which a day starts in UTC.
     pub(crate) const fn seconds_at_utc(day: Day) -> u64 {
         (FIRST_DAY.to_epoch_days() as u64 + day.0 as u64) * DAY_SECONDS as u64
     }
 
-    /// Its number in the ledger; the first or the last there is for a date beyond them.
+    /// Returns the ledger day number, clamped to the representable range.
     #[must_use]
     pub fn day(self) -> Day {
         Day(u16::try_from((self.0 - FIRST_DAY).num_days().max(0)).unwrap_or(u16::MAX))
     }
 
-    /// Its year, month and day of the month.
+    /// Returns the year, month and day of the month.
     pub(crate) fn numbers(self) -> (i32, u32, u32) {
         (self.0.year(), self.0.month(), self.0.day())
     }
 
-    /// Its day of the week.
+    /// Returns the day of the week.
     #[must_use]
     pub fn weekday(self) -> Weekday {
         Weekday::ALL[self.0.weekday().num_days_from_monday() as usize]
     }
 
-    /// This day at that time.
+    /// Combines this date with a time of day.
     #[must_use]
     pub(crate) fn at(self, time: LocalTime) -> NaiveDateTime {
         self.0.and_time(time.0)
@@ -88,10 +88,10 @@ impl fmt::Display for LocalDate {
 pub struct LocalTime(NaiveTime);
 
 impl LocalTime {
-    /// The time with these numbers.
+    /// Creates a time from its hour, minute and second.
     ///
     /// # Errors
-    /// When it is not between 00:00:00 and 23:59:59; leap seconds are not on wall clocks.
+    /// Fails if it is not between 00:00:00 and 23:59:59. Leap seconds are not supported.
     pub fn new(hour: u32, minute: u32, second: u32) -> Result<Self, DateError> {
         NaiveTime::from_hms_opt(hour, minute, second).map(Self).ok_or(DateError::NoSuchTime {
             hour,
@@ -100,10 +100,10 @@ impl LocalTime {
         })
     }
 
-    /// The time written `HH:MM` or `HH:MM:SS`.
+    /// Parses a time in the format `HH:MM` or `HH:MM:SS`.
     ///
     /// # Errors
-    /// When it is written otherwise, or is no time of day.
+    /// Fails if the format is wrong or the time is invalid.
     pub fn parse(text: &str) -> Result<Self, DateError> {
         if let Some([hour, minute]) = numbers(text, ':', [2, 2]) {
             return Self::new(hour, minute, 0);
@@ -112,13 +112,13 @@ impl LocalTime {
         Self::new(hour, minute, second)
     }
 
-    /// Seconds since midnight on a clock that does not change.
+    /// Returns the seconds since midnight, ignoring clock changes.
     #[must_use]
     pub fn second_of_day(self) -> u32 {
         self.0.num_seconds_from_midnight()
     }
 
-    /// The time this many seconds after midnight; whole days are left out.
+    /// Returns the time `seconds` after midnight, modulo one day.
     #[must_use]
     pub(crate) fn from_second_of_day(seconds: u32) -> Self {
         let within = seconds % DAY_SECONDS;
@@ -132,16 +132,16 @@ impl fmt::Display for LocalTime {
     }
 }
 
-/// A moment as the clock of a zone shows it.
+/// A timestamp in the local time of a zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Local {
-    /// The day.
+    /// The local date.
     pub date: LocalDate,
-    /// The time.
+    /// The local time of day.
     pub time: LocalTime,
-    /// Microseconds since that second began.
+    /// The fraction of the second, in microseconds.
     pub micros: u32,
-    /// Seconds that the clock is ahead of UTC; below zero west of Greenwich.
+    /// The offset from UTC, in seconds. Negative west of Greenwich.
     pub offset_seconds: i32,
 }
 
@@ -157,19 +157,19 @@ impl Local {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Weekday {
-    /// Lunes.
+    /// Monday.
     Monday = 0,
-    /// Martes.
+    /// Tuesday.
     Tuesday = 1,
-    /// Miércoles.
+    /// Wednesday.
     Wednesday = 2,
-    /// Jueves.
+    /// Thursday.
     Thursday = 3,
-    /// Viernes.
+    /// Friday.
     Friday = 4,
-    /// Sábado.
+    /// Saturday.
     Saturday = 5,
-    /// Domingo.
+    /// Sunday.
     Sunday = 6,
 }
 
@@ -191,33 +191,34 @@ impl Weekday {
 pub struct Weekdays(u8);
 
 impl Weekdays {
-    /// No day.
+    /// The empty set.
     pub const NONE: Self = Self(0);
     /// Monday to Friday.
     pub const WORKING: Self = Self(0b001_1111);
     /// Every day.
     pub const ALL: Self = Self(0b111_1111);
 
-    /// This set and that day.
+    /// Returns this set with `day` added.
     #[must_use]
     pub const fn with(self, day: Weekday) -> Self {
         Self(self.0 | 1 << day as u8)
     }
 
-    /// Whether the day is in it.
+    /// Returns whether the set contains `day`.
     #[must_use]
     pub const fn has(self, day: Weekday) -> bool {
         self.0 & 1 << day as u8 != 0
     }
 
-    /// Whether no day is in it.
+    /// Returns whether the set is empty.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 }
 
-/// The numbers of a text like `2026-03-08`, each with exactly as many digits as asked for.
+/// Parses the numbers of a text like `2026-03-08`. Each must have exactly the given number of
+/// digits.
 fn numbers<const N: usize>(text: &str, separator: char, digits: [usize; N]) -> Option<[u32; N]> {
     let mut found = [0; N];
     let mut parts = text.split(separator);

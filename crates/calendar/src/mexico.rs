@@ -1,8 +1,9 @@
-//! Which zone a Mexican municipality is in.
+//! Maps Mexican municipalities to time zones.
 //!
-//! By law (Ley de los Husos Horarios, DOF 2022-10-28, and its change for Chihuahua of 2022-11-30)
-//! clocks no longer change in Mexico, except in 37 municipalities at the northern border, which
-//! follow the United States. Zones by state are those of the IANA database's `zone.tab`.
+//! By law (Ley de los Husos Horarios, DOF 2022-10-28, and its amendment for Chihuahua of
+//! 2022-11-30) Mexico has no daylight saving time, except in 37 municipalities on the northern
+//! border, which follow the United States. The zone of each state is taken from the IANA database's
+//! `zone.tab`.
 
 use crate::zone::Zone;
 use chrono_tz::Tz;
@@ -30,7 +31,7 @@ pub const MEXICAN_ZONES: [Zone; 12] = [
     Zone::from_database(Tijuana),
 ];
 
-/// The municipalities that keep the daylight saving of the United States, by INEGI's code.
+/// The municipalities that observe US daylight saving time, by INEGI code.
 pub const BORDER_MUNICIPALITIES: [u16; 37] = [
     // Baja California, the whole state.
     2_001, 2_002, 2_003, 2_004, 2_005, 2_006, 2_007, // Coahuila, eleven at the border.
@@ -41,9 +42,9 @@ pub const BORDER_MUNICIPALITIES: [u16; 37] = [
     28_007, 28_014, 28_015, 28_022, 28_024, 28_025, 28_027, 28_032, 28_033, 28_040,
 ];
 
-/// The zone of a municipality by INEGI's code (state × 1000 + municipality); the state's own zone
-/// where the municipality is not known, `None` for a state that does not exist. A municipality
-/// founded since this was written is in its state's zone until somebody says otherwise.
+/// Returns the zone of a municipality by its INEGI code (state × 1000 + municipality), or `None` if
+/// the state does not exist. An unknown municipality, such as a newly created one, gets its state's
+/// zone.
 #[must_use]
 pub fn zone_of_municipality(code: u16) -> Option<Zone> {
     let zone = match code {
@@ -58,7 +59,7 @@ pub fn zone_of_municipality(code: u16) -> Option<Zone> {
     Some(Zone::from_database(zone))
 }
 
-/// The zone of most of a state, by INEGI's number.
+/// Returns the main zone of a state, by its INEGI number.
 const fn zone_of_state(state: u16) -> Option<Tz> {
     Some(match state {
         2 => Tijuana,
@@ -109,7 +110,8 @@ mod tests {
         for code in (1..=32).flat_map(|state| (1..=570).map(move |m| state * 1_000 + m)) {
             let zone = zone_of_municipality(code).expect("the state exists");
             let changes = zone.local(july).offset_seconds != zone.local(january).offset_seconds;
-            // All of Baja California is named, and codes it does not have yet are like the rest.
+            // All of Baja California has daylight saving, including codes that are not assigned
+            // yet.
             let expected = BORDER_MUNICIPALITIES.contains(&code) || code / 1_000 == 2;
             assert_eq!(changes, expected, "{code}");
             assert!(MEXICAN_ZONES.contains(&zone));

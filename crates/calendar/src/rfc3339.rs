@@ -1,4 +1,4 @@
-//! Moments as programs write them (RFC 3339).
+//! Parses and formats RFC 3339 timestamps.
 
 use crate::error::DateError;
 use crate::limits::YEAR_MAX;
@@ -6,10 +6,10 @@ use crate::zone::{Zone, utc};
 use chrono::{DateTime, Datelike};
 use ledger::model::Moment;
 
-/// The moment in this text. Any offset is understood; digits beyond microseconds are cut off.
+/// Parses a timestamp with any offset, truncating it to microseconds.
 ///
 /// # Errors
-/// When it is not RFC 3339, or lies before 1970 or after 9999.
+/// Fails if the text is not RFC 3339, or is before 1970 or after 9999.
 pub fn parse(text: &str) -> Result<Moment, DateError> {
     let at = DateTime::parse_from_rfc3339(text).map_err(|_| DateError::NotRfc3339)?;
     if at.naive_utc().year() > YEAR_MAX {
@@ -19,13 +19,13 @@ pub fn parse(text: &str) -> Result<Moment, DateError> {
     Ok(Moment::from_micros(micros))
 }
 
-/// The moment in UTC, with as many decimals as it needs: none, three or six.
+/// Formats a timestamp in UTC, with zero, three or six decimals as needed.
 #[must_use]
 pub fn format(moment: Moment) -> String {
     utc(moment).to_rfc3339_opts(chrono::SecondsFormat::AutoSi, true)
 }
 
-/// The moment as a zone's clocks show it, with their distance from UTC.
+/// Formats a timestamp in a zone's local time, with its UTC offset.
 #[must_use]
 pub fn format_local(moment: Moment, zone: Zone) -> String {
     let local = zone.local(moment);
@@ -42,7 +42,8 @@ pub fn format_local(moment: Moment, zone: Zone) -> String {
     format!("{}T{}{decimals}{sign}{hours:02}:{minutes:02}", local.date, local.time)
 }
 
-/// What people in a zone read for a moment in UTC. None for any other text, and for "never".
+/// Converts a UTC timestamp text to human-readable local time. Returns `None` for any other text,
+/// and for the timestamp that means "never".
 #[must_use]
 pub fn shown(text: &str, zone: Zone) -> Option<String> {
     let moment = text.ends_with('Z').then(|| parse(text).ok()).flatten()?;
@@ -103,7 +104,7 @@ mod tests {
             "UTC",
             ["2026-03-08T07:59:00.000001Z", "2026-03-08T07:59:00.000001+00:00"],
         );
-        // "Never" is shown as the end of what four digits can say.
+        // "Never" is formatted as a time at the end of the year 9999.
         check(u64::MAX, "America/Tijuana", ["9999-12-30T23:59:59Z", "9999-12-30T15:59:59-08:00"]);
     }
 

@@ -1,4 +1,5 @@
-//! The twelve Mexican zones from 2022 to 2035 against jiff, which shares no code with chrono-tz.
+//! Compares the twelve Mexican zones from 2022 to 2035 with jiff, which shares no code with
+//! chrono-tz.
 
 use crate::{LocalDate, LocalTime, LocalTimeError, MEXICAN_ZONES, Zone};
 use jiff::Timestamp;
@@ -27,7 +28,7 @@ fn ours(shown: jiff::civil::DateTime) -> (LocalDate, LocalTime) {
     )
 }
 
-/// Two conversions: of a second as a moment, and of the same second as what clocks show.
+/// Checks both conversions: `second` as a timestamp, and `second` as a local time.
 fn check(zone: Zone, theirs: &TimeZone, second: i64) {
     let at = Timestamp::from_second(second).unwrap();
     let local = zone.local(moment(at));
@@ -57,7 +58,7 @@ fn both_agree_around_every_change_of_the_clocks() {
         let theirs = theirs(zone);
         let all = theirs.following(Timestamp::from_second(YEARS.start).unwrap());
         for at in all.map(|one| one.timestamp().as_second()).take_while(|at| *at < YEARS.end) {
-            // Clocks are up to eight hours behind.
+            // Local time is up to eight hours behind UTC.
             for second in (at - 10 * 3_600..at + 2 * 3_600).step_by(1_800) {
                 check(zone, &theirs, second - 1);
                 check(zone, &theirs, second);
@@ -69,7 +70,7 @@ fn both_agree_around_every_change_of_the_clocks() {
 }
 
 proptest! {
-    /// 1,200 conversions a case: `PROPTEST_CASES=8400` makes ten million.
+    /// Each case makes 1,200 conversions, so `PROPTEST_CASES=8400` makes ten million.
     #[test]
     fn both_agree_at_any_second(seconds in prop::collection::vec(YEARS, 50)) {
         for zone in MEXICAN_ZONES {

@@ -1,8 +1,8 @@
-//! One rpc, in the form that a session can try at one server after another.
+//! Wraps an RPC so that a session can retry it on one server after another.
 
-/// What a [`Session`](crate::Session) tries at each server: this rpc with a copy of this request.
-/// The request is a variable, so that every attempt has the same identity. `endless` is for a
-/// stream, which has no deadline.
+/// Builds the closure that a [`Session`](crate::Session) runs on each server: the RPC with a clone
+/// of the request. The request must be a variable, so that every attempt has the same request ID.
+/// Pass `endless` for a stream, which has no deadline.
 ///
 /// ```text
 /// session.read(call!(CatalogueServiceClient::get_facility, request)).await

@@ -8,7 +8,8 @@ use wire::v1::{
     BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
 };
 
-/// A ward with a confirmed number of beds. Whether its beds are *censable* follows from the area.
+/// Builds the record of a ward with a confirmed number of beds. Whether its beds are *censable*
+/// (census beds) follows from the area.
 #[must_use]
 pub fn ward(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
     let censable = matches!(bed.area(), BedArea::General | BedArea::Burns | BedArea::Psychiatric);
@@ -16,7 +17,7 @@ pub fn ward(code: &str, bed: BedType, beds: u32) -> ServiceRecord {
     ServiceRecord { code: code.to_owned(), kind, beds: Some(beds), confirmed: true }
 }
 
-/// A service with appointments.
+/// Builds the record of a service with appointments.
 #[must_use]
 pub fn clinic(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
     let kind = if is_remote { Kind::Teleconsultation } else { Kind::Outpatient };
@@ -24,7 +25,7 @@ pub fn clinic(code: &str, specialty: i32, is_remote: bool) -> ServiceRecord {
     ServiceRecord { code: code.to_owned(), kind, ..Default::default() }
 }
 
-/// The facility's own record with one service. Importing it changes nothing else.
+/// Returns the facility's current record with one service. Importing it changes nothing else.
 #[must_use]
 pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
     FacilityRecord {
@@ -40,8 +41,8 @@ pub fn with_service(facility: &Facility, service: ServiceRecord) -> FacilityReco
     }
 }
 
-/// Why a service cannot be added, in the cases where an import would succeed without effect: it
-/// neither reopens a service nor changes a confirmed number of beds.
+/// Returns why a service cannot be added, in the cases where an import would succeed without
+/// effect: an import neither reopens a service nor changes a confirmed number of beds.
 #[must_use]
 pub fn conflict(facility: &Facility, service: &str, is_ward: bool) -> Option<Texts<String>> {
     let existing = facility.services.iter().find(|one| code(&one.name) == service)?;

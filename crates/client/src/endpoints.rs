@@ -1,32 +1,32 @@
-//! Which servers to ask.
+//! Parsing of the server list.
 
 use super::error::ClientError;
 use std::path::Path;
 use tonic::codegen::http::Uri;
 
-/// The servers of `cluster/three`, which everybody who only tries things out has.
+/// The servers of `cluster/three`, the local demo cluster.
 pub const DEFAULT_ENDPOINTS: &str = "127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403";
 
-/// Whether one setting names no server that another one does not name.
+/// Returns whether every server in the setting `asked` is also in the setting `known`.
 #[must_use]
 pub fn are_among(asked: &str, known: &str) -> bool {
     let (asked, known) = (endpoints(asked), endpoints(known));
     asked.is_ok_and(|asked| known.is_ok_and(|known| asked.iter().all(|one| known.contains(one))))
 }
 
-/// How an address begins whose server is to prove who it is.
+/// The prefix of an address that requires TLS.
 const SECURED: &str = "https://";
 
-/// Whether a setting says that connections are secured.
+/// Returns whether a setting requires TLS.
 pub fn is_secured(setting: &str) -> bool {
     setting.split(',').any(|part| part.trim().starts_with(SECURED))
 }
 
-/// The servers that a setting names: `host:port` separated by commas, with `https://` before them
-/// or not, or a `cluster.toml`.
+/// Parses a setting into server addresses. It is either a comma-separated list of `host:port`, each
+/// with an optional `https://` prefix, or the path of a `cluster.toml`.
 ///
 /// # Errors
-/// The file cannot be read or names nobody; an address is none.
+/// Fails if the file cannot be read, the list is empty, or an address is invalid.
 pub fn endpoints(setting: &str) -> Result<Vec<String>, ClientError> {
     let named: Vec<String> = if setting.ends_with(".toml") {
         let cluster = configuration::read_cluster(Path::new(setting))?;

@@ -1,4 +1,4 @@
-//! What can go wrong between this program and a cluster.
+//! Client errors and their user-facing explanations.
 
 use super::purpose::Purpose;
 use super::reason::reason_of;
@@ -19,105 +19,105 @@ use uuid::Uuid;
 use wire::reason::row;
 use wire::v1::ErrorReason;
 
-/// Why a cluster did not do what it was asked.
+/// The reason why a call to the cluster failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ClientError {
-    /// The file that names the servers is wrong.
+    /// The cluster file is invalid.
     #[error(transparent)]
     Configuration(#[from] ConfigurationError),
-    /// A file of certificates is wrong.
+    /// A certificate file is invalid.
     #[error(transparent)]
     Certificates(#[from] FileError),
-    /// No server is named.
+    /// The server list is empty.
     #[error("{setting:?} names no server")]
     NoEndpoints {
-        /// What was said.
+        /// The setting's value.
         setting: String,
     },
-    /// An address is none.
+    /// An address is invalid.
     #[error("{address:?} is no host:port")]
     BadEndpoint {
-        /// What was said.
+        /// The invalid address.
         address: String,
     },
-    /// What is to prove who calls cannot be sent.
+    /// The access token cannot be sent as a header.
     #[error("the token of the login is damaged")]
     BadToken,
-    /// A token would travel where others could read it.
+    /// The token would be sent over an unencrypted connection.
     #[error("the connection to {address} is not encrypted")]
     InTheOpen {
-        /// The server.
+        /// The server's address.
         address: String,
     },
     /// No server could be reached.
     #[error("no server can be reached")]
     Unreachable {
-        /// Who did not answer, and what was seen.
+        /// The servers that did not respond, each with its last error.
         silent: Vec<Silent>,
-        /// The request's identity.
+        /// The request ID.
         request: Uuid,
     },
-    /// There is no secured connection, for want of a certificate that holds.
+    /// No TLS connection could be established, for lack of a valid certificate.
     #[error("{address}: {why}")]
     Unsecured {
-        /// Who was asked last.
+        /// The last server tried.
         address: String,
-        /// What is wrong.
+        /// The TLS problem.
         why: Unsecured,
-        /// The request's identity.
+        /// The request ID.
         request: Uuid,
     },
-    /// The deadline passed before an answer came.
+    /// The deadline passed without a response.
     #[error("{address} did not answer within {timeout:?}")]
     Late {
-        /// What was asked for.
+        /// The kind of call.
         purpose: Purpose,
-        /// Who was asked last.
+        /// The last server tried.
         address: String,
-        /// Within which time.
+        /// The call's timeout.
         timeout: Duration,
-        /// Whether the last server that did answer had said that there is no majority.
+        /// Whether the last server that responded reported a lack of quorum.
         no_quorum: bool,
-        /// The request's identity.
+        /// The request ID.
         request: Uuid,
     },
-    /// A server refused.
+    /// A server rejected the request.
     #[error("{}", status.message())]
     Refused {
-        /// What it said.
+        /// The gRPC status that it returned.
         status: Box<Status>,
-        /// The request's identity.
+        /// The request ID.
         request: Uuid,
     },
-    /// What is to follow a revision that no server has heard of.
+    /// The requested revision is ahead of every server.
     #[error("no server is at revision {revision} yet, but at {newest}")]
     Ahead {
-        /// The revision asked for.
+        /// The requested revision.
         revision: u64,
-        /// The newest that any of them is at.
+        /// The highest revision of any server.
         newest: u64,
-        /// The request's identity.
+        /// The request ID.
         request: Uuid,
     },
-    /// A server broke the agreement on messages.
+    /// A response lacks a required field.
     #[error("the answer misses {what}")]
     Incomplete {
-        /// What is missing.
+        /// The missing field.
         what: &'static str,
     },
 }
 
-/// A server that could not be made to answer.
+/// A server that did not respond.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Silent {
-    /// Where it is.
+    /// The server's address.
     pub address: String,
-    /// What was heard of it.
+    /// The last error seen from it.
     pub heard: Texts<String>,
 }
 
 impl ClientError {
-    /// What this says about one server that was asked alone.
+    /// Returns a short description of the error, for a call made to a single server.
     #[must_use]
     pub fn heard(&self) -> Texts<String> {
         match self {
@@ -132,25 +132,25 @@ impl ClientError {
         }
     }
 
-    /// The reason that a server gave; none when nobody refused.
+    /// Returns the server's error reason, or `None` if the error is not a rejection.
     #[must_use]
     pub fn reason(&self) -> Option<ErrorReason> {
         if let Self::Refused { status, .. } = self { reason_of(status) } else { None }
     }
 
-    /// What is said of a server that nothing is known of.
+    /// Returns the description of a server for which no error is known.
     #[must_use]
     pub fn unheard() -> Texts<String> {
         t!("client-not-answer").into()
     }
 
-    /// A server at this address that answered with this error.
+    /// Describes the server at `address` as having failed with this error.
     #[must_use]
     pub fn silence(&self, address: &str) -> Silent {
         Silent { address: address.to_owned(), heard: self.heard() }
     }
 
-    /// Whether a stream that ended so may be opened again where it was cut.
+    /// Returns whether a stream that ended with this error can be resumed.
     #[must_use]
     pub fn is_transient(&self) -> bool {
         match self {
@@ -273,7 +273,7 @@ fn unsecured(address: &str, why: &Unsecured, request: Uuid) -> Explanation {
     explanation
 }
 
-/// A question that changes nothing and was not answered.
+/// Explains a read that timed out.
 fn unanswered(address: &str, timeout: Duration, no_quorum: bool, request: Uuid) -> Explanation {
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
@@ -322,7 +322,7 @@ fn late(purpose: Purpose, address: &str, timeout: Duration, request: Uuid) -> Ex
     explanation
 }
 
-/// A change that nobody could agree on, as far as is known.
+/// Explains a change that timed out while the cluster had no quorum.
 fn without_quorum(late: Explanation) -> Explanation {
     let what = t!("client-cluster-no-majority").into();
     Explanation { exit: Exit::NoQuorum, what, ..late }
@@ -338,14 +338,15 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
     let what = row.without_remedy(localized.unwrap_or_else(|| status.message()), &facts);
     let mut why = Texts::<Vec<String>>::default();
     if let Some(bad) = details.bad_request() {
-        // What is wrong with a field is described in English; the localized message says it too.
+        // Field violations are described in English only; the localized message already covers
+        // them.
         for wrong in &bad.field_violations {
             why.es.push(wrong.field.clone());
             why.en.push(format!("{}: {}", wrong.field, wrong.description));
         }
     }
     let named = details.resource_info().map(|resource| resource.resource_name.clone());
-    // What went wrong below is part of the message already, in the caller's language.
+    // A nested problem is already part of the message, in the caller's language.
     let told = facts.iter().filter(|(key, _)| !["problem", "timeZone"].contains(&key.as_str()));
     let zone = facts.get("timeZone").and_then(|name| Zone::parse(name).ok());
     let told = told.map(|(key, value)| {
@@ -356,7 +357,7 @@ fn refused(status: &Status, request: Uuid) -> Explanation {
     let why = Texts::each(|language| [&why.get(language)[..], &further].concat().join("; "));
     let (exit, code) = match (reason, info) {
         (Some(_), _) => (row.exit, row.name.to_owned()),
-        // Proxies give no reason, and versions to come one that is not known yet.
+        // Proxies send no reason, and newer servers may send an unknown one.
         (None, Some(info)) => (Code::exit(status.code().into()), info.reason.clone()),
         (None, None) => {
             (Code::exit(status.code().into()), format!("{:?}", status.code()).to_uppercase())

@@ -1,7 +1,7 @@
-//! Asks a cluster: any of its servers, another one when that cannot answer, under one identity and
-//! one deadline however often it is asked.
+//! A cluster client. It calls any server and fails over to another, keeping one request ID and one
+//! deadline across all attempts.
 //!
-//! Enter at [`Session`]; [`records`] makes rows of what it answers.
+//! Start at [`Session`]; [`records`] converts responses to table rows.
 
 mod call;
 pub mod catalogue;

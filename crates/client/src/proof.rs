@@ -1,10 +1,11 @@
-//! Whether what a server proves about its journal holds.
+//! Client-side verification of journal heads and proofs.
 
 use audit::{Consistency, Hash, Inclusion, SignedHead, leaf};
 use tonic::codegen::Bytes;
 use wire::v1;
 
-/// A head whose signature holds and is over what the message says.
+/// Parses a signed head. Returns `None` unless the signature is valid and the signed text matches
+/// the message's fields.
 #[must_use]
 pub fn read(message: &v1::SignedHead) -> Option<SignedHead> {
     let signed = SignedHead::parse(&message.text).ok()?;
@@ -17,7 +18,7 @@ pub fn read(message: &v1::SignedHead) -> Option<SignedHead> {
     (same && signed.holds()).then_some(signed)
 }
 
-/// Whether a proof shows what was asked, by the head's signature alone.
+/// Verifies a proof for `revision` and, if set, `since`, relying only on the head's signature.
 #[must_use]
 pub fn holds(proof: &v1::ProveResponse, revision: u64, since: Option<u64>) -> bool {
     let Some(head) = proof.head.as_ref().and_then(read) else { return false };
@@ -36,7 +37,7 @@ pub fn holds(proof: &v1::ProveResponse, revision: u64, since: Option<u64>) -> bo
         let path = hashes(&proof.consistency)?;
         let (from, to) = (earlier.head.batches, head.head.batches);
         let consistency = Consistency { from, to, path };
-        // Nothing is every journal's beginning.
+        // The empty journal is a prefix of every journal.
         let nothing = from == 0 && earlier.head.events == 0;
         Some(nothing || consistency.holds(&earlier.head.root, &head.head.root))
     };

@@ -1,13 +1,12 @@
-//! What a server is asked for.
+//! The kinds of call.
 
-/// What a server is asked for: how long it is waited for while there are others, and what its
-/// silence means.
+/// The kind of a call, which determines its timeout per server and what a missing response means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// To see something.
+    /// A read.
     Read,
-    /// To change something under the request's identity, which makes repeating safe.
+    /// A change with a request ID, which makes retries safe.
     Change,
-    /// To change who belongs to the cluster: it may take long, and bears no identity.
+    /// A membership change, which may take long and has no request ID.
     Membership,
 }

@@ -1,22 +1,22 @@
-//! What a reason means for whoever sends again.
+//! Classification of error reasons for retries.
 
 use tonic::Status;
 use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
-/// The reason a server gave; none when nobody was there to refuse.
+/// Returns the reason in a status, or `None` if it has no known one.
 #[must_use]
 pub fn reason_of(status: &Status) -> Option<ErrorReason> {
     wire::reason::from_name(&status.get_details_error_info()?.reason)
 }
 
-/// Whether a reason passes by itself, so that the same item is to be sent again.
+/// Returns whether the error is transient, so that the same item should be sent again.
 #[must_use]
 pub fn passes(reason: ErrorReason) -> bool {
     wire::reason::row(reason).again.is_some()
 }
 
-/// Whether a reason settles the matter: the cluster decided and will not decide otherwise.
+/// Returns whether the error is final, so that the same request would fail again.
 #[must_use]
 pub fn settles(reason: ErrorReason) -> bool {
     wire::reason::row(reason).settles()

@@ -1,4 +1,4 @@
-//! One command's conversation with the cluster.
+//! One command's session with the cluster.
 
 use super::endpoints::{endpoints, is_secured};
 use super::error::{ClientError, Silent};
@@ -22,23 +22,23 @@ use uuid::Uuid;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{Author, ErrorReason, GetStatusRequest, GetStatusResponse};
 
-/// Where calls say the token that proves who makes them.
+/// The metadata key of the access token.
 const TOKEN: &str = "authorization";
 
-/// A cluster to ask, with what every question has in common.
+/// The connections to a cluster, and the settings common to all calls.
 #[derive(Debug)]
 pub struct Session {
     servers: Vec<Server>,
-    /// The server that answered last: it is asked first.
+    /// The index of the server that responded last, which is tried first.
     preferred: AtomicUsize,
     timeout: Duration,
     language: Language,
     request: Uuid,
     author: Option<Author>,
     institution: String,
-    /// What every call says of who makes it.
+    /// The caller's identity metadata, sent with every call.
     caller: MetadataMap,
-    /// How servers are reached under TLS; none where connections are plain.
+    /// The TLS configuration; `None` for plaintext connections.
     tls: Option<Outgoing>,
 }
 
@@ -48,12 +48,12 @@ struct Server {
     channel: Channel,
 }
 
-/// One attempt at one server.
+/// One attempt of a call on one server.
 #[derive(Clone, Debug)]
 pub struct Asked {
     /// The connection.
     pub channel: Channel,
-    /// The address, for what is said about it.
+    /// The server's address, for error messages.
     pub address: String,
     remaining: Duration,
     language: Language,
@@ -62,14 +62,14 @@ pub struct Asked {
 }
 
 impl Asked {
-    /// A request with this attempt's deadline, language and identity.
+    /// Builds a request with this attempt's deadline, language and request ID.
     pub fn request<T>(&self, message: T) -> Request<T> {
         let mut request = self.endless(message);
         request.set_timeout(self.remaining);
         request
     }
 
-    /// A request for a stream, which has no deadline.
+    /// Builds a request for a stream, which has no deadline.
     pub fn endless<T>(&self, message: T) -> Request<T> {
         let mut request = Request::new(message);
         let metadata = request.metadata_mut();
@@ -81,10 +81,10 @@ impl Asked {
         request
     }
 
-    /// What the server says of itself.
+    /// Fetches the server's status.
     ///
     /// # Errors
-    /// It refuses, or does not answer.
+    /// Fails if the server rejects the call or does not respond.
     pub async fn status(self) -> Result<Response<GetStatusResponse>, Status> {
         let request = self.request(GetStatusRequest {});
         ClusterServiceClient::new(self.channel).get_status(request).await
@@ -92,11 +92,11 @@ impl Asked {
 }
 
 impl Session {
-    /// A session with the servers that a text names, or the file it names. Nothing is connected
-    /// before something is asked.
+    /// Creates a session from a server list or the path of a cluster file. Connections are opened
+    /// on first use.
     ///
     /// # Errors
-    /// The servers are not named well.
+    /// Fails if the server list is invalid.
     pub fn new(
         cluster: &str,
         timeout: Duration,
@@ -110,8 +110,7 @@ impl Session {
         Ok(session.saying("x-cupo-author", author))
     }
 
-    /// The same session, whose calls say this as well of who makes them: the keys stand in
-    /// `proto/README.md`.
+    /// Adds caller metadata to every call. The keys are documented in `proto/README.md`.
     #[must_use]
     pub fn saying(mut self, key: &'static str, value: Option<String>) -> Self {
         if let Some(value) = value.and_then(|value| MetadataValue::try_from(value).ok()) {
@@ -120,10 +119,10 @@ impl Session {
         self
     }
 
-    /// The same session, whose calls prove who makes them by this token.
+    /// Authenticates every call with this token.
     ///
     /// # Errors
-    /// It is no token, or somebody on the way to a server could take it.
+    /// Fails if the token is malformed or would be sent unencrypted to another machine.
     pub fn signed_in(mut self, token: &str) -> Result<Self, ClientError> {
         let bearer: Result<MetadataValue<Ascii>, _> = format!("Bearer {token}").parse();
         let mut bearer = bearer.map_err(|_| ClientError::BadToken)?;
@@ -132,13 +131,13 @@ impl Session {
         self.guarded()
     }
 
-    /// Whether calls prove who makes them.
+    /// Returns whether calls carry a token.
     #[must_use]
     pub fn is_signed_in(&self) -> bool {
         self.caller.contains_key(TOKEN)
     }
 
-    /// Refuses to send a token where others could read it.
+    /// Fails if the token would be sent unencrypted to another machine.
     fn guarded(self) -> Result<Self, ClientError> {
         let is_open = |server: &&Server| self.tls.is_none() && !is_here(&server.address);
         let mut open = self.servers.iter().filter(is_open);
@@ -150,12 +149,12 @@ impl Session {
         }
     }
 
-    /// The same session under TLS, where a file of authorities, a certificate or an `https://`
-    /// among the servers asks for it. Without authorities of its own it believes those of the
-    /// system; the certificate, with its key, says who calls.
+    /// Enables TLS if a CA file, a client certificate or an `https://` address is given. Without a
+    /// CA file, the system's roots are trusted. The client certificate and its key authenticate the
+    /// caller.
     ///
     /// # Errors
-    /// A file of certificates is wrong.
+    /// Fails if a certificate file is invalid.
     pub fn secured(
         self,
         cluster: &str,
@@ -176,10 +175,10 @@ impl Session {
         Ok(Self { servers, tls, ..self })
     }
 
-    /// A session with these servers.
+    /// Creates a session with these servers.
     ///
     /// # Errors
-    /// An address is none.
+    /// Fails if an address is invalid.
     pub fn with(
         addresses: Vec<String>,
         timeout: Duration,
@@ -202,28 +201,29 @@ impl Session {
         })
     }
 
-    /// The identity of what this command changes, the same however often it is asked.
+    /// Returns this command's request ID, which is the same for every attempt.
     #[must_use]
     pub const fn request_id(&self) -> Uuid {
         self.request
     }
 
-    /// Who asks.
+    /// Returns the author of the calls.
     #[must_use]
     pub const fn author(&self) -> Option<Author> {
         self.author
     }
 
-    /// On behalf of which institution they look at something about a person; empty for none.
+    /// Returns the institution on whose behalf personal data is accessed; empty for none.
     #[must_use]
     pub fn institution(&self) -> String {
         self.institution.clone()
     }
 
-    /// Carries out a change that bears the request's identity: whoever is asked, it is done once.
+    /// Sends a change with the session's request ID, so that it is applied once whichever servers
+    /// receive it.
     ///
     /// # Errors
-    /// What a server refused, or that nobody answered in time.
+    /// Fails if a server rejects it or none responds in time.
     pub async fn ask<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
     where
         F: Fn(Asked) -> A,
@@ -232,10 +232,10 @@ impl Session {
         self.ask_for(Purpose::Change, attempt).await
     }
 
-    /// Asks what changes nothing.
+    /// Sends a read-only call.
     ///
     /// # Errors
-    /// What a server refused, or that nobody answered in time.
+    /// Fails if a server rejects it or none responds in time.
     pub async fn read<T, F, A>(&self, attempt: F) -> Result<T, ClientError>
     where
         F: Fn(Asked) -> A,
@@ -244,25 +244,26 @@ impl Session {
         self.ask_for(Purpose::Read, attempt).await
     }
 
-    /// Asks one server after the other until one answers or the deadline has passed. What may take
-    /// long and bears no identity stays with the first server that can be reached.
+    /// Tries the servers in turn until one responds or the deadline passes. A membership change,
+    /// which may take long and has no request ID, stays with the first reachable server.
     ///
     /// # Errors
-    /// What a server refused, or that nobody answered in time.
+    /// Fails if a server rejects the call or none responds in time.
     pub async fn ask_for<T, F, A>(&self, purpose: Purpose, attempt: F) -> Result<T, ClientError>
     where
         F: Fn(Asked) -> A,
         A: Future<Output = Result<Response<T>, Status>>,
     {
         let mut asked = self.ask_in_turn(purpose, attempt).await;
-        // A server waits for a leader until the deadline, so it has not yet said there is none.
+        // A server waits for a leader until the deadline, so it has not reported a lack of quorum
+        // yet.
         if let Err(ClientError::Late { no_quorum: no_quorum @ false, .. }) = &mut asked {
             *no_quorum = self.lacks_a_majority().await;
         }
         asked
     }
 
-    /// Whether servers answer, and none of them takes requests.
+    /// Returns whether some servers respond but none is ready.
     async fn lacks_a_majority(&self) -> bool {
         let all = self.ask_each(limits::ATTEMPT_MIN, Asked::status).await;
         let ready: Vec<_> = all.into_iter().filter_map(|(_, one)| Some(one.ok()?.ready)).collect();
@@ -283,7 +284,8 @@ impl Session {
         for turn in 0.. {
             let at = (first + turn) % self.servers.len();
             let remaining = until.saturating_duration_since(Instant::now());
-            // The server is told the whole deadline: what is only slow is not refused as too late.
+            // Send the server the full remaining deadline, so that a merely slow call is not
+            // rejected as too late.
             let asked = self.asked(at, remaining);
             let address = asked.address.clone();
             let share = self.share(purpose, turn).min(remaining);
@@ -320,7 +322,7 @@ impl Session {
         Err(self.late(purpose, "", no_quorum))
     }
 
-    /// How long the server whose turn it is may take while there are others to ask.
+    /// Returns the timeout of one attempt, after which the next server is tried.
     fn share(&self, purpose: Purpose, turn: usize) -> Duration {
         if self.servers.len() < 2 || purpose == Purpose::Membership {
             return self.timeout;
@@ -334,7 +336,7 @@ impl Session {
         (self.timeout / limits::ATTEMPT_SHARE).max(limits::ATTEMPT_MIN).min(self.timeout)
     }
 
-    /// Asks every server the same, each once, with the whole deadline.
+    /// Calls every server once, with the full deadline.
     pub async fn ask_all<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
     where
         F: Fn(Asked) -> A,
@@ -343,7 +345,7 @@ impl Session {
         self.ask_each(self.timeout, attempt).await
     }
 
-    /// Asks every server the same, each once, and waits for none longer than for one of several.
+    /// Calls every server once, with the timeout of a single attempt.
     pub async fn glance_all<T, F, A>(&self, attempt: F) -> Vec<(String, Result<T, ClientError>)>
     where
         F: Fn(Asked) -> A,
@@ -379,24 +381,24 @@ impl Session {
         futures::future::join_all(each).await
     }
 
-    /// The same session with other servers.
+    /// Returns a copy of the session with other servers.
     ///
     /// # Errors
-    /// An address is none.
+    /// Fails if an address is invalid.
     pub fn with_servers(&self, addresses: Vec<String>) -> Result<Self, ClientError> {
         let session = Self::with(addresses, self.timeout, self.request)?.over(self.tls.clone())?;
         let (author, institution) = (self.author, self.institution.clone());
         Self { author, institution, caller: self.caller.clone(), ..session }.guarded()
     }
 
-    /// What it means that a stream ended with this status.
+    /// Converts the status that ended a stream to a client error.
     #[must_use]
     pub fn cut(&self, status: Status) -> ClientError {
         let at = self.preferred.load(Ordering::Relaxed) % self.servers.len();
         self.refused(Purpose::Read, status, Vec::new(), self.servers[at].address.clone())
     }
 
-    /// Asks another server first from now on.
+    /// Makes the next server the preferred one.
     pub fn leave(&self) {
         self.preferred.fetch_add(1, Ordering::Relaxed);
     }
@@ -406,7 +408,7 @@ impl Session {
         Asked {
             channel: channel.clone(),
             address: address.clone(),
-            // Servers refuse a longer one.
+            // Servers reject longer deadlines.
             remaining: remaining.min(wire::DEADLINE_MAX),
             language: self.language,
             request: self.request,
@@ -440,19 +442,19 @@ impl Session {
     }
 }
 
-/// Keeps what was heard last of each server.
+/// Records the latest error of a server.
 fn noted(silent: &mut Vec<Silent>, address: String, heard: Texts<String>) {
     silent.retain(|known| known.address != address);
     silent.push(Silent { address, heard });
 }
 
-/// Whether this is an address of this machine.
+/// Returns whether the address is a loopback address.
 fn is_here(address: &str) -> bool {
     let is_loopback = |address: SocketAddr| address.ip().is_loopback();
     address.starts_with("localhost:") || address.parse().is_ok_and(is_loopback)
 }
 
-/// A connection that is made when it is first needed, and found dead soon after it died.
+/// Creates a lazily connected channel, with keep-alives that detect a dead connection quickly.
 fn channel(address: &str, tls: Option<&Outgoing>) -> Result<Channel, ClientError> {
     let bad = |_| ClientError::BadEndpoint { address: address.to_owned() };
     let scheme = if tls.is_some() { "https" } else { "http" };
@@ -471,7 +473,7 @@ fn channel(address: &str, tls: Option<&Outgoing>) -> Result<Channel, ClientError
     })))
 }
 
-/// Whether asking again will hardly help.
+/// Returns whether a retry is unlikely to help.
 fn is_futile(purpose: Purpose, status: &Status) -> bool {
     let refused = purpose == Purpose::Membership && status::is_membership_refused(status);
     refused || status::is_unbound(status)

@@ -1,5 +1,4 @@
-//! What a failed attempt says: whether somebody was there to refuse, and what became of the
-//! connection where nobody was.
+//! Classification of failed attempts into server rejections and connection failures.
 
 use super::reason::reason_of;
 use crate::limits;
@@ -13,7 +12,7 @@ use tonic::{Code, Status, TimeoutExpired};
 use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
-/// What a failure says about a server: its own words, or what became of the connection.
+/// Describes a failure: the server's own message, or the connection error.
 pub(super) fn heard(status: &Status) -> Texts<String> {
     if let Some(said) = status.get_details_localized_message() {
         return Texts { es: said.message.clone(), en: said.message };
@@ -32,39 +31,40 @@ pub(super) fn heard(status: &Status) -> Texts<String> {
     t!("client-connection-lost", message)
 }
 
-/// What a server that hangs is said to do.
+/// Returns the description of a server that timed out.
 pub(super) fn slow() -> Texts<String> {
     t!("client-not-answer-time-2").into()
 }
 
-/// Whether the deadline passed while nobody had answered yet.
+/// Returns whether the deadline passed without a response.
 pub(super) fn ran_out(status: &Status) -> bool {
     causes(status).any(|error| error.is::<TimeoutExpired>())
         || (status.code() == Code::DeadlineExceeded && status.get_details_error_info().is_none())
 }
 
-/// Whether nobody was there to refuse: a server's own refusals carry a reason.
+/// Returns whether the failure is a transport error. A server's own rejections always carry a
+/// reason.
 pub(super) fn is_transport(status: &Status) -> bool {
     let lost = matches!(status.code(), Code::Unavailable | Code::Unknown | Code::Cancelled);
     lost && status.get_details_error_info().is_none()
 }
 
-/// Whether nobody listens there.
+/// Returns whether the connection was refused.
 pub(super) fn is_unbound(status: &Status) -> bool {
     has(status, io::ErrorKind::ConnectionRefused)
 }
 
-/// Whether a change of membership was refused, which passes only when somebody does something.
+/// Returns whether a membership change was rejected, which needs an operator's intervention.
 pub(super) fn is_membership_refused(status: &Status) -> bool {
     reason_of(status) == Some(ErrorReason::MembershipRefused)
 }
 
-/// How long to wait before somebody is asked again; nothing when asking again would not help.
-/// Once around the servers there is no wait: the next one may well answer.
+/// Returns the delay before the next attempt, or `None` if a retry would not help. There is no
+/// delay within a round of the servers, since the next one may respond.
 pub(super) fn pause(status: &Status, asked: usize, servers: usize) -> Option<Duration> {
     if status.code() == Code::Unimplemented || Unsecured::behind(status).is_some() {
-        // While a cluster is upgraded, another server may have the newer program already, or the
-        // newer files.
+        // During an upgrade, another server may already have the newer version or the newer
+        // certificates.
         return (asked < servers).then_some(Duration::ZERO);
     }
     let transient = is_transport(status) || status.code() == Code::Unavailable;
@@ -78,7 +78,7 @@ pub(super) fn pause(status: &Status, asked: usize, servers: usize) -> Option<Dur
     Some(advised.unwrap_or(limits::RETRY_PAUSE).clamp(limits::RETRY_PAUSE, limits::RETRY_PAUSE_MAX))
 }
 
-/// Whatever led to a failure on this side, the nearest first.
+/// Iterates over the local causes of a failure, nearest first.
 fn causes(status: &Status) -> impl Iterator<Item = &(dyn Error + 'static)> {
     std::iter::successors(Error::source(status), |&error| error.source())
 }

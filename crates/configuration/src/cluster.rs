@@ -1,4 +1,4 @@
-//! What must be equal on every node of a cluster.
+//! Cluster-wide settings.
 
 use super::error::ConfigurationError;
 use super::origin::{Located, layered};
@@ -11,44 +11,46 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 
-/// What must be equal on every node.
+/// The settings that must be identical on every node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Cluster {
-    /// What the cluster is called: 1 to 32 lower-case letters, digits and hyphens.
+    /// The cluster name: 1 to 32 lower-case letters, digits and hyphens.
     pub name: String,
-    /// Which cluster of that name, from 1.
+    /// The incarnation of the cluster with that name, starting at 1.
     pub incarnation: u64,
-    /// Peers talk on each node's port plus this.
+    /// The offset from each node's client port to its peer port.
     pub peer_port_offset: u16,
-    /// Where the cluster's data may be: two letters of ISO 3166-1 each, in alphabetical order.
+    /// The countries where the data may be stored, as two-letter ISO 3166-1 codes in alphabetical
+    /// order.
     pub jurisdictions: Vec<String>,
-    /// How the members agree.
+    /// The consensus timing.
     pub consensus: Consensus,
-    /// The first members, for whoever initializes the cluster and for clients. No part of the
-    /// fingerprint: afterwards the cluster itself knows who belongs to it.
+    /// The initial members, used for bootstrap and by clients. Not part of the fingerprint, because
+    /// the cluster tracks its own membership afterwards.
     pub members: Vec<FirstMember>,
 }
 
-/// The times of agreement. Nodes that disagree about them unseat each other's leaders.
+/// Consensus timing. Nodes with different values would depose each other's leaders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Consensus {
-    /// How often a leader without news says that it lives.
+    /// The heartbeat interval of an idle leader.
     pub heartbeat_milliseconds: u64,
-    /// The shortest time a follower waits after the lease before it stands for election.
+    /// The minimum time that a follower waits after the leader lease expires before starting an
+    /// election.
     pub election_minimum_milliseconds: u64,
-    /// The longest one, which is also the lease: silence that a follower bears.
+    /// The maximum such wait. Also the leader lease: how long a follower tolerates silence.
     pub election_maximum_milliseconds: u64,
 }
 
-/// A member from the beginning.
+/// An initial member of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FirstMember {
-    /// Its number, from 1.
+    /// The node id, starting at 1.
     pub node: u64,
-    /// Where it listens.
+    /// The node's client address.
     pub address: SocketAddr,
 }
 
@@ -76,8 +78,8 @@ impl Default for Consensus {
 }
 
 impl Cluster {
-    /// SHA-256 over every effective value that must be equal, in the order of the keys: comments,
-    /// order and values left at their default make no difference.
+    /// Returns the SHA-256 of all effective cluster-wide values, sorted by key. Comments, ordering
+    /// and omitted defaults do not affect it.
     #[must_use]
     pub fn fingerprint(&self) -> [u8; 32] {
         let Self { name, incarnation, peer_port_offset, jurisdictions, consensus, members: _ } =
@@ -99,21 +101,21 @@ impl Cluster {
         for (key, value) in equal {
             hash.update(format!("{key} = {value}\n"));
         }
-        // Data that were begun before there was this value keep their fingerprint.
+        // Omit the default, so that data created before this setting existed keeps its fingerprint.
         if *jurisdictions != Self::default().jurisdictions {
             hash.update(format!("jurisdictions = {}\n", jurisdictions.join(",")));
         }
         hash.finalize().into()
     }
 
-    /// The number that stands for the cluster's name wherever a number is wanted.
+    /// Returns the numeric cluster id, derived from the name and incarnation.
     #[must_use]
     pub fn id(&self) -> u128 {
         let digest = Sha256::digest(format!("{}\n{}", self.name, self.incarnation));
         digest.iter().take(16).fold(0, |number, byte| number << 8 | u128::from(*byte))
     }
 
-    /// Where the cluster's data may be.
+    /// Returns the jurisdictions where the data may be stored.
     #[must_use]
     pub fn allowed(&self) -> BTreeSet<Jurisdiction> {
         self.jurisdictions.iter().filter_map(|name| name.parse().ok()).collect()
@@ -167,19 +169,18 @@ impl Cluster {
     }
 }
 
-/// Whether a cluster may be called so.
+/// Returns whether `name` is a valid cluster name.
 #[must_use]
 pub fn is_cluster_name(name: &str) -> bool {
     let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     (1..=limits::CLUSTER_NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(fits)
 }
 
-/// Refuses addresses of members that nobody could call, or that are in each other's way: each
-/// needs its port for callers and, an offset above it, one for its peers (0 where the offset is not
-/// known).
+/// Rejects unreachable or conflicting member addresses. Each member needs its client port and a
+/// peer port at the offset above it (pass 0 if the offset is unknown).
 ///
 /// # Errors
-/// The first that cannot be.
+/// The first invalid address.
 pub fn check_addresses(
     members: &[(u64, SocketAddr)],
     peer_port_offset: u16,
@@ -205,7 +206,7 @@ pub fn check_addresses(
     Ok(())
 }
 
-/// Refuses a value out of its bounds.
+/// Rejects a value outside the given range.
 pub(super) fn bounded(
     key: &'static str,
     value: u64,
@@ -224,7 +225,7 @@ pub(super) fn bounded(
     })
 }
 
-/// Reads and checks the file.
+/// Reads and validates the file.
 pub(super) fn read(file: &Path) -> Result<(Cluster, Vec<Located>), ConfigurationError> {
     let (cluster, values): (Cluster, _) = layered(file, Vec::new())?;
     cluster.check()?;

@@ -1,96 +1,97 @@
-//! What can be wrong with a configuration.
+//! Configuration errors.
 
 use super::origin::Origin;
 use i18n::Texts;
 
-/// Why a configuration is refused. Its text for people is made in `messages`.
+/// The reason why a configuration is rejected. The user-facing texts come from its `Explain`
+/// implementation.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigurationError {
     /// The file cannot be read.
     #[error("cannot read {file}: {error}")]
     Unreadable {
-        /// Which.
+        /// The file's path.
         file: String,
-        /// What the system says.
+        /// The operating system error.
         error: std::io::Error,
     },
-    /// The file is no TOML, or misses something that has no default.
+    /// The file is not valid TOML, or lacks a required value.
     #[error("{file}: {}", problem.en)]
     Syntax {
-        /// Which file.
+        /// The file's path.
         file: String,
-        /// Where and what.
+        /// The problem and its position.
         problem: Texts<String>,
     },
-    /// A key that means nothing: it is refused, since a misspelt bound would not bind.
+    /// An unknown key. It is rejected because a misspelt setting would silently have no effect.
     #[error("unknown key {key} ({origin}); did you mean {nearest}?")]
     UnknownKey {
         /// The key.
         key: String,
-        /// Who said it.
+        /// Where the key was set.
         origin: Origin,
-        /// The known key that is most like it.
+        /// The most similar known key.
         nearest: String,
     },
-    /// A variable that means nothing: it is refused as a key would be.
+    /// An unknown environment variable, rejected like an unknown key.
     #[error("unknown variable {name}; did you mean {nearest}?")]
     UnknownVariable {
         /// The variable.
         name: String,
-        /// The known variable that is most like it.
+        /// The most similar known variable.
         nearest: String,
     },
-    /// A value of another type than its key has.
+    /// A value of the wrong type for its key.
     #[error("{key} ({origin}): {} is no {}", found.en, expected.en)]
     WrongType {
         /// The key.
         key: String,
-        /// Who said it.
+        /// Where the value was set.
         origin: Origin,
-        /// What they said.
+        /// The value found.
         found: Box<Texts<String>>,
-        /// What it takes.
+        /// The expected type.
         expected: Box<Texts<String>>,
     },
-    /// A value out of its bounds.
+    /// A value outside its allowed range.
     #[error("{key}: {value} is not within {}", bound.en)]
     OutOfBounds {
         /// The key.
         key: &'static str,
         /// The value.
         value: String,
-        /// Its bounds and unit, in Spanish and in English.
+        /// The allowed range and unit, in Spanish and English.
         bound: Texts<String>,
     },
-    /// Two members whose ports are in each other's way.
+    /// Two members whose ports conflict.
     #[error("members: nodes {one} and {other} both need {address}")]
     SharedAddress {
-        /// The one.
+        /// The first node's id.
         one: u64,
-        /// The other.
+        /// The second node's id.
         other: u64,
-        /// What both need, for callers or for peers.
+        /// The client or peer address that both need.
         address: String,
     },
-    /// A node that listens elsewhere than the others look for it.
+    /// A node's listen address differs from its member address.
     #[error("listen: {listen} is not {member}, where cluster.toml says node {node} is")]
     OtherListen {
-        /// The node.
+        /// The node id.
         node: u64,
-        /// Where it would listen.
+        /// The configured listen address.
         listen: String,
-        /// Where the others look for it.
+        /// The member address in cluster.toml.
         member: String,
     },
-    /// A node that is where the cluster's data must not be.
+    /// A node is in a jurisdiction where the data may not be stored.
     #[error("jurisdiction: {here} is not among {allowed}, where cluster.toml lets the data be")]
     OutsideJurisdiction {
-        /// Where the node is.
+        /// The node's jurisdiction.
         here: String,
-        /// Where it may be.
+        /// The allowed jurisdictions.
         allowed: String,
     },
-    /// An address that other machines may reach, while what protects it is not set.
+    /// An address is reachable from other machines, but TLS or authentication is not configured.
     #[error("{address} is not a loopback address, and {missing} is not set")]
     NotLoopback {
         /// The address.

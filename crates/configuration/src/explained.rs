@@ -1,4 +1,4 @@
-//! What is wrong with a configuration, as people are told it.
+//! User-facing explanations of configuration errors.
 
 use crate::ConfigurationError;
 use errors::Exit;

@@ -1,8 +1,8 @@
-//! Configuration: what must be equal everywhere is parted from what may differ.
+//! Configuration, split into cluster-wide and per-node settings.
 //!
-//! Enter at [`read`]. `cluster.toml` holds what a node of the cluster must have in common with
-//! every other one, and only a file can say it; its fingerprint is compared before two nodes talk.
-//! `node-N.toml` holds what is the node's own; the environment and flags go before it.
+//! Start at [`read`]. `cluster.toml` holds the settings that must be identical on every node. They
+//! can be set only in that file, and nodes compare its fingerprint before they communicate.
+//! `node-N.toml` holds per-node settings, which environment variables and flags override.
 
 mod cluster;
 mod error;
@@ -22,22 +22,22 @@ pub use variables::{UnknownVariable, known_variables, refuse_unknown, unknown_he
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
-/// The whole configuration of one node, and where each value comes from.
+/// A node's complete configuration, with the origin of each value.
 #[derive(Clone, Debug)]
 pub struct Configuration {
-    /// Equal everywhere.
+    /// The cluster-wide settings.
     pub cluster: Cluster,
-    /// This node's own.
+    /// The per-node settings.
     pub node: Node,
-    /// Every value with its origin, in the order of the keys; the cluster's first.
+    /// Every value with its origin, sorted by key, cluster settings first.
     pub values: Vec<Located>,
 }
 
-/// The name of the file that is equal everywhere, expected beside the node's file.
+/// The name of the cluster-wide file, expected next to the node's file.
 pub const CLUSTER_FILE: &str = "cluster.toml";
 
-/// Reads a node's configuration: its file, the cluster's file beside it (or where `cluster_file`
-/// says), the environment and the flags.
+/// Reads a node's configuration from its file, the cluster file (next to it, or at `cluster_file`),
+/// the environment and the flags.
 pub fn read(
     node_file: &Path,
     cluster_file: Option<&Path>,
@@ -52,7 +52,7 @@ pub fn read(
         node.check_reach(member.address)?;
     }
     let known = cluster.members.iter().find(|member| member.node == node.node);
-    // Who listens everywhere is where the others look, if the port is the same.
+    // A wildcard listen address matches the member address if the ports are equal.
     let everywhere = node.listen.ip().is_unspecified();
     let hears = |member: SocketAddr| {
         member == node.listen || everywhere && member.port() == node.listen.port()
@@ -71,7 +71,7 @@ pub fn read(
     Ok(Configuration { cluster, node, values })
 }
 
-/// Reads a cluster's file alone, as a client does that wants to know where the nodes are.
+/// Reads only the cluster file, for clients that need the node addresses.
 pub fn read_cluster(file: &Path) -> Result<Cluster, ConfigurationError> {
     cluster::read(file).map(|(cluster, _)| cluster)
 }

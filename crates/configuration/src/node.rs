@@ -1,4 +1,4 @@
-//! What may differ from node to node.
+//! Per-node settings.
 
 use super::cluster::bounded;
 use super::error::ConfigurationError;
@@ -12,63 +12,64 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use tracing_subscriber::EnvFilter;
 
-/// What is a node's own.
+/// The settings of one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Node {
-    /// Its number in the cluster, from 1; never used again by another disk.
+    /// The node id, starting at 1. Never reuse it with another disk.
     pub node: u64,
-    /// Where it listens for callers; peers reach it on this port plus the cluster's offset.
+    /// The client address. Peers connect to this port plus the cluster's offset.
     pub listen: SocketAddr,
-    /// Where its data are, seen from the directory it is started in.
+    /// The data directory, relative to the working directory.
     pub data: PathBuf,
-    /// The file with the keys that turn identifiers of people into tokens, seen from the directory
-    /// it is started in; the same keys on every node, readable by its user alone. Empty for none:
-    /// then people are named by number.
+    /// The file with the keys that pseudonymize personal identifiers, relative to the working
+    /// directory. The keys must be identical on every node, and the file readable only by its
+    /// owner. If empty, people are identified by number.
     pub identity_keys: PathBuf,
-    /// The file that says whose tokens are taken, seen from the directory it is started in. Empty
-    /// for none: then callers are taken at their word, and only on this machine.
+    /// The file that lists the trusted token issuers, relative to the working directory. If empty,
+    /// callers are not authenticated and only localhost is served.
     pub callers: PathBuf,
-    /// The file with measured ways between municipalities, seen from the directory it is started
-    /// in: CSV with a first line, INEGI's codes of two municipalities and the seconds by day. Empty
-    /// for none: then ways are reckoned. Every node that may lead has the same one.
+    /// The file with measured travel times between municipalities, relative to the working
+    /// directory: CSV with a header, two INEGI municipality codes and the daytime travel time in
+    /// seconds. If empty, travel times are estimated. Every node that can become leader needs the
+    /// same file.
     pub measured_ways: PathBuf,
-    /// Under whose law its data lie: two letters of ISO 3166-1; one of those that cluster.toml
+    /// The country where this node stores its data: a two-letter ISO 3166-1 code that cluster.toml
     /// allows.
     pub jurisdiction: String,
-    /// The file with its signing key, 64 hexadecimal digits; unsaid, the node makes one in the
-    /// directory of its data.
+    /// The signing key file (64 hexadecimal digits). If empty, the node generates a key in its data
+    /// directory.
     pub signing_key: PathBuf,
-    /// Threads that serve calls; half the machine's unless said, at least one: the log, the
-    /// journal and the history have threads of their own.
+    /// The number of threads that serve calls; by default half the cores, and at least one. The
+    /// log, journal and index have their own threads.
     pub worker_threads: u64,
-    /// How long a planned stop may take before it is cut short.
+    /// The graceful shutdown timeout.
     pub stop_seconds: u64,
-    /// What is logged, in the words of `tracing`'s filters (`info`, `replica=debug,warn`).
+    /// The log filter, in `tracing` syntax (`info`, `replica=debug,warn`).
     pub log: String,
-    /// The sites whose pages may call from a browser, as browsers name them and separated by
-    /// commas: `https://citas.example.mx`. Programs need none.
+    /// The comma-separated origins allowed to call from a browser (CORS), such as
+    /// `https://citas.example.mx`. Other clients do not need this.
     pub origins: String,
-    /// The file with the name, colour and ways of signing in of its own pages, seen from the
-    /// directory it is started in. Empty for cupo's own look, and signing in by token.
+    /// The web UI settings file (name, colour and sign-in methods), relative to the working
+    /// directory. If empty, the web UI has the default look and token sign-in.
     pub pages: PathBuf,
-    /// How its connections are secured.
+    /// The TLS files.
     pub tls: Tls,
-    /// How much is let in.
+    /// Rate limits and quotas.
     pub admission: Admission,
     /// When a checkpoint is taken.
     pub checkpoints: Checkpoints,
 }
 
-/// How much a node lets in before it says that it is too much.
+/// The limits above which a node rejects requests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Admission {
-    /// Commands per second, of everybody together.
+    /// Commands per second of all callers together.
     pub commands_per_second: u64,
     /// Commands per second of one desk. If set, also the default of the next four.
     pub caller_commands_per_second: u64,
-    /// Commands per second of one address, for callers without a login.
+    /// Commands per second of one address, for unauthenticated callers.
     pub anonymous_commands_per_second: u64,
     /// Commands per second of one citizen.
     pub citizen_commands_per_second: u64,
@@ -78,33 +79,31 @@ pub struct Admission {
     pub operator_commands_per_second: u64,
     /// Commands per second of all callers of one institution.
     pub institution_commands_per_second: u64,
-    /// Places that a citizen may have held or booked by themself at a time.
+    /// The maximum places that a citizen may hold or book through self-service at one time.
     pub citizen_places: u64,
-    /// Places that a desk or a facility may hold at a time.
+    /// The maximum places that a desk or facility may hold at one time.
     pub caller_holds: u64,
-    /// Addresses of proxies that are believed when they say who called them, by `x-forwarded-for`
-    /// or `forwarded`.
+    /// The addresses of proxies whose `x-forwarded-for` or `forwarded` header is trusted.
     pub proxies: Vec<IpAddr>,
-    /// Calls that are being answered at once.
+    /// The maximum concurrent calls.
     pub in_flight: u64,
     /// The limits of unauthenticated loopback callers, derived from those above.
     #[serde(skip)]
     pub loopback: LoopbackRates,
 }
 
-/// The files, in PEM, with which a node proves who it is and knows whom to believe, seen from the
-/// directory it is started in. They are read again whenever they change. All empty for none: then
-/// the node serves its own machine alone.
+/// The PEM files for a node's TLS identity and trusted CAs, relative to the working directory. They
+/// are reloaded when they change. If all are empty, the node serves only localhost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Tls {
-    /// Its certificate.
+    /// The node's certificate.
     pub certificate: PathBuf,
     /// The certificate's key, readable only by its owner and its group.
     pub key: PathBuf,
-    /// The certificates of the authorities that it believes.
+    /// The certificates of the trusted CAs.
     pub authorities: PathBuf,
-    /// What those revoked; empty for nothing.
+    /// Their revocation lists; empty for none.
     pub revoked: PathBuf,
     /// A publicly trusted certificate chain, presented to callers that request its host name.
     pub public_certificate: PathBuf,
@@ -116,7 +115,7 @@ pub struct Tls {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Checkpoints {
-    /// After this many bytes of log.
+    /// The log growth, in MiB, that triggers a checkpoint.
     pub log_mebibytes: u64,
 }
 
@@ -173,7 +172,7 @@ impl Default for Checkpoints {
     }
 }
 
-/// What the command line may say of a node.
+/// Node settings that can be given on the command line.
 #[derive(Clone, Debug, Default)]
 pub struct NodeFlags {
     /// `--listen`.
@@ -182,10 +181,10 @@ pub struct NodeFlags {
     pub data: Option<PathBuf>,
 }
 
-/// Environment variables of a node begin with this; `__` stands for a dot.
+/// The prefix of a node's environment variables. In the rest of the name, `__` represents a dot.
 pub const VARIABLE_PREFIX: &str = "CUPO_NODE_";
 
-/// Reads and checks the file, the environment and the flags.
+/// Reads and validates the file, the environment and the flags.
 pub(super) fn read(
     file: &Path,
     flags: &NodeFlags,
@@ -216,24 +215,24 @@ pub(super) fn read(
 }
 
 impl Node {
-    /// Where it is.
+    /// Returns the node's jurisdiction.
     #[must_use]
     pub fn residence(&self) -> Jurisdiction {
         self.jurisdiction.parse().unwrap_or(Jurisdiction::MEXICO)
     }
 
-    /// The sites whose pages may call from a browser.
+    /// Returns the origins allowed to call from a browser.
     pub fn sites(&self) -> impl Iterator<Item = &str> {
         self.origins.split(',').map(str::trim).filter(|site| !site.is_empty())
     }
 
-    /// Whether its connections are secured.
+    /// Returns whether TLS is configured.
     #[must_use]
     pub fn has_tls(&self) -> bool {
         !self.tls.certificate.as_os_str().is_empty()
     }
 
-    /// Refuses an address that other machines may reach until what protects it is set.
+    /// Rejects a non-loopback address unless TLS and authentication are configured.
     pub(super) fn check_reach(&self, address: SocketAddr) -> Result<(), ConfigurationError> {
         let needed = [("tls.certificate", &self.tls.certificate), ("callers", &self.callers)];
         let missing = needed.into_iter().find(|(_, file)| file.as_os_str().is_empty());
@@ -296,7 +295,7 @@ impl Node {
                 bound: Texts::same("info, replica=debug,warn …"),
             });
         }
-        // With a path or a slash behind it, no browser would ever name it so.
+        // A browser never sends an origin with a path or trailing slash.
         let is_site = |site: &str| site.split_once("://").is_some_and(|(_, at)| !at.contains('/'));
         if let Some(wrong) = self.sites().find(|site| !is_site(site)) {
             return Err(ConfigurationError::OutOfBounds {

@@ -1,4 +1,4 @@
-//! Where a value comes from, and which keys there are.
+//! Layering of configuration sources, and the origin of each value.
 
 use super::error::ConfigurationError;
 use config::{Config, File, FileFormat, Map, Value, ValueKind};
@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
 
-/// Where a value comes from. The later ones go before the earlier ones.
+/// The source of a value. Later variants override earlier ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// Nobody said anything.
+    /// The built-in default.
     Default,
-    /// This file.
+    /// The file at this path.
     File(String),
     /// The environment variable of this name.
     Environment(String),
@@ -33,31 +33,31 @@ impl fmt::Display for Origin {
     }
 }
 
-/// One value of the configuration.
+/// A configuration value with its origin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Located {
-    /// Its key, with dots.
+    /// The dotted key.
     pub key: String,
-    /// Its value as text.
+    /// The value as text.
     pub value: String,
-    /// Where it comes from.
+    /// The source of the value.
     pub origin: Origin,
 }
 
-/// A value somebody set outside the file.
+/// A value set outside the file.
 pub struct Override {
-    /// Its key, with dots.
+    /// The dotted key.
     pub key: String,
-    /// What they said.
+    /// The value as text.
     pub value: String,
-    /// Where.
+    /// The source of the value.
     pub origin: Origin,
 }
 
-/// Lays the overrides over the file and the file over the defaults.
+/// Merges the defaults, the file and the overrides, in increasing precedence.
 ///
 /// # Errors
-/// The file cannot be read or is no TOML, a key is unknown, a value has the wrong type.
+/// If the file is unreadable or not valid TOML, a key is unknown, or a value has the wrong type.
 pub fn layered<T>(
     file: &Path,
     overrides: Vec<Override>,
@@ -120,20 +120,20 @@ fn claim(
     Err(ConfigurationError::UnknownKey { key: key.to_owned(), origin, nearest })
 }
 
-/// The one that somebody meant who wrote `given`.
+/// Returns the known name most similar to `given`.
 pub fn nearest<'a>(known: impl Iterator<Item = &'a String>, given: &str) -> String {
     known.min_by_key(|known| difference(known, given)).cloned().unwrap_or_default()
 }
 
-/// Every key of a configuration, with dots, sorted.
+/// Returns all dotted keys of a configuration type, sorted.
 pub fn keys_of<T: Default + Serialize>() -> Vec<String> {
     let text = toml::to_string(&T::default()).unwrap_or_default();
     let read = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).build();
     read.map(|config| flattened(config.cache).into_keys().collect()).unwrap_or_default()
 }
 
-/// How many characters two keys do not share at their beginnings and ends: enough to propose the
-/// key somebody meant.
+/// Returns the number of bytes outside two keys' common prefix and suffix. This distance is good
+/// enough for suggestions.
 fn difference(known: &str, key: &str) -> usize {
     let head = known.bytes().zip(key.bytes()).take_while(|(a, b)| a == b).count();
     let tail = known.bytes().rev().zip(key.bytes().rev()).take_while(|(a, b)| a == b).count();
@@ -170,7 +170,7 @@ fn found(value: Option<&Value>) -> Texts<String> {
     })
 }
 
-/// A value as people write it: lists by their items, their fields in order.
+/// Formats a value for display: list items in sequence, table fields sorted.
 fn written(value: &Value) -> String {
     match &value.kind {
         ValueKind::Array(items) => items.iter().map(written).collect::<Vec<_>>().join(", "),

@@ -4,7 +4,7 @@ use crate::cluster::bounded;
 use crate::origin::{Located, Origin};
 use crate::{Admission, ConfigurationError};
 
-/// Commands per second that no node reaches.
+/// A rate, in commands per second, that no node reaches.
 const UNLIMITED: u64 = 1_000_000;
 
 const TOTAL: &str = "admission.commands_per_second";

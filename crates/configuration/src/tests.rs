@@ -1,4 +1,4 @@
-//! What configurations are read, and what is refused.
+//! Tests of accepted and rejected configurations.
 
 use super::origin::Origin;
 use super::{ConfigurationError, NodeFlags, node, read};

@@ -1,13 +1,13 @@
-//! Which environment variables mean something: a misspelt one would have no effect, unnoticed.
+//! Detects misspelt environment variables, which would otherwise be silently ignored.
 
 use super::error::ConfigurationError;
 use super::node::{Node, VARIABLE_PREFIX};
 use super::origin::{keys_of, nearest};
 
-/// Every variable of this program begins with this.
+/// The prefix of all of cupo's variables.
 const PREFIX: &str = "CUPO_";
 
-/// The variables that are no part of a node's configuration.
+/// The variables that are not part of a node's configuration.
 const COMMON: [&str; 9] = [
     "CUPO_AUTHOR",
     "CUPO_AUTHORITY",
@@ -20,12 +20,12 @@ const COMMON: [&str; 9] = [
     "CUPO_PERSON",
 ];
 
-/// A variable that looks like one of this program's and is none.
+/// A variable that has cupo's prefix but is not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownVariable {
-    /// Its name.
+    /// The variable's name.
     pub name: String,
-    /// The variable that is most like it.
+    /// The most similar known variable.
     pub nearest: String,
 }
 
@@ -35,7 +35,7 @@ impl From<UnknownVariable> for ConfigurationError {
     }
 }
 
-/// Every variable that means something, sorted.
+/// Returns all known variables, sorted.
 #[must_use]
 pub fn known_variables() -> Vec<String> {
     let keys = keys_of::<Node>();
@@ -47,21 +47,21 @@ pub fn known_variables() -> Vec<String> {
     all
 }
 
-/// The variables of this process that look like this program's and mean nothing.
+/// Returns the unknown `CUPO_` variables in this process's environment.
 #[must_use]
 pub fn unknown_here() -> Vec<UnknownVariable> {
     unknown_variables(environment().map(|(name, _)| name))
 }
 
-/// Refuses to go on with such a variable.
+/// Fails if the environment has an unknown `CUPO_` variable.
 ///
 /// # Errors
-/// The first of them.
+/// The first such variable.
 pub fn refuse_unknown() -> Result<(), ConfigurationError> {
     unknown_here().into_iter().next().map_or(Ok(()), |unknown| Err(unknown.into()))
 }
 
-/// The variables among these names that begin as this program's do and mean nothing.
+/// Returns the names that have cupo's prefix but are not known.
 pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVariable> {
     let known = known_variables();
     let unknown = names.filter(|name| name.starts_with(PREFIX) && !known.contains(name));
@@ -75,7 +75,7 @@ pub fn unknown_variables(names: impl Iterator<Item = String>) -> Vec<UnknownVari
     unknown
 }
 
-/// The variables of this process. What is no text is shown with marks in place of it.
+/// Returns this process's environment, with invalid UTF-8 replaced.
 pub fn environment() -> impl Iterator<Item = (String, String)> {
     std::env::vars_os().map(|(name, value)| {
         (name.to_string_lossy().into_owned(), value.to_string_lossy().into_owned())

@@ -1,5 +1,5 @@
-//! Named contexts: what a person says of themself and of a cluster once, and not in each command.
-//! They are in a file that only its user may read, since it holds their logins.
+//! Named contexts: saved identity and cluster options, so that they need not be repeated in each
+//! command. The file is owner-only because it holds tokens.
 
 use crate::messages::Notice;
 use auth::{FileError, Problem, Provider, Said, Secret, Tokens, secret_text};
@@ -17,73 +17,73 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use wire::v1::Author;
 
-/// A login is renewed when it holds for less than this, in seconds: a command takes no longer.
+/// A token is renewed when it expires within this many seconds, the longest that a command takes.
 const RENEWED_BEFORE: u64 = 60;
 
-/// The contexts of one person.
+/// A user's saved contexts.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Contexts {
-    /// The name of the one that is used when none is named; empty for none.
+    /// The name of the context used when none is given; empty if there is none.
     pub current: String,
-    /// All of them by name.
+    /// The contexts by name.
     #[serde(rename = "context")]
     pub all: BTreeMap<String, Kept>,
 }
 
-/// What stands for options that a command does not give.
+/// The saved defaults for options that a command omits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Kept {
-    /// Servers, or the file that names them, for `--cluster`.
+    /// The servers, or the file that lists them, for `--cluster`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cluster: Option<String>,
-    /// Who certifies the servers, for `--authority`.
+    /// The servers' CA certificate, for `--authority`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub authority: Option<PathBuf>,
-    /// What proves who asks, for `--certificate`.
+    /// The client certificate, for `--certificate`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<PathBuf>,
-    /// Who asks, for `--author`.
+    /// The caller's role and ID, for `--author`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub author: Option<String>,
-    /// Where they work, for `--at-facility`.
+    /// The caller's facility, for `--at-facility`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub facility: Option<String>,
-    /// For which institution they ask, for `--on-behalf-of`.
+    /// The caller's institution, for `--on-behalf-of`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf_of: Option<String>,
-    /// What proves who they are.
+    /// The access token.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub token: Option<Secret>,
-    /// Where they signed in.
+    /// The identity provider used to sign in.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provider: Option<SignedIn>,
 }
 
-/// Where somebody signs in, and how.
+/// The settings and refresh token of an OpenID Connect provider.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignedIn {
-    /// What the provider calls itself.
+    /// The provider's issuer URL.
     pub issuer: String,
-    /// What it calls this program.
+    /// This program's OAuth client ID.
     pub client: String,
-    /// What is asked for.
+    /// The requested OAuth scope.
     pub scope: String,
-    /// For which service, where the provider wants to know.
+    /// The resource indicator (RFC 8707), if the provider requires one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resource: Option<String>,
-    /// What it gives a new token for.
+    /// The refresh token.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refresh: Option<Secret>,
 }
 
 impl Contexts {
-    /// Reads them; none where there is no file.
+    /// Reads the contexts file. A missing file gives no contexts.
     ///
     /// # Errors
-    /// It cannot be read, is damaged, or others may read it.
+    /// Fails if the file is unreadable, corrupt, or readable by other users.
     pub fn read() -> Result<Self, PeopleError> {
         match file() {
             Some(file) => Self::read_from(&file),
@@ -108,17 +108,18 @@ impl Contexts {
             }
         };
         toml::from_str(&text).map_err(|error| {
-            // The rest of the complaint repeats what stands there.
+            // Report only the line number: the parser's message would quote the file, which holds
+            // tokens.
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
             let line = text[..at].lines().count().max(1);
             wrong(t!("cli-line-no-context", line))
         })
     }
 
-    /// Changes them in the file, while nobody else does.
+    /// Updates the contexts file under an exclusive lock.
     ///
     /// # Errors
-    /// What the change says, or that the file cannot be read or written.
+    /// Returns the closure's error, or fails if the file cannot be read or written.
     pub fn change<T, E: From<PeopleError>>(
         change: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
@@ -140,16 +141,16 @@ impl Contexts {
         Ok(changed)
     }
 
-    /// Writes them at once or not at all.
+    /// Writes the contexts file atomically.
     fn write(&self, file: &Path) -> io::Result<()> {
         let text = Secret::from(toml::to_string(self).map_err(io::Error::other)?);
         replace(file, text.reveal().as_bytes())
     }
 
-    /// The context of this name, or the current one; an empty one where none is.
+    /// Returns the named context, or else the current one, or else an empty one.
     ///
     /// # Errors
-    /// There is none of this name.
+    /// Fails if no context has this name.
     pub fn chosen(&self, named: Option<&str>) -> Result<Kept, PeopleError> {
         let name = named.unwrap_or(&self.current);
         match self.all.get(name) {
@@ -159,7 +160,7 @@ impl Contexts {
         }
     }
 
-    /// The name under which something is kept when nobody gives one.
+    /// Returns the given name, or else the current context's, or else `default`.
     #[must_use]
     pub fn name<'a>(&'a self, named: Option<&'a str>) -> &'a str {
         let current = Some(self.current.as_str()).filter(|name| !name.is_empty());
@@ -172,38 +173,39 @@ impl Contexts {
 }
 
 impl Kept {
-    /// Who asks.
+    /// Parses the saved author.
     pub fn author(&self) -> Result<Option<Author>, PeopleError> {
         read("author", self.author.as_deref(), values::author)
     }
 
-    /// Where they work.
+    /// Parses the saved facility.
     pub fn facility(&self) -> Result<Option<Clues>, PeopleError> {
         read("facility", self.facility.as_deref(), values::clues)
     }
 
-    /// For which institution they ask.
+    /// Parses the saved institution.
     pub fn on_behalf_of(&self) -> Result<Option<String>, PeopleError> {
         read("on_behalf_of", self.on_behalf_of.as_deref(), choices::institution)
     }
 
-    /// Takes in what a provider gave.
+    /// Stores the tokens that a provider returned.
     pub fn take(&mut self, tokens: Tokens) {
         self.token = Some(tokens.access);
-        // A provider that gives no new one goes on with the old one (RFC 6749, 6).
+        // If the provider returns no new refresh token, the old one stays valid (RFC 6749, section
+        // 6).
         if let (Some(provider), Some(refresh)) = (&mut self.provider, tokens.refresh) {
             provider.refresh = Some(refresh);
         }
     }
 
-    /// Whether the login is nearly over, or is over.
+    /// Returns whether the access token has expired or is about to.
     fn is_stale(&self, now: u64) -> bool {
         let said = self.token.as_ref().and_then(|token| Said::read(token.reveal()));
         said.and_then(|said| said.until()).is_some_and(|until| until < now + RENEWED_BEFORE)
     }
 
-    /// The same, with a new token where the old one is nearly over and the provider gives another.
-    /// Otherwise the provider's error is printed as a warning, and the old token is used.
+    /// Returns the context with a refreshed token if the current one is about to expire. If the
+    /// refresh fails, prints the provider's error as a warning and keeps the old token.
     #[must_use]
     pub fn renewed(self, named: Option<&str>, now: u64) -> Self {
         let can_renew = |kept: &Self| {
@@ -216,7 +218,7 @@ impl Kept {
         let renewed = Contexts::change(|contexts| {
             let name = contexts.name(named).to_owned();
             let kept = contexts.all.entry(name).or_default();
-            // Another command may have been faster.
+            // Another process may have renewed it before this one got the lock.
             if can_renew(kept)
                 && let Some(provider) = kept.provider.clone()
                 && let Some(refresh) = &provider.refresh
@@ -233,7 +235,7 @@ impl Kept {
     }
 }
 
-/// A value of a context, which people may have written by hand.
+/// Parses a saved value, which the user may have edited by hand.
 fn read<T, E: ToString>(
     key: &str,
     text: Option<&str>,
@@ -246,7 +248,7 @@ fn read<T, E: ToString>(
     text.map(read).transpose().map_err(wrong)
 }
 
-/// Where they are: `cupo/contexts.toml` in the folder that the XDG specification names.
+/// Returns the path of `cupo/contexts.toml` in the XDG configuration directory.
 fn file() -> Option<PathBuf> {
     let said = std::env::var_os("XDG_CONFIG_HOME").map(PathBuf::from);
     let folder = said.filter(|folder| folder.is_absolute());

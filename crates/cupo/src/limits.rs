@@ -1,8 +1,8 @@
-//! Bounds of the command line.
+//! Limits of the CLI.
 
-/// Bytes of a message that carries a chunk of a checkpoint, and what names it.
+/// Maximum size of a message with one checkpoint chunk and its metadata, in bytes.
 pub const CHUNK_MESSAGE_BYTES_MAX: usize = replica::codec::limits::CHUNK_BYTES_MAX + 4_096;
 
-/// Pages of one referral's story that are asked for: 10,000 events, an hour of a decision a second
-/// and more, are what a person may still be shown.
+/// Maximum number of history pages fetched for one referral. That is 10,000 events, more than an
+/// hour at one decision per second, and about as much as a user can read.
 pub const STORY_PAGES_MAX: usize = 20;

@@ -1,12 +1,12 @@
-//! `cupo`: the command line over the crates that do the work.
+//! The `cupo` binary: a command-line interface to the other crates.
 //!
-//! Enter at [`arguments::parse`] for the grammar, at [`command::run`] for what each command does,
-//! at [`node::run`] for a server.
+//! The entry points are [`arguments::parse`] for argument parsing, [`command::run`] for the
+//! commands, and [`node::run`] for a server.
 //!
-//! Invariants: data go to stdout and all else to stderr; every text exists in every language; every
-//! error says what happened, why, and what to do; exit codes are those of [`Exit`].
+//! Invariants: data goes to stdout and everything else to stderr; every text exists in every
+//! language; every error gives a summary, a cause and a remedy; exit codes are those of [`Exit`].
 //!
-//! Absent: rules about places. Nothing depends on this crate.
+//! This crate has no booking logic, and no crate depends on it.
 
 mod arguments;
 mod commands;
@@ -41,7 +41,7 @@ fn main() -> ExitCode {
         }
         Err(mistake) => mistake.explain(),
     };
-    // A closed stderr is nobody who could be told.
+    // If stderr is closed, there is nowhere to report the error.
     let _ = explanation.print(io::stderr(), language);
     explanation.exit.into()
 }
@@ -55,10 +55,10 @@ fn asks_for_help(error: &clap::Error) -> bool {
     )
 }
 
-/// Help that was asked for is data; help for want of a command is not.
+/// Prints requested help to stdout, and help shown for a missing command to stderr.
 fn show_help(error: &clap::Error, language: Language) -> Exit {
     let text = translated_help(&error.render().to_string(), language);
-    // A closed stream is nobody who could be told.
+    // If the stream is closed, there is nowhere to report the error.
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
         let _ = io::stdout().write_all(text.as_bytes());
         Exit::Done

@@ -1,4 +1,4 @@
-//! `cupo demo`.
+//! Command-line arguments of `cupo demo`.
 
 use i18n::say;
 use i18n::t;
@@ -6,15 +6,15 @@ use input::values;
 use std::path::PathBuf;
 use std::time::Duration;
 
-/// Three servers and a synthetic nation.
+/// Arguments of the demo: three servers with a synthetic country.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Demo {
-    /// How many facilities.
+    /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
         help = say(t!("help-demo-how-many-facilities")))]
     pub facilities: u32,
-    /// The nation's seed.
+    /// Seed for generating the synthetic country.
     #[arg(long, default_value_t = 1, value_name = "N", help = say(t!("help-demo-seed-made")))]
     pub seed: u64,
     /// Bookings per second.
@@ -22,17 +22,17 @@ pub struct Demo {
         value_parser = clap::value_parser!(u32).range(1..=100_000),
         help = say(t!("help-demo-bookings-per-second")))]
     pub rate: u32,
-    /// Where the data go; by default a temporary directory.
+    /// Data directory. Defaults to a temporary directory.
     #[arg(long, value_name = "DIR", help = say(t!("help-demo-directory-data")))]
     pub data: Option<PathBuf>,
-    /// Keep the data.
+    /// Keep the data on exit.
     #[arg(long, help = say(t!("help-demo-keep-data-end")))]
     pub keep: bool,
-    /// End after this long.
+    /// Exit after this duration.
     #[arg(long = "for", value_parser = values::duration, value_name = "60s",
         help = say(t!("help-demo-end-after-long")))]
     pub duration: Option<Duration>,
-    /// Kill, restart, and prove.
+    /// Kill and restart the leader repeatedly, then verify that no booking was lost.
     #[arg(long, help = say(t!("help-demo-without-screen")))]
     pub check: bool,
 }

@@ -1,4 +1,4 @@
-//! Compares what an outside observer wrote down with what every node says afterwards.
+//! Checks each node's final state against the outcomes that clients observed.
 
 use super::connections::Connections;
 use super::founding::{Founded, slot_number};
@@ -11,82 +11,82 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::{Commitment, CommitmentStatus, Consistency, ListBookingsRequest};
 
-/// Bookings of one page.
+/// Page size when listing bookings.
 const PAGE: i32 = 1_000;
 
-/// Lists that are asked for at once.
+/// Number of concurrent list requests.
 const AT_ONCE: usize = 16;
 
-/// How long one list may take.
+/// Timeout of one list request.
 const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(15);
 
-/// A promise that was found broken.
+/// A violated guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Broken {
-    /// An acknowledged booking is not there.
+    /// An acknowledged booking is missing.
     Lost {
-        /// Its id.
+        /// The booking's ID.
         id: u64,
     },
-    /// An acknowledged booking is somewhere else than was answered.
+    /// An acknowledged booking is at a different place than the response said.
     Moved {
-        /// Its id.
+        /// The booking's ID.
         id: u64,
     },
-    /// One request came to more than one booking.
+    /// One request created more than one booking.
     Doubled {
-        /// Their ids.
+        /// The bookings' IDs.
         ids: Vec<u64>,
     },
-    /// A request that was refused, or never sent, came to a booking.
+    /// A rejected request created a booking.
     Unasked {
-        /// Its id.
+        /// The booking's ID.
         id: u64,
     },
-    /// A booking lives on although its cancellation was acknowledged.
+    /// A booking is still live although its cancellation was acknowledged.
     Undead {
-        /// Its id.
+        /// The booking's ID.
         id: u64,
     },
-    /// Two requests were answered with the same booking.
+    /// The same booking was returned for two requests.
     Shared {
-        /// Its id.
+        /// The booking's ID.
         id: u64,
     },
-    /// A place has more bookings than room.
+    /// A place has more commitments than its capacity.
     Overfull {
         /// The place: a slot's number, or a service's name.
         place: String,
-        /// Holds and bookings there.
+        /// Number of live holds and bookings at the place.
         live: u64,
-        /// What it has room for.
+        /// The place's capacity.
         room: u64,
     },
 }
 
-/// A hold or booking as a node tells it.
+/// A hold or booking as a node reports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// Its id.
+    /// The commitment's ID.
     pub id: u64,
-    /// For whom.
+    /// The patient's person number.
     pub person: Vec<u8>,
-    /// Whether it is a hold.
+    /// Whether it is a hold rather than a booking.
     pub held: bool,
-    /// Its place by number.
+    /// The held or booked place.
     pub place: Place,
 }
 
-/// A place as a node tells it.
+/// A place as a node reports it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Place {
-    /// A bed of this service, by name.
+    /// A bed of the service with this name.
     Bed(String),
-    /// This slot, by number.
+    /// The slot with this number.
     Slot(u64),
 }
 
-/// How much room places have, as whoever founded the nation knows it.
+/// The capacity of each place, as known from loading the country.
 #[derive(Clone, Debug, Default)]
 pub struct Room {
     slots: BTreeMap<u32, u64>,
@@ -94,8 +94,8 @@ pub struct Room {
 }
 
 impl Room {
-    /// The room of a nation. A ward's room is what it first reported free: while the check runs,
-    /// nobody comes or goes whom cupo has not heard of.
+    /// Collects the capacities of a loaded country. A ward's capacity is the number of beds in its
+    /// first report, because during a check there are no walk-ins and no discharges.
     #[must_use]
     pub fn of(founded: &Founded) -> Self {
         let slots = founded.agendas.iter().map(|a| (a.number, u64::from(a.shape.capacity)));
@@ -119,11 +119,10 @@ impl Room {
     }
 }
 
-/// Every hold and booking that one node has at the facilities named, with nothing acknowledged
-/// before left out.
+/// Lists all holds and bookings at the given facilities, with linearizable reads from one node.
 ///
 /// # Errors
-/// The node's.
+/// Returns the node's error if a request fails.
 pub async fn read(
     connections: &Connections,
     node: usize,
@@ -176,7 +175,7 @@ fn as_found(commitment: Commitment) -> Found {
     Found { id: commitment.id, person: commitment.person.to_vec(), held, place }
 }
 
-/// Judges one node's picture by the observer's notes.
+/// Compares one node's commitments with the recorded outcomes, and returns the violations.
 #[must_use]
 pub fn judge(notes: &BTreeMap<Person, Told>, found: &[Found], room: &Room) -> BTreeSet<Broken> {
     let mut broken = BTreeSet::new();
@@ -234,7 +233,7 @@ pub fn judge(notes: &BTreeMap<Person, Told>, found: &[Found], room: &Room) -> BT
 }
 
 impl Broken {
-    /// Its text.
+    /// Returns the violation's description in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -285,11 +284,11 @@ mod tests {
     #[test]
     fn promises_that_are_kept_are_not_complained_of() {
         check(&[(1, booked(10, 0)), (2, booked(11, 1))], &[at(10, 1, 0), at(11, 2, 1)], &[]);
-        // What was never answered may have come to something or not.
+        // A request without a response may or may not have created a booking.
         check(&[(1, Told::Nothing), (2, Told::Nothing)], &[at(10, 1, 0)], &[]);
         check(&[(1, Told::Cancelled { id: 10, surely: true }), (2, Told::Refused)], &[], &[]);
         check(&[(1, Told::Cancelled { id: 10, surely: false })], &[at(10, 1, 0)], &[]);
-        // A hold that was not confirmed is not a booking, and somebody else's is not ours.
+        // An unconfirmed hold is not a booking, and other clients' bookings are ignored.
         check(&[(1, Told::Refused)], &[Found { held: true, ..at(10, 1, 0) }], &[]);
         check(&[], &[at(10, 9, 0), bed(11, 8), bed(12, 7)], &[]);
     }

@@ -1,4 +1,4 @@
-//! Who uses a demo's directory: one at a time, or the files of the first would be written over.
+//! Locks a demo's directory, so that a second demo cannot overwrite the files of the first.
 
 use super::error::DemoError;
 use std::fs::{File, OpenOptions, TryLockError};
@@ -6,23 +6,23 @@ use std::io::{self, Read, Seek, Write};
 use std::path::{Path, PathBuf};
 use store::identity::{DirectoryLock, IdentityError};
 
-/// What a demo locks, and writes its process id into.
+/// The lock file. It contains the demo's process ID.
 const FILE: &str = "demo.lock";
 
-/// The exclusive use of a demo's directory, until dropped.
+/// An exclusive lock on a demo's directory, released on drop.
 #[derive(Debug)]
 pub struct Claim {
     path: PathBuf,
-    /// Held open: the system releases the lock with it, also when the process is killed.
+    /// Kept open to hold the lock. The OS releases it even if the process is killed.
     _file: File,
 }
 
 impl Claim {
-    /// Claims a directory for this process. Servers may outlive a demo that was killed; while one
-    /// of them runs on data in `nodes`, nobody may have the directory either.
+    /// Locks a directory for this process. Servers can outlive a killed demo, so this also fails
+    /// while a server uses one of the data directories in `nodes`.
     ///
     /// # Errors
-    /// When somebody uses it, or the disk refuses.
+    /// Fails if the directory is in use, or on an I/O error.
     pub fn of(directory: &Path, nodes: &[PathBuf]) -> Result<Self, DemoError> {
         let busy = |process: Option<u32>| DemoError::Busy {
             directory: directory.display().to_string(),
@@ -54,10 +54,10 @@ impl Claim {
         Ok(Self { path, _file: file })
     }
 
-    /// Removes what was locked.
+    /// Removes the lock file.
     ///
     /// # Errors
-    /// The disk's.
+    /// Returns any I/O error.
     pub fn remove(&self) -> io::Result<()> {
         std::fs::remove_file(&self.path)
     }

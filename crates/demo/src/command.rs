@@ -1,4 +1,4 @@
-//! `cupo demo`.
+//! Runs `cupo demo`.
 
 use super::check::{Broken, Room, judge, read};
 use super::connections::Connections;
@@ -32,34 +32,36 @@ use uuid::Uuid;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetStatusResponse, ListCapacitiesRequest};
 
-/// How long a check runs when nothing is said.
+/// Default duration of `--check`.
 const CHECK_DURATION: Duration = Duration::from_secs(60);
 
-/// The pause before a server that ended is started again.
+/// Pause before a server that exited is restarted.
 const RESTART_PAUSE: Duration = Duration::from_secs(1);
 
 /// How often the screen is redrawn.
 const REDRAW: Duration = Duration::from_secs(1);
 
-/// How often free beds are counted: a whole nation is some pages.
+/// Free beds are counted once per this many redraws, because listing the whole country takes
+/// several pages.
 const COUNT_EVERY: u32 = 5;
 
-/// How often the leader is killed while a check runs, at least.
+/// Minimum interval between kills of the leader during a check.
 const KILL_EVERY_MIN: Duration = Duration::from_secs(10);
 
-/// How long the last killed server has to come back before the check reads.
+/// How long to wait for the last killed server to recover before the check reads.
 const SETTLE: Duration = Duration::from_secs(30);
 
-/// People come and go.
+/// Ward behaviour in a normal demo, with walk-ins and discharges.
 const LIVELY: Habits = Habits { notice: 60, arrive: 10, leave: 6, clean: 30, walk_in: 5 };
 
-/// Nobody comes whom cupo does not know, and nobody leaves: what is live can be counted.
+/// Ward behaviour during a check: no walk-ins and no discharges, so that live commitments can be
+/// counted.
 const WATCHED: Habits = Habits { notice: 60, arrive: 10, leave: 0, clean: 30, walk_in: 0 };
 
-/// Runs the demo until its time is over, Ctrl-C, SIGTERM, or its terminal is closed.
+/// Runs the demo until its duration elapses or it receives Ctrl-C, SIGTERM or SIGHUP.
 ///
 /// # Errors
-/// When the servers cannot be started or do not agree.
+/// Fails if the servers cannot be started or do not elect a leader.
 pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, DemoError> {
     let temporary;
     let directory = match &demo.data {
@@ -85,7 +87,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     };
     let exit = tokio::select! {
         ended = stage.play(happenings, now) => ended,
-        // Whatever was going on, the servers are stopped and the data put away below.
+        // The code below stops the servers and cleans up in every case.
         _ = tokio::signal::ctrl_c() => Ok(Exit::Done),
         _ = terminate.recv() => Ok(Exit::Done),
         // The terminal was closed.
@@ -102,7 +104,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     exit
 }
 
-/// Everything the demo plays with.
+/// The resources of a running demo.
 struct Stage<'a> {
     demo: &'a Demo,
     layout: &'a Layout,
@@ -153,8 +155,8 @@ impl Stage<'_> {
         self.prove(&mut screen, &founded, &notebook).await
     }
 
-    /// Signs one of each role in, and says where staff work: at a hospital with intensive care,
-    /// whose beds nobody reports but they.
+    /// Issues a token for each role, and returns the staff's facility: a hospital with intensive
+    /// care. Its wards are not simulated, so that the user can report its beds.
     async fn sign_in(&self, session: &Session, founded: &Founded) -> Result<String, DemoError> {
         let intensive = founded.wards.iter().find(|ward| ward.service.contains("intensive"));
         let facility = intensive.or(founded.wards.first()).map_or("", |ward| &ward.facility);
@@ -163,7 +165,8 @@ impl Stage<'_> {
         Ok(facility.to_owned())
     }
 
-    /// What there is to see, and what to try in another terminal, for somebody who permits it.
+    /// Returns the welcome text, with commands to try in another terminal. `visitor` is a patient
+    /// who has given consent.
     fn welcome(&self, founded: &Founded, visitor: Uuid) -> Texts<String> {
         let file = self.layout.cluster_file().display().to_string();
         let pids: Vec<String> = self
@@ -175,7 +178,7 @@ impl Stage<'_> {
         let (pids, facilities) = (pids.join(" "), self.demo.facilities);
         let beds: u32 = founded.wards.iter().map(|ward| ward.beds).sum();
         let slots: u64 = founded.agendas.iter().map(|a| u64::from(a.shape.slots())).sum();
-        // As it was called here, so that it can be called there.
+        // Print the binary's path as it was invoked, so that it also works in the other terminal.
         let cupo = std::env::args().next().unwrap_or_else(|| "cupo".to_owned());
         let commands = format!(
             "  export CUPO_CLUSTER={file}\n  {cupo} cluster status\n  \
@@ -198,7 +201,8 @@ impl Stage<'_> {
         )
     }
 
-    /// Shows what happens until the time is over; in a check, kills leaders meanwhile.
+    /// Updates the screen until the duration elapses. During a check, also kills the leader
+    /// periodically.
     async fn watch(
         &self,
         screen: &mut Screen,
@@ -236,7 +240,7 @@ impl Stage<'_> {
             }
             screen.draw(&picture)?;
             let left = duration.map(|all| all.saturating_sub(began.elapsed()));
-            // The last seconds belong to the restarted server.
+            // Do not kill near the end, so that the server has time to restart.
             let in_time = left.is_some_and(|left| left > KILL_EVERY_MIN / 2);
             if self.demo.check
                 && in_time
@@ -251,7 +255,7 @@ impl Stage<'_> {
         Ok(())
     }
 
-    /// How the cluster stands: what the first server says that knows a leader.
+    /// Returns the status of the first server that knows a leader.
     async fn look(&self) -> Option<GetStatusResponse> {
         for turn in 0..self.servers.lives().len() {
             if let Ok(status) = status(&self.connections.channel(turn)).await
@@ -263,7 +267,7 @@ impl Stage<'_> {
         None
     }
 
-    /// Free beds by institution, from whichever server answers.
+    /// Returns the number of free beds by institution, from the first server that responds.
     async fn free_beds(&self) -> Option<BTreeMap<String, u64>> {
         for turn in 0..self.servers.lives().len() {
             if let Ok(free) = free_beds(&self.connections, turn).await {
@@ -273,7 +277,7 @@ impl Stage<'_> {
         None
     }
 
-    /// Reads every node's picture and compares it with the observer's notes.
+    /// Reads every node's commitments and compares them with the recorded outcomes.
     async fn prove(
         &self,
         screen: &mut Screen,
@@ -307,12 +311,12 @@ impl Stage<'_> {
             kills,
             broken_count = broken.len()
         ));
-        // A check that booked nothing or killed nobody has proved nothing.
+        // A check without any booking or kill proves nothing.
         let proved = broken.is_empty() && booked > 0 && kills > 0;
         Ok(if proved { Exit::Done } else { Exit::Other })
     }
 
-    /// Waits until every server runs and knows a leader.
+    /// Waits until every server is ready and knows a leader.
     async fn settle(&self) -> Result<(), DemoError> {
         let until = Instant::now() + SETTLE;
         for turn in 0..self.servers.lives().len() {
@@ -346,7 +350,8 @@ async fn free_beds(
         request.set_timeout(Duration::from_secs(5));
         let page = client.list_capacities(request).await?.into_inner();
         for capacity in page.capacities {
-            // `facilities/OCIMB000123/…`: the institution's letters are the third to the fifth.
+            // In `facilities/OCIMB000123/…`, the institution code is the third to fifth letter of
+            // the CLUES.
             let institution = capacity.name.get(13..16).unwrap_or_default().to_owned();
             *free.entry(institution).or_default() += u64::from(capacity.available);
         }
@@ -358,7 +363,7 @@ async fn free_beds(
 }
 
 const _: () = {
-    // The last server that is killed has time to come back before the check reads.
+    // The last killed server must have time to restart before the check reads.
     assert!(KILL_EVERY_MIN.as_millis() > 2 * RESTART_PAUSE.as_millis());
     assert!(CHECK_DURATION.as_millis() >= 5 * KILL_EVERY_MIN.as_millis());
 };

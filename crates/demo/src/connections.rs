@@ -1,4 +1,5 @@
-//! Connections to every server, for what is too fast or too long to go through a session.
+//! Direct connections to every server, for high-rate calls and long streams that do not use a
+//! session.
 
 use auth::{Outgoing, connector};
 use std::sync::Arc;
@@ -7,30 +8,30 @@ use tonic::Request;
 use tonic::metadata::{Ascii, MetadataValue};
 use tonic::transport::{Channel, Endpoint, Error};
 
-/// How long a connection may take to be made: on one machine it is microseconds.
+/// Connect timeout. On one machine, connecting takes microseconds.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// How often a silent connection is asked whether it lives, and how long the answer may take.
+/// Interval and timeout of HTTP/2 keep-alive pings.
 const KEEP_ALIVE: Duration = Duration::from_secs(2);
 
-/// Bytes of answers that may be under way. An adaptive window begins at 64 KiB: hundreds of answers
-/// then come in small pieces, which the client's HTTP/2 takes for an attack, and it hangs up.
+/// HTTP/2 flow-control window in bytes. An adaptive window starts at 64 KiB, so hundreds of
+/// responses arrive in tiny frames, which the HTTP/2 client treats as an attack and disconnects.
 const WINDOW_BYTES: u32 = 4 << 20;
 
-/// Connections to some servers, made when first used and again after they break.
+/// Connections to a set of servers, opened on first use and reopened after a failure.
 #[derive(Clone, Debug)]
 pub struct Connections {
     channels: Arc<[Channel]>,
-    /// What proves who calls; none for those who are taken at their word.
+    /// The bearer token, or `None` for unauthenticated calls.
     token: Option<MetadataValue<Ascii>>,
 }
 
 impl Connections {
-    /// Connections to these addresses, so many to each. One HTTP/2 connection is one task that
-    /// writes: at high rates several are faster.
+    /// Creates `each` connections to every address. One HTTP/2 connection has a single writer task,
+    /// so several are faster at high rates.
     ///
     /// # Errors
-    /// When an address is none.
+    /// Fails if an address is invalid.
     pub fn new(addresses: &[String], each: usize) -> Result<Self, Error> {
         let channels = channels(addresses, each, "http", |endpoint, _| {
             endpoint.connect_timeout(CONNECT_TIMEOUT).connect_lazy()
@@ -38,10 +39,10 @@ impl Connections {
         Ok(Self { channels, token: None })
     }
 
-    /// The same under TLS, for whoever has this token.
+    /// Creates TLS connections whose requests are authenticated with `token`.
     ///
     /// # Errors
-    /// When an address is none.
+    /// Fails if an address is invalid.
     pub fn secured(
         addresses: &[String],
         each: usize,
@@ -58,13 +59,13 @@ impl Connections {
         Ok(Self { channels, token: Some(token) })
     }
 
-    /// One of them: turn by turn every server comes.
+    /// Returns a connection. Consecutive values of `turn` cycle through the servers.
     #[must_use]
     pub fn channel(&self, turn: usize) -> Channel {
         self.channels[turn % self.channels.len()].clone()
     }
 
-    /// A request with what proves who calls.
+    /// Adds the bearer token, if any, to a request.
     #[must_use]
     pub fn signed<T>(&self, mut request: Request<T>) -> Request<T> {
         if let Some(token) = &self.token {

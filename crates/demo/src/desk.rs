@@ -1,7 +1,6 @@
-//! Desks that look for places and book them, at a steady rate.
+//! Simulated desks that search for places and book them at a steady rate.
 //!
-//! A request goes on under one identity until it is answered: an answer that was lost in a crash is
-//! asked for again, and never booked twice.
+//! Retries reuse the request ID, so a response lost in a crash never leads to a second booking.
 
 use super::figures::Figures;
 use super::notebook::{Notebook, Person, Told};
@@ -27,22 +26,22 @@ use wire::v1::{
     SearchPlacesRequest, SlotNeed, Specialty,
 };
 
-/// Requests under way at most; more wait for their turn, and the rate is what it can be.
+/// Maximum number of requests in flight. Beyond it, new requests are skipped and the rate drops.
 const IN_FLIGHT_MAX: usize = 512;
 
-/// Candidates asked for and named in order.
+/// Number of candidates requested from a search and passed to the booking, in order.
 const CANDIDATES: i32 = 8;
 
-/// How often a lost answer is asked for again before the request counts as unanswered.
+/// Maximum number of attempts before a request counts as failed.
 const TRIES_MAX: usize = 6;
 
-/// The most ticks of a second: below a millisecond a timer is not steady.
+/// Maximum timer ticks per second. Very short intervals are not accurate.
 const TICKS_PER_SECOND: u32 = 100;
 
-/// Bookings kept before the oldest are cancelled, as many as a minute makes.
+/// The oldest bookings are cancelled once more are live than are made in this many seconds.
 const KEPT_SECONDS: u32 = 60;
 
-/// Desks, all of them.
+/// The load generator: all simulated desks.
 #[derive(Debug)]
 pub struct Desks {
     session: Arc<Session>,
@@ -52,7 +51,7 @@ pub struct Desks {
     kept_max: usize,
 }
 
-/// A booking that will be cancelled some day.
+/// A live booking that will be cancelled later.
 #[derive(Clone, Copy, Debug)]
 struct Kept {
     id: u64,
@@ -60,7 +59,7 @@ struct Kept {
 }
 
 impl Desks {
-    /// Desks that ask through this session.
+    /// Creates desks that send their requests through `session`.
     #[must_use]
     pub fn new(
         session: Arc<Session>,
@@ -73,8 +72,8 @@ impl Desks {
         Self { session, figures, notebook, kept, kept_max }
     }
 
-    /// Sends so many requests a second until told to stop, and then waits for those under way. A
-    /// request that fails is counted.
+    /// Sends `rate` requests per second until `stop` is cancelled, then waits for those in flight.
+    /// Failures are counted, not returned.
     pub async fn run(&self, rate: u32, seed: u64, stop: CancellationToken) {
         let ticks = rate.clamp(1, TICKS_PER_SECOND);
         let mut timer = tokio::time::interval(Duration::from_secs(1) / ticks);
@@ -114,11 +113,11 @@ impl Desks {
     }
 }
 
-/// What somebody comes to a desk with.
+/// A generated patient request.
 #[derive(Clone, Debug)]
 struct Wish {
     need: Need,
-    /// Whether the desk holds a place first and confirms it, as people do who think.
+    /// Whether the desk holds the place first and then confirms it.
     in_two_steps: bool,
 }
 
@@ -153,7 +152,7 @@ impl Wish {
     }
 }
 
-/// One desk, serving one person.
+/// One desk that serves one patient.
 #[derive(Debug)]
 struct Desk {
     session: Arc<Session>,
@@ -189,7 +188,7 @@ impl Desk {
         }
     }
 
-    /// The nearest places that have room; none where there are none, or nobody answers.
+    /// Searches for the nearest free places. Returns `None` if there are none or the search fails.
     async fn search(&self, need: Need) -> Option<Vec<Leg>> {
         let request = SearchPlacesRequest {
             need: Some(need),
@@ -249,7 +248,7 @@ impl Desk {
         Ok(granted)
     }
 
-    /// Keeps a booking, and cancels the oldest when there are enough.
+    /// Records a live booking, and cancels the oldest one if there are too many.
     async fn keep(&self, booking: Kept) {
         let oldest = {
             let mut kept = self.kept.lock().await;
@@ -272,7 +271,7 @@ impl Desk {
     }
 }
 
-/// Asks again under the same identity until there is an answer that settles the matter.
+/// Retries the same request until it gets a final response, up to `TRIES_MAX` attempts.
 pub(super) async fn insist<T, A>(ask: impl Fn() -> A) -> Result<T, ClientError>
 where
     A: Future<Output = Result<T, ClientError>>,
@@ -287,7 +286,7 @@ where
     answer
 }
 
-/// Whether an error settles the matter: the cluster decided, and will not decide otherwise.
+/// Returns whether the error is final, so that a retry would give the same result.
 fn is_settled(error: &ClientError) -> bool {
     error.reason().is_some_and(settles)
 }

@@ -1,4 +1,4 @@
-//! Why a demo cannot go on.
+//! Errors of the demo.
 
 use client::ClientError;
 use errors::Exit;
@@ -7,42 +7,42 @@ use i18n::t;
 use std::io;
 use std::time::Duration;
 
-/// Why a demo or a measurement cannot go on.
+/// An error that ends a demo or a benchmark.
 #[derive(Debug, thiserror::Error)]
 pub enum DemoError {
-    /// The directory, the ports or the processes are not to be had.
+    /// A directory, port or process operation failed.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// Another demo, or its servers, use the directory.
+    /// Another demo, or its servers, are using the directory.
     #[error("{directory} is in use")]
     Busy {
         /// The directory.
         directory: String,
-        /// The other demo's process; none when only its servers are left.
+        /// The other demo's process ID, or `None` if only its servers are still running.
         process: Option<u32>,
     },
-    /// The cluster refused.
+    /// A client request failed.
     #[error(transparent)]
     Client(#[from] ClientError),
-    /// An address is none.
+    /// An address is invalid.
     #[error(transparent)]
     Address(#[from] tonic::transport::Error),
-    /// A server does not answer.
+    /// A server does not respond.
     #[error("a server does not answer: {}", .0.message())]
     Silent(Box<tonic::Status>),
-    /// The servers do not agree on a leader.
+    /// The servers did not elect a leader.
     #[error("the servers did not agree on a leader within {timeout:?}")]
     NoLeader {
-        /// Within which time.
+        /// How long the demo waited.
         timeout: Duration,
     },
-    /// The cluster refused something the nation is made of.
+    /// The cluster rejected part of the synthetic data.
     #[error("the cluster refused a part of the nation: {reason}")]
     Refused {
-        /// Its reason.
+        /// The name of the error reason.
         reason: &'static str,
     },
-    /// Hours that cannot be laid out.
+    /// A weekly schedule cannot be expanded into slots.
     #[error(transparent)]
     Pattern(#[from] calendar::PatternError),
 }

@@ -1,7 +1,7 @@
-//! A stream by which many facilities speak: reports, agendas, heartbeats.
+//! A capacity stream shared by many facilities, for reports, agendas and heartbeats.
 //!
-//! Items are numbered, so what was not answered when a connection broke is sent again under the
-//! same numbers to the next server and carried out once.
+//! Items have sequence numbers. After a connection failure, unacknowledged items are resent to the
+//! next server with the same numbers, so each is applied once.
 
 use super::connections::Connections;
 use client::passes;
@@ -19,22 +19,22 @@ use wire::v1::{
     CapacityItem, Outcome, StreamCapacityRequest, StreamCapacityResponse, StreamOpened,
 };
 
-/// Items of one message.
+/// Maximum number of items per message.
 pub const ITEMS_PER_MESSAGE: usize = 1_024;
 
-/// Messages waiting to be sent.
+/// Maximum number of messages queued for sending.
 const QUEUE_MESSAGES: usize = 4;
 
 /// The pause before the next server is tried.
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// How long an answer may take before the connection is given up.
+/// How long to wait for a response before dropping the connection.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// Tries in a row without a single answer before a feed gives up: about a minute of pauses.
+/// Maximum number of consecutive attempts without progress: about a minute of pauses.
 const TRIES_MAX: u32 = 300;
 
-/// A feed for many facilities.
+/// A capacity stream for many facilities that reconnects automatically.
 #[derive(Debug)]
 pub struct Feed {
     connections: Connections,
@@ -52,16 +52,16 @@ struct Open {
 }
 
 impl Feed {
-    /// A feed that is opened when something is first sent.
+    /// Creates a feed. The stream is opened on first use.
     #[must_use]
     pub fn new(connections: Connections) -> Self {
         Self { connections, stream_id: Uuid::now_v7(), turn: 0, sequence: 0, open: None }
     }
 
-    /// The cluster's incarnation, which every report must name.
+    /// Returns the cluster's incarnation, which every report must include.
     ///
     /// # Errors
-    /// What the last server said, when none could be reached for a long time.
+    /// Returns the last error if no server is reachable after `TRIES_MAX` attempts.
     pub async fn incarnation(&mut self) -> Result<u64, Status> {
         let mut tries = 0;
         loop {
@@ -72,10 +72,10 @@ impl Feed {
         }
     }
 
-    /// Sends items and waits for what became of each, in their order.
+    /// Sends items and returns their outcomes, in order.
     ///
     /// # Errors
-    /// What the last server said, when none could be reached for a long time.
+    /// Returns the last error if no server is reachable after `TRIES_MAX` attempts.
     pub async fn send(&mut self, items: Vec<Item>) -> Result<Vec<Outcome>, Status> {
         let mut waiting: VecDeque<CapacityItem> = VecDeque::with_capacity(items.len());
         for item in items {
@@ -95,7 +95,7 @@ impl Feed {
         Ok(outcomes)
     }
 
-    /// Sends what waits over one connection, and takes what is answered off it.
+    /// Sends the pending items over one connection, and removes each one that gets a final outcome.
     async fn exchange(
         &mut self,
         waiting: &mut VecDeque<CapacityItem>,
@@ -121,7 +121,8 @@ impl Feed {
             sent -= count.min(sent);
             outcomes.extend(answered.outcomes.into_iter().take(count));
             if !whole {
-                // What comes after it may have been carried out: it is known again by its number.
+                // Later items may have been applied. The server deduplicates them by sequence
+                // number.
                 return Err(Status::unavailable("not now"));
             }
         }
@@ -136,7 +137,7 @@ impl Feed {
         Ok(self.open.insert(open))
     }
 
-    /// Goes on to the next server after a pause.
+    /// Pauses and switches to the next server, or fails after too many attempts.
     async fn stumble(&mut self, tries: &mut u32, status: Status) -> Result<(), Status> {
         *tries += 1;
         if *tries > TRIES_MAX {

@@ -1,14 +1,14 @@
-//! What the demo counts while it runs.
+//! Counters and latencies of a running demo.
 
 use hdrhistogram::Histogram;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// The longest latency told apart, in microseconds: a minute.
+/// Highest latency that the histogram tracks, in microseconds: one minute.
 const LATENCY_MICROS_MAX: u64 = 60_000_000;
 
-/// Counters that everybody adds to.
+/// Counters shared by all tasks.
 #[derive(Debug)]
 pub struct Figures {
     booked: AtomicU64,
@@ -18,20 +18,20 @@ pub struct Figures {
     latency: Mutex<Histogram<u64>>,
 }
 
-/// Counters at one moment.
+/// The counters' values at one point in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
     /// Bookings acknowledged.
     pub booked: u64,
-    /// Requests for which there was no room.
+    /// Requests that were rejected or found no free place.
     pub refused: u64,
-    /// Requests that nobody answered in time.
+    /// Requests that failed or timed out.
     pub failed: u64,
-    /// Reports, arrivals and other words of facilities that were carried out.
+    /// Reports, arrivals and other facility items that were applied.
     pub reported: u64,
-    /// Microseconds within which half of the bookings were acknowledged since the last look.
+    /// Median booking latency since the last snapshot, in microseconds.
     pub p50_micros: u64,
-    /// The same for 99 of a hundred.
+    /// 99th percentile of booking latency since the last snapshot, in microseconds.
     pub p99_micros: u64,
 }
 
@@ -50,31 +50,31 @@ impl Default for Figures {
 }
 
 impl Figures {
-    /// A booking was acknowledged after this long.
+    /// Records an acknowledged booking and its latency.
     pub fn booked(&self, after: Duration) {
         self.booked.fetch_add(1, Ordering::Relaxed);
         let micros = u64::try_from(after.as_micros()).unwrap_or(LATENCY_MICROS_MAX);
-        // A histogram is whole after each record, so a panic elsewhere leaves it usable.
+        // The histogram is consistent after each record, so a poisoned lock is safe to use.
         let mut latency = self.latency.lock().unwrap_or_else(PoisonError::into_inner);
         latency.saturating_record(micros);
     }
 
-    /// There was no room.
+    /// Records a request that was rejected or found no free place.
     pub fn refused(&self) {
         self.refused.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// Nobody answered in time.
+    /// Records a request that failed or timed out.
     pub fn failed(&self) {
         self.failed.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// So many words of facilities were carried out.
+    /// Records `count` applied facility items.
     pub fn reported(&self, count: usize) {
         self.reported.fetch_add(u64::try_from(count).unwrap_or(0), Ordering::Relaxed);
     }
 
-    /// The counters now; latencies begin anew with every look.
+    /// Returns the current counters and resets the latency histogram.
     pub fn look(&self) -> Snapshot {
         let mut latency = self.latency.lock().unwrap_or_else(PoisonError::into_inner);
         let snapshot = Snapshot {

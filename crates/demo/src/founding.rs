@@ -1,4 +1,5 @@
-//! Founds a cluster and a nation on it: members, institutions, facilities, agendas, first reports.
+//! Bootstraps a cluster and loads a synthetic country: members, institutions, facilities, agendas
+//! and first reports.
 
 use super::connections::Connections;
 use super::error::DemoError;
@@ -20,59 +21,59 @@ use wire::v1::{
     Outcome, Report, UpgradeRequest,
 };
 
-/// Days of slots that facilities publish.
+/// Number of days of slots that facilities publish.
 pub const AGENDA_DAYS: u16 = 14;
 
-/// How long three new servers may take to answer and agree on a leader.
+/// How long three new servers may take to respond and elect a leader.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The pause before they are asked again.
+/// Pause between status polls.
 const READY_PAUSE: Duration = Duration::from_millis(100);
 
-/// A nation as it stands on a cluster.
+/// The synthetic country as loaded into a cluster.
 #[derive(Debug, Default)]
 pub struct Founded {
-    /// Its facilities, `facilities/{clues}`.
+    /// The facilities' resource names (`facilities/{clues}`).
     pub facilities: Vec<String>,
-    /// Its agendas.
+    /// The published agendas.
     pub agendas: Vec<Published>,
-    /// Its wards.
+    /// The wards.
     pub wards: Vec<Ward>,
 }
 
 /// A published agenda.
 #[derive(Clone, Copy, Debug)]
 pub struct Published {
-    /// Its number.
+    /// The agenda's number.
     pub number: u32,
-    /// When its slots are.
+    /// The layout of its slots.
     pub shape: AgendaShape,
 }
 
-/// A ward and who simulates it.
+/// A ward and its simulation state.
 #[derive(Clone, Debug)]
 pub struct Ward {
-    /// `facilities/{clues}`.
+    /// The facility's resource name: `facilities/{clues}`.
     pub facility: String,
-    /// `facilities/{clues}/services/{code}`.
+    /// The service's resource name: `facilities/{clues}/services/{code}`.
     pub service: String,
-    /// The ward.
+    /// The simulation state.
     pub simulated: SimulatedWard,
-    /// Beds it has.
+    /// Number of beds.
     pub beds: u32,
 }
 
-/// The number by which a slot is named in bulk.
+/// Returns the numeric ID of a slot, as used in bulk requests.
 #[must_use]
 pub const fn slot_number(agenda: u32, index: u16) -> u64 {
     (((agenda as u64) << 16) | index as u64) << 1 | 1
 }
 
-/// Waits until a server answers and says how it stands; until it knows a leader, when that is
-/// asked for.
+/// Polls a server until it returns its status and, if `with_leader` is set, is ready and knows a
+/// leader.
 ///
 /// # Errors
-/// When it takes too long.
+/// Fails after `READY_TIMEOUT`.
 pub async fn wait_for(
     channel: &Channel,
     with_leader: bool,
@@ -91,20 +92,20 @@ pub async fn wait_for(
     }
 }
 
-/// How a server stands.
+/// Returns a server's status.
 ///
 /// # Errors
-/// When it does not answer within two seconds.
+/// Fails if the server does not respond within two seconds.
 pub async fn status(channel: &Channel) -> Result<GetStatusResponse, tonic::Status> {
     let mut request = tonic::Request::new(GetStatusRequest {});
     request.set_timeout(Duration::from_secs(2));
     Ok(ClusterServiceClient::new(channel.clone()).get_status(request).await?.into_inner())
 }
 
-/// Makes one cluster of the servers, unless they are one already.
+/// Bootstraps a cluster from the servers, unless they already form one.
 ///
 /// # Errors
-/// When they do not answer or do not agree in time.
+/// Fails if they do not respond or elect a leader in time.
 pub async fn found_cluster(
     connections: &Connections,
     addresses: &[String],
@@ -120,7 +121,7 @@ pub async fn found_cluster(
         let mut request = tonic::Request::new(InitializeRequest { members });
         request.set_timeout(READY_TIMEOUT);
         let answer = ClusterServiceClient::new(connections.channel(0)).initialize(request).await;
-        // A cluster that lives on kept data may not have known its leader when it was asked.
+        // A cluster restarted on existing data may not have known its leader when it was polled.
         if let Err(refused) = answer
             && wait_for(&connections.channel(0), true).await.is_err()
         {
@@ -130,7 +131,7 @@ pub async fn found_cluster(
     for turn in 0..addresses.len() {
         wait_for(&connections.channel(turn), true).await?;
     }
-    // What all their programs can do they may do. Where one is older, that waits until it is not.
+    // Raise the feature level. This fails harmlessly if a server runs an older version.
     let mut request =
         tonic::Request::new(UpgradeRequest { validate_only: false, author: Some(OPERATOR) });
     request.set_timeout(READY_TIMEOUT);
@@ -138,10 +139,11 @@ pub async fn found_cluster(
     Ok(())
 }
 
-/// Registers a nation, publishes its agendas from the day of `now`, and reports its wards.
+/// Registers a synthetic country, publishes its agendas from the day after `now`, and reports its
+/// wards.
 ///
 /// # Errors
-/// When the cluster refuses or cannot be reached.
+/// Fails if the cluster rejects a request or is unreachable.
 pub async fn found_nation(
     session: &Session,
     connections: &Connections,
@@ -150,7 +152,7 @@ pub async fn found_nation(
 ) -> Result<Founded, DemoError> {
     let mut establishments: Vec<Establishment> = nation.establishments().collect();
     for (one, number) in establishments.iter_mut().zip(1..) {
-        // No area code begins with a zero.
+        // No real area code begins with a zero.
         one.record.profile.telephone = Added(Text::new(&format!("000 {number:07}")).ok());
         one.record.profile.address = Added(Text::new(&format!("Calle del Ejemplo {number}")).ok());
     }
@@ -186,7 +188,8 @@ async fn publish(
     let mut shapes = Vec::new();
     let mut items = Vec::new();
     for one in batch {
-        // Tomorrow by the facility's own clock: what has begun cannot be booked.
+        // Start tomorrow in the facility's local time, because slots that have begun cannot be
+        // booked.
         let first =
             one.zone.local(now).date.plus_days(1).ok_or(calendar::PatternError::OutOfRange)?;
         for pattern in &one.patterns {
@@ -202,7 +205,7 @@ async fn publish(
         }
     }
     let outcomes = feed.send(items).await?;
-    // On kept data the slots of some days are there already.
+    // Existing data may already have the slots of some days.
     done(&outcomes, &[ErrorReason::AgendaOverlaps])?;
     for (outcome, shape) in outcomes.iter().zip(shapes) {
         if let Some(number) = outcome.agenda {
@@ -228,7 +231,8 @@ async fn report(
             };
             let name = format!("facilities/{}/services/{}", one.record.clues, service.code);
             let mut simulated = SimulatedWard::new(beds, chance);
-            // Reports of an earlier demo on the same data have smaller numbers.
+            // Use the time as the sequence number, so that it exceeds those of an earlier demo on
+            // the same data.
             simulated.resume(now.seconds(), 0);
             items.push(Item::Report(report_message(&name, incarnation, &simulated.count())));
             let facility = format!("facilities/{}", one.record.clues);
@@ -236,12 +240,12 @@ async fn report(
         }
     }
     let outcomes = feed.send(items).await?;
-    // On kept data the cluster knows of reports, and of commitments, that this ward does not.
+    // With existing data, the cluster knows reports and commitments that this ward does not.
     done(&outcomes, &[ErrorReason::WatermarkWentBack])?;
     Ok(())
 }
 
-/// A ward's statement as a message.
+/// Converts a ward's census to a `Report` message.
 #[must_use]
 pub fn report_message(service: &str, incarnation: u64, said: &Statement) -> Report {
     Report {
@@ -256,7 +260,7 @@ pub fn report_message(service: &str, incarnation: u64, said: &Statement) -> Repo
     }
 }
 
-/// Whether everything was carried out, but for reasons that are expected.
+/// Fails if any outcome has an error reason that is not in `expected`.
 fn done(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError> {
     let wrong = outcomes
         .iter()
@@ -268,10 +272,10 @@ fn done(outcomes: &[Outcome], expected: &[ErrorReason]) -> Result<(), DemoError>
     }
 }
 
-/// A session with these servers, for what is asked once.
+/// Creates a client session with these servers, for individual requests.
 ///
 /// # Errors
-/// When an address is none.
+/// Fails if an address is invalid.
 pub fn session(addresses: &[String]) -> Result<Session, ClientError> {
     Session::with(addresses.to_vec(), Duration::from_secs(30), uuid::Uuid::now_v7())
 }

@@ -1,7 +1,7 @@
-//! The demo's clinics say their hours, so that their slots never run out.
+//! Publishes recurring schedules for the demo's clinics, so that their slots never run out.
 //!
-//! The first days were published in bulk, which makes a nation ready in seconds. The hours have the
-//! same slots, and take them over with their bookings.
+//! The first days were published as agendas in bulk, which loads a country in seconds. The
+//! schedules define the same slots and take them over with their bookings.
 
 use super::founding::AGENDA_DAYS;
 use calendar::{Weekday, WeeklyPattern};
@@ -15,13 +15,14 @@ use tokio_util::sync::CancellationToken;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{GetSchedulesRequest, PublishScheduleRequest, Quotas, Shift};
 
-/// The pause between two clinics, which leaves a small machine to the desks.
+/// Pause between two clinics, which leaves CPU for the desks on a small machine.
 const PAUSE: std::time::Duration = std::time::Duration::from_millis(20);
 
-/// The first three slots of each session. What is found without a login, a desk can book too.
+/// Quotas for the first three slots of each shift. There is no channel quota, so a desk can book
+/// whatever an anonymous search finds.
 const QUOTAS: Quotas = Quotas { walk_in: 1, desk: 0, app: 0, first_visit: 1, follow_up: 1 };
 
-/// Publishes the hours of a nation that was founded at this moment, one clinic after another.
+/// Publishes the schedules of a country that was loaded at `founded`, one clinic at a time.
 pub async fn publish(
     session: Arc<Session>,
     nation: Nation,
@@ -34,7 +35,7 @@ pub async fn publish(
     for one in all {
         match stop.run_until_cancelled(of_clinic(&session, &one, founded)).await {
             Some(Ok(())) => tokio::time::sleep(PAUSE).await,
-            // It keeps the slots that it has.
+            // The clinic keeps its existing slots.
             Some(Err(error)) => {
                 tell(&format!("cupo schedule publish {}: {error}", one.record.clues))
             }
@@ -51,7 +52,7 @@ async fn of_clinic(
     let parent = format!("facilities/{}", one.record.clues);
     let request = GetSchedulesRequest { parent, consistency: None };
     let known = session.read(call!(CapacityServiceClient::get_schedules, request));
-    // What a visitor or an earlier demo has said stands.
+    // Keep schedules that the user or an earlier demo has published.
     let known = known.await?.schedules;
     let mut wanted = requests(one, founded, AGENDA_DAYS);
     wanted.retain(|request| known.iter().all(|known| known.service != request.service));
@@ -61,7 +62,8 @@ async fn of_clinic(
     Ok(())
 }
 
-/// The hours of each service of a clinic that was founded at this moment, open so many days ahead.
+/// Builds a schedule request for each service of a clinic that was loaded at `founded`, with slots
+/// open `days` days ahead.
 #[must_use]
 pub fn requests(one: &Establishment, founded: Moment, days: u16) -> Vec<PublishScheduleRequest> {
     let first = one.zone.local(founded).date.plus_days(1).map(|day| day.to_string());
@@ -103,7 +105,7 @@ fn shift(weekly: &WeeklyPattern, first_date: String) -> Shift {
         buffer_minutes: (weekly.step_seconds - weekly.length_seconds) / 60,
         capacity: weekly.capacity.into(),
         first_date,
-        // The manual's examples work on any day.
+        // Open on holidays too, so that the manual's examples work on any day.
         on_holidays: true,
         ..Default::default()
     }

@@ -1,5 +1,5 @@
-//! Where the demo's servers live: the files of `cluster/three`, in a directory of their own, with
-//! other ports where those are taken.
+//! The demo's directory layout: copies of the `cluster/three` files, with other ports if the
+//! default ones are taken.
 
 use super::claim::Claim;
 use super::error::DemoError;
@@ -9,29 +9,29 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
-/// The cluster's file as it stands in the project.
+/// The project's example cluster file.
 const CLUSTER: &str = include_str!("../../../cluster/three/cluster.toml");
 
-/// The nodes' files.
+/// The example node files.
 const NODES: [&str; 3] = [
     include_str!("../../../cluster/three/node-1.toml"),
     include_str!("../../../cluster/three/node-2.toml"),
     include_str!("../../../cluster/three/node-3.toml"),
 ];
 
-/// The first node's port in those files; the others follow.
+/// The first node's port in the example files. The other nodes use the following ports.
 const PORT_FIRST: u16 = 7_401;
 
-/// How far above its port a node hears its peers, in those files.
+/// Offset from a node's client port to its peer port in the example files.
 const PEER_OFFSET: u16 = 100;
 
-/// Ports tried when those are taken: from here in steps of ten.
+/// First fallback port. Further ones are tried in steps of ten.
 const PORT_OTHERS: u16 = 17_401;
 
-/// How many such steps are tried.
+/// Number of fallback ports to try.
 const STEPS_MAX: u16 = 200;
 
-/// The file with the keys of the tokens that identifiers become.
+/// The file of identity keys, which turn personal identifiers into tokens.
 const KEYS: &str = "identity.toml";
 
 /// The files and directories of three servers.
@@ -42,27 +42,26 @@ pub struct Layout {
     claim: Claim,
 }
 
-/// One server's.
+/// The files and address of one server.
 #[derive(Clone, Debug)]
 pub struct Node {
-    /// Its number.
+    /// The node ID.
     pub number: u64,
-    /// Where clients reach it.
+    /// The address that clients connect to.
     pub address: String,
-    /// Its configuration.
+    /// The configuration file.
     pub config: PathBuf,
-    /// Where its data are.
+    /// The data directory.
     pub data: PathBuf,
-    /// Where its output goes.
+    /// The log file.
     pub log: PathBuf,
 }
 
 impl Layout {
-    /// Writes the files of three servers below a directory, with data of an earlier demo left as
-    /// they are.
+    /// Writes the files of three servers into a directory. Data of an earlier demo is preserved.
     ///
     /// # Errors
-    /// When somebody uses the directory, it cannot be written, or no ports are to be had.
+    /// Fails if the directory is in use or not writable, or if no ports are free.
     pub fn create(directory: &Path) -> Result<Self, DemoError> {
         fs::create_dir_all(directory)?;
         let directory = directory.canonicalize()?;
@@ -95,22 +94,22 @@ impl Layout {
         Ok(Self { directory, nodes, claim })
     }
 
-    /// The servers.
+    /// Returns the servers.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
     }
 
-    /// The file that names them all, for other commands.
+    /// Returns the path of the cluster file, which other commands use to connect.
     #[must_use]
     pub fn cluster_file(&self) -> PathBuf {
         self.directory.join("cluster.toml")
     }
 
-    /// Removes what was written here, and the directory too when nothing else is in it.
+    /// Removes the demo's files, and the directory too if it is then empty.
     ///
     /// # Errors
-    /// The disk's.
+    /// Returns any I/O error.
     pub fn remove(&self) -> io::Result<()> {
         for node in &self.nodes {
             fs::remove_dir_all(self.directory.join(format!("node-{}", node.number)))?;
@@ -126,18 +125,19 @@ impl Layout {
             fs::remove_dir_all(logins)?;
         }
         self.claim.remove()?;
-        // Somebody else's files are theirs to remove.
+        // Leave the directory if it contains other files.
         let _ = fs::remove_dir(&self.directory);
         Ok(())
     }
 }
 
-/// Writes one key, the same each time: data of an earlier demo go on. Its people are nobody.
+/// Writes a fixed identity key, so that data of an earlier demo stays usable. This is safe because
+/// the demo's people are fictitious.
 fn write_keys(file: &Path) -> io::Result<()> {
     let secret: String =
         (0..32_u8).map(|byte| format!("{:02x}", byte.wrapping_mul(37) ^ 0x5a)).collect();
     fs::write(file, format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\"\n"))?;
-    // Servers take no key that others may read.
+    // Servers reject a key file that other users can read.
     fs::set_permissions(file, fs::Permissions::from_mode(0o600))
 }
 
@@ -145,7 +145,7 @@ fn number_of(node: u64) -> u16 {
     u16::try_from(node).unwrap_or(1)
 }
 
-/// A text with the ports of the project's files replaced by those from `first` on.
+/// Replaces the example ports in `text` with ports starting at `first`.
 fn with_ports(text: &str, first: u16) -> String {
     (0..3).fold(text.to_owned(), |text, nth| {
         let (old, new) = (PORT_FIRST + nth, first + nth);
@@ -153,7 +153,7 @@ fn with_ports(text: &str, first: u16) -> String {
     })
 }
 
-/// The first of three ports in a row that nobody listens on, and neither on those for their peers.
+/// Returns the first of three consecutive free ports whose peer ports are free too.
 fn free_ports() -> io::Result<u16> {
     let free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let all_free =
@@ -218,7 +218,7 @@ mod tests {
         assert_eq!(fs::read(layout.cluster_file()).expect("still there"), before);
         drop((layout, taken));
 
-        // The demo is gone, but one of its servers lives on.
+        // The demo has exited, but one of its servers is still running.
         let node = directory.path().join("node-2");
         let server = store::identity::DirectoryLock::acquire(&node).expect("nobody has it");
         let refused = Layout::create(directory.path()).expect_err("it is in use");

@@ -1,9 +1,10 @@
-//! Three real servers, a nation on them, and desks that book: something to look at, something to
-//! break, and a proof from outside that nothing acknowledged is lost.
+//! The demo: three real servers with a synthetic country and simulated booking desks. Users can
+//! watch it and kill its servers, and an external checker verifies that no acknowledged booking is
+//! lost.
 //!
-//! Enter at [`run`]. [`Servers`] keeps the processes running; [`founding`] makes a cluster and a
-//! nation; `wards`, [`desk`] and [`people`] are its people; [`notebook`] and [`check`] are the
-//! observer, who knows only what a client knows.
+//! Start at [`run`]. [`Servers`] keeps the processes running; [`founding`] bootstraps the cluster
+//! and loads the country; `wards`, [`desk`] and [`people`] simulate its users; [`notebook`] and
+//! [`check`] record and verify what clients observed.
 
 mod arguments;
 pub mod check;

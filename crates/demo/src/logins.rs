@@ -1,6 +1,6 @@
-//! Who may sign in to a demo: certificates for its servers, and one login for each role.
+//! Authentication for a demo: certificates for its servers, and one token per role.
 //!
-//! Whoever presents nothing is taken at their word, as on every server's own machine.
+//! Requests from localhost without a credential are not authenticated and can claim any identity.
 
 use super::connections::Connections;
 use super::error::DemoError;
@@ -15,19 +15,20 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// How long a login lasts: as long as a token may.
+/// Token lifetime: the maximum allowed.
 const LASTS: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// For how many days its servers' certificates are good. A kept demo gets new ones when it starts.
+/// Validity of the servers' certificates, in days. A demo on existing data gets new ones at
+/// startup.
 const DAYS: u16 = 365;
 
-/// The directory of certificates, keys and tokens, beside the cluster's file.
+/// The directory of certificates, keys and tokens, next to the cluster file.
 const DIRECTORY: &str = "logins";
 
-/// Whose tokens the servers take.
+/// The file that lists the trusted token issuers.
 const CALLERS: &str = "callers.toml";
 
-/// The logins of a demo.
+/// The credentials of a demo.
 #[derive(Debug)]
 pub struct Logins {
     directory: PathBuf,
@@ -35,11 +36,11 @@ pub struct Logins {
 }
 
 impl Logins {
-    /// Makes certificates and an issuer for a demo's servers, and tells the servers of them. Those
-    /// of an earlier demo on the same data are replaced.
+    /// Creates certificates and a token issuer, and configures the servers to use them. Replaces
+    /// those of an earlier demo on the same data.
     ///
     /// # Errors
-    /// The disk's.
+    /// Returns any I/O error.
     pub fn make(layout: &Layout) -> Result<Self, DemoError> {
         let directory = layout.logins();
         if directory.exists() {
@@ -74,13 +75,13 @@ impl Logins {
         Ok(Self { directory, issuer })
     }
 
-    /// Signs one of each role in: staff at this facility, and this person. Their tokens are files
-    /// called `desk.token` and so on, which only their owner may read.
+    /// Issues one token per role: staff of `facility`, and `person` as the citizen. The files are
+    /// named `desk.token` and so on, and only their owner can read them.
     ///
     /// # Errors
-    /// The disk's.
+    /// Returns any I/O error.
     pub fn sign_in(&self, facility: Option<Clues>, person: Option<PersonId>) -> io::Result<()> {
-        // A number is one person, whatever they do.
+        // A principal number identifies one person across roles, so each role gets its own.
         let author = |role| Author { principal: role as u64, role };
         let citizen = person.map_or(author(Role::Citizen), Citizens::author);
         for (name, author, facility, person) in [
@@ -99,10 +100,10 @@ impl Logins {
         Ok(())
     }
 
-    /// Connections to these servers for the desk that is signed in, so many to each.
+    /// Creates `each` TLS connections to every server, authenticated with the desk's token.
     ///
     /// # Errors
-    /// When nobody is signed in, or an address is none.
+    /// Fails if no tokens have been issued or an address is invalid.
     pub fn connections(&self, addresses: &[String], each: usize) -> Result<Connections, DemoError> {
         let authority = self.directory.join("authority.pem");
         let tls = Outgoing::new(Some(&authority), None).map_err(ClientError::from)?;
@@ -111,7 +112,7 @@ impl Logins {
         Ok(Connections::secured(addresses, each, &tls, token)?)
     }
 
-    /// Where they are.
+    /// Returns the directory of certificates and tokens.
     #[must_use]
     pub fn directory(&self) -> &Path {
         &self.directory
@@ -119,14 +120,15 @@ impl Logins {
 }
 
 impl Layout {
-    /// Where certificates and logins are.
+    /// Returns the directory of certificates and tokens.
     pub(crate) fn logins(&self) -> PathBuf {
         self.cluster_file().with_file_name(DIRECTORY)
     }
 }
 
-/// Writes the settings of the pages: they offer these logins, and sign and check credentials. The
-/// key is the same each time, as that of identifiers is: a demo's people are nobody.
+/// Writes the web UI's settings, so that it offers these logins and can sign and verify
+/// credentials. The signing key is fixed, like the identity key, because the demo's people are
+/// fictitious.
 fn pages(directory: &Path) -> io::Result<PathBuf> {
     let signer = identity::Issuer::generate(&Fresh::new(*b"the key of a demo proves nothing"));
     let Day(today) = ledger::model::Day::of(output::tables::now()).into();

@@ -1,58 +1,58 @@
-//! What an outside observer wrote down: every request sent, and every answer that came.
+//! The history that the external checker records: every request sent, and its outcome.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-/// A person in a request by their number in the register, another one for each request, so that a
-/// booking found later names the request it came from.
+/// A person number. Each request uses a new one, so a booking identifies the request that made it.
 pub type Person = [u8; 16];
 
-/// What became of one request, as far as the observer was told.
+/// The outcome of one request, as the client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// Nothing yet.
+    /// No response has arrived.
     Nothing,
-    /// The booking was acknowledged: its id and its place by number.
+    /// The booking was acknowledged.
     Booked {
-        /// The booking's id.
+        /// The booking's ID.
         id: u64,
         /// The place's number.
         place: u64,
     },
-    /// It was refused: nothing may come of it.
+    /// The request was rejected and must have no effect.
     Refused,
-    /// The booking was acknowledged and a cancellation was sent; whether it was acknowledged too.
+    /// The booking was acknowledged, and a cancellation was sent.
     Cancelled {
-        /// The booking's id.
+        /// The booking's ID.
         id: u64,
-        /// Whether the cancellation was acknowledged; otherwise both are possible.
+        /// Whether the cancellation was acknowledged. If not, the booking may be either live or
+        /// cancelled.
         surely: bool,
     },
 }
 
-/// The observer's notes.
+/// The shared history of request outcomes.
 #[derive(Debug, Default)]
 pub struct Notebook(Mutex<BTreeMap<Person, Told>>);
 
 impl Notebook {
-    /// A request is about to be sent.
+    /// Records that a request is about to be sent.
     pub fn asking(&self, person: Person) {
         self.note(person, Told::Nothing);
     }
 
-    /// What was answered.
+    /// Records the outcome of a request.
     pub fn told(&self, person: Person, told: Told) {
         self.note(person, told);
     }
 
-    /// A copy of the notes.
+    /// Returns a copy of all outcomes.
     #[must_use]
     pub fn pages(&self) -> BTreeMap<Person, Told> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     fn note(&self, person: Person, told: Told) {
-        // A map is whole after each insertion, so a panic elsewhere leaves it usable.
+        // The map is consistent after each insertion, so a poisoned lock is safe to use.
         self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(person, told);
     }
 }

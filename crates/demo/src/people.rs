@@ -1,5 +1,5 @@
-//! People who come to a demo's desks: each is entered in the register, permits to be seen anywhere,
-//! and is booked by that right, under the policy that comes with the program.
+//! The demo's patients. Each is registered, consents to care at any institution, and is booked on
+//! that legal basis under the default policy.
 
 use super::connections::Connections;
 use super::desk::insist;
@@ -16,29 +16,29 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::policy_service_client::PolicyServiceClient;
 
-/// Who feeds and puts.
+/// The author of feeds and policy changes.
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 
-/// Who books, and cancels what was booked: nobody else may.
+/// The author of bookings. Only the same author may cancel them.
 pub const DESK: v1::Author = v1::Author { principal: 1, role: v1::Role::Desk as i32 };
 
-/// When the permissions end: on 1 January 2100.
+/// Expiry of the consents: 1 January 2100.
 const FAR: Timestamp = Timestamp { seconds: 4_102_444_800, nanos: 0 };
 
-/// Puts the shipped policy in force, unless data of an earlier demo have one: from then on it is
-/// judged who may be seen.
+/// Installs the default policy, which turns on legal-basis checks. Keeps the policy of an earlier
+/// demo, if there is one.
 ///
 /// # Errors
-/// When the cluster refuses or cannot be reached.
+/// Fails if the cluster rejects the request or is unreachable.
 pub async fn judge(connections: &Connections) -> Result<(), tonic::Status> {
     put(connections, policy::shipped()).await
 }
 
-/// The same, as if every day of its rules had come, and for whoever is asked for: a search of the
-/// demo names nobody.
+/// Installs the default policy with all its rules in force immediately. Requests need not name a
+/// person, because the demo's searches are anonymous.
 ///
 /// # Errors
-/// When the cluster refuses or cannot be reached.
+/// Fails if the cluster rejects the request or is unreachable.
 pub async fn judge_by_all(connections: &Connections) -> Result<(), tonic::Status> {
     let mut policy = policy::shipped();
     policy.rules.iter_mut().for_each(|rule| rule.from_time = None);
@@ -59,14 +59,13 @@ async fn put(connections: &Connections, policy: v1::Policy) -> Result<(), tonic:
     }
 }
 
-/// Enters somebody in the register whom nobody knew, and writes down that they permit to be booked
-/// anywhere.
+/// Registers a new patient and records their consent to be booked at any institution.
 ///
 /// # Errors
-/// When the cluster refuses, or nobody answers however often it is asked.
+/// Fails if the cluster rejects a request or does not respond to any retry.
 pub async fn admit(session: &Session) -> Result<Person, ClientError> {
     let newcomer = v1::TemporaryIdentifier {
-        // Visitors: no CURP has to be made up for them.
+        // Register them as foreigners, so that no CURP has to be made up.
         kind: v1::Standing::Foreigner.into(),
         clues: "OCIMB900001".to_owned(),
         label: Uuid::now_v7().simple().to_string(),
@@ -94,11 +93,11 @@ async fn register(
     Person::try_from(&number[..]).map_err(|_| ClientError::Incomplete { what: "number" })
 }
 
-/// The CURP of nobody: the citizen who is signed in.
+/// The fictitious CURP of the demo's signed-in citizen.
 const CITIZEN: &str = "XEXA400101HDFBBB01";
 
-/// The sample CURP of their child, who is 6 to 15 years old on this day. It changes once a decade,
-/// so a demo on kept data finds the same child.
+/// Returns the sample CURP of the citizen's child, who is 6 to 15 years old on `today`. It changes
+/// once a decade, so a demo on existing data finds the same child.
 fn child(today: LocalDate) -> String {
     let year: u32 = today.to_string()[..4].parse().expect("a date starts with its year");
     let born = (year - 6) / 10 * 10 % 100;
@@ -106,10 +105,10 @@ fn child(today: LocalDate) -> String {
     candidates.find(|curp| Curp::parse(curp).is_ok()).expect("one check digit fits")
 }
 
-/// Enters the citizen who is signed in, with a credential and a child. They have permitted nothing.
+/// Registers the signed-in citizen, with a credential and a child but without any consent.
 ///
 /// # Errors
-/// When the cluster refuses, or nobody answers however often it is asked.
+/// Fails if the cluster rejects a request or does not respond to any retry.
 pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
     let curp = |curp: &str| v1::person_reference::Person::Curp(curp.to_owned());
     let named =
@@ -134,12 +133,13 @@ pub async fn citizen(session: &Session) -> Result<Person, ClientError> {
         ..Default::default()
     };
     let issued = session.ask(call!(PeopleServiceClient::change_credential, issue));
-    // On the data of an earlier demo they have both; and without them, their pages say so.
+    // Ignore errors: existing data already has both, and otherwise the web UI shows that they are
+    // missing.
     drop((issued.await, added.await));
     Ok(number)
 }
 
-/// Somebody's word that they may be booked anywhere, given at a counter.
+/// Builds a consent, given at a counter, to be booked at any institution.
 #[must_use]
 pub fn permission(person: Bytes) -> v1::GrantConsentRequest {
     let purposes =

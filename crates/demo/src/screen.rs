@@ -1,4 +1,4 @@
-//! One quiet screen, redrawn in place; plain lines where stdout is no terminal.
+//! The demo's status screen, redrawn in place. Prints plain lines if stdout is not a terminal.
 
 use super::figures::Snapshot;
 use super::servers::{Happening, Life};
@@ -9,61 +9,61 @@ use std::fmt::Write as _;
 use std::io::{self, IsTerminal, Write};
 use std::time::Duration;
 
-/// What the screen shows.
+/// The data shown on the screen.
 #[derive(Clone, Debug, Default)]
 pub struct Picture {
-    /// The leader's number, where one is known.
+    /// The leader's node ID, if known.
     pub leader: Option<u64>,
     /// The newest revision seen.
     pub revision: u64,
-    /// The servers.
+    /// The ID and process state of each server.
     pub servers: Vec<(u64, Life)>,
-    /// The counters.
+    /// The current counters.
     pub figures: Snapshot,
-    /// The counters at the last look.
+    /// The counters at the previous redraw.
     pub before: Snapshot,
-    /// Time between the two.
+    /// Time between the two snapshots.
     pub between: Duration,
     /// Free beds by institution.
     pub free: BTreeMap<String, u64>,
 }
 
 impl Picture {
-    /// Takes up what a server said of the leader and the revision; nobody may have answered. A
-    /// server that is still catching up says an older revision than another one before it.
+    /// Updates the leader and the revision from a server's status, if one responded. The revision
+    /// never decreases, although a server that is catching up reports an older one.
     pub fn saw(&mut self, said: Option<(Option<u64>, u64)>) {
         self.leader = said.and_then(|(leader, _)| leader);
         self.revision = self.revision.max(said.map_or(0, |(_, revision)| revision));
     }
 }
 
-/// Where it is drawn.
+/// Draws the status on stdout.
 #[derive(Debug)]
 pub struct Screen {
     language: Language,
     terminal: bool,
     lines: usize,
-    /// The newest things that happened, as they were told.
+    /// The most recent event messages.
     told: Vec<String>,
 }
 
-/// Things that happened which stay on the screen.
+/// Number of event messages that stay on the screen.
 const TOLD_MAX: usize = 4;
 
 impl Screen {
-    /// A screen on stdout.
+    /// Creates a screen on stdout.
     #[must_use]
     pub fn new(language: Language) -> Self {
         let terminal = io::stdout().is_terminal();
         Self { language, terminal, lines: 0, told: Vec::new() }
     }
 
-    /// Says something that stays.
+    /// Prints a message that is not overwritten.
     pub fn say(&mut self, texts: Texts<String>) {
         println!("{}", texts.into_language(self.language));
     }
 
-    /// Says what happened to a server.
+    /// Shows a server event.
     pub fn tell(&mut self, happening: &Happening) {
         let text = happened(happening).into_language(self.language);
         if !self.terminal {
@@ -75,10 +75,10 @@ impl Screen {
         self.told.drain(..surplus);
     }
 
-    /// Draws the picture over the last one.
+    /// Draws the status over the previous one.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if stdout cannot be written.
     pub fn draw(&mut self, picture: &Picture) -> io::Result<()> {
         let mut out = io::stdout().lock();
         if !self.terminal {
@@ -87,14 +87,14 @@ impl Screen {
         }
         let mut text = String::new();
         if self.lines > 0 {
-            // Up to the first line of the last picture.
+            // Move the cursor up to the first line of the previous drawing.
             let _ = write!(text, "\x1b[{}A", self.lines);
         }
         let lines = lines(picture, self.language);
         let told = self.told.iter().map(|told| format!("  {told}"));
         let all: Vec<String> = lines.into_iter().chain(told).collect();
         for line in &all {
-            // Each line is cleared to its end, and whatever is below the last.
+            // Clear each line to its end, and then everything below the last line.
             let _ = writeln!(text, "{line}\x1b[K");
         }
         text.push_str("\x1b[J");
@@ -104,7 +104,7 @@ impl Screen {
     }
 }
 
-/// Bookings and words of facilities a second between two looks.
+/// Returns the bookings and facility items per second between the two snapshots.
 fn rates(picture: &Picture) -> [u64; 2] {
     let micros = u64::try_from(picture.between.as_micros()).unwrap_or(u64::MAX).max(1);
     let rate = |now: u64, before: u64| {

@@ -1,7 +1,7 @@
-//! Three servers as processes of their own, kept running.
+//! Runs three server processes and supervises them.
 //!
-//! A server that ends without being told to is started again after a pause: its own guard is to end
-//! at once when it cannot go on (`kill -9` from another terminal looks the same).
+//! A server that exits unexpectedly is restarted after a pause. Servers exit on purpose after a
+//! fatal error, and `kill -9` from another terminal looks the same.
 
 use super::layout::Layout;
 use i18n::process;
@@ -14,7 +14,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 
-/// How long a server may take to stop when it is asked to, before it is killed.
+/// How long a server may take to stop gracefully before it is killed.
 const STOP_PATIENCE: Duration = Duration::from_secs(10);
 
 /// The servers of one demo.
@@ -33,55 +33,54 @@ struct Server {
     keeper: JoinHandle<()>,
 }
 
-/// How a server stands.
+/// The state of a server's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Life {
-    /// Its process; none while it is down.
+    /// The process ID, or `None` while the server is down.
     pub process: Option<u32>,
-    /// How often it was started.
+    /// Number of times the server was started.
     pub starts: u32,
 }
 
-/// Something that happened to a server without anybody asking.
+/// A change in a server's process state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Happening {
-    /// It ended.
+    /// The server exited.
     Died {
-        /// Its number.
+        /// The node ID.
         node: u64,
-        /// How, as the system says.
+        /// The exit status, as text.
         how: String,
     },
-    /// It was started again.
+    /// The server was restarted.
     Restarted {
-        /// Its number.
+        /// The node ID.
         node: u64,
-        /// Its new process.
+        /// The new process ID.
         process: u32,
     },
-    /// It could not be started.
+    /// The server could not be started.
     Unstartable {
-        /// Its number.
+        /// The node ID.
         node: u64,
-        /// Why.
+        /// The error message.
         why: String,
     },
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Order {
-    /// `kill -9`.
+    /// Send `SIGKILL`.
     Kill,
-    /// End as planned.
+    /// Stop gracefully.
     Stop,
 }
 
 impl Servers {
-    /// Starts the servers that a layout describes. What happens to them later is told to
-    /// `happenings`.
+    /// Starts the servers of a layout. Later exits and restarts are sent to `happenings`.
     ///
     /// # Errors
-    /// When a process cannot be started at all.
+    /// Fails if a process cannot be spawned.
     pub fn start(
         layout: &Layout,
         restart_pause: Duration,
@@ -112,27 +111,27 @@ impl Servers {
         Ok(Self { servers })
     }
 
-    /// Where clients reach them.
+    /// Returns the servers' client addresses.
     #[must_use]
     pub fn addresses(&self) -> Vec<String> {
         self.servers.iter().map(|server| server.address.clone()).collect()
     }
 
-    /// Each server's number and how it stands.
+    /// Returns each server's node ID and process state.
     #[must_use]
     pub fn lives(&self) -> Vec<(u64, Life)> {
         self.servers.iter().map(|server| (server.node, *server.life.borrow())).collect()
     }
 
-    /// Kills a server as a power cut would; it is started again after the pause.
+    /// Kills a server with `SIGKILL`. It is restarted after the pause.
     pub async fn kill(&self, node: u64) {
         if let Some(server) = self.servers.iter().find(|server| server.node == node) {
-            // A keeper that is gone has nothing left to kill.
+            // If the supervisor has ended, there is nothing left to kill.
             let _ = server.orders.send(Order::Kill).await;
         }
     }
 
-    /// Stops all of them as planned; those that take too long are killed.
+    /// Stops all servers gracefully, and kills those that take too long.
     pub async fn stop(self) {
         for server in &self.servers {
             let _ = server.orders.send(Order::Stop).await;
@@ -143,7 +142,7 @@ impl Servers {
     }
 }
 
-/// What is needed to start a server.
+/// The parameters for starting a server.
 #[derive(Debug)]
 struct Process {
     node: u64,
@@ -159,17 +158,19 @@ impl Process {
             .stdin(Stdio::null())
             .stdout(Stdio::from(log.try_clone()?))
             .stderr(Stdio::from(log))
-            // Ctrl-C in the terminal is for the demo, which then stops its servers in order.
+            // Use a separate process group, so that Ctrl-C reaches only the demo, which then stops
+            // its servers gracefully.
             .process_group(0)
             .kill_on_drop(true)
             .spawn()
     }
 
-    /// The server's command line, in the language that the demo speaks.
+    /// Builds the server's command line, with the demo's language.
     fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
         for unknown in configuration::unknown_here() {
-            // Whoever started this was warned of it; a server would refuse it.
+            // The user was already warned about this unknown variable, and a server would reject
+            // it.
             command.env_remove(unknown.name);
         }
         command
@@ -184,7 +185,7 @@ fn append(log: &Path) -> io::Result<File> {
     OpenOptions::new().create(true).append(true).open(log)
 }
 
-/// Keeps one server running.
+/// Supervises one server and restarts it when it exits.
 struct Keeper {
     process: Process,
     tell: watch::Sender<Life>,
@@ -207,7 +208,7 @@ impl Keeper {
                 }
                 order = self.taken.recv() => match order {
                     Some(Order::Kill) => {
-                        // It may have ended by itself in this instant.
+                        // The process may have just exited on its own.
                         let _ = child.start_kill();
                     }
                     Some(Order::Stop) | None => return stop(&mut child).await,
@@ -221,7 +222,7 @@ impl Keeper {
         let _ = self.happenings.send(Happening::Died { node: self.process.node, how });
     }
 
-    /// Starts the server again after the pause, until that succeeds; nothing when it was asked to
+    /// Restarts the server after the pause, retrying until it starts. Returns `None` if asked to
     /// stop meanwhile.
     async fn restart(&mut self) -> Option<Child> {
         loop {
@@ -252,8 +253,8 @@ impl Keeper {
     }
 }
 
-/// Asks a server to end; kills it when it does not. The signal is sent by `kill`, which every
-/// system has, since sending it from here would need unsafe code.
+/// Sends `SIGTERM`, and kills the server if it does not exit in time. Uses the `kill` command,
+/// because sending the signal directly would need unsafe code.
 async fn stop(child: &mut Child) {
     if let Some(process) = child.id() {
         let asked = Command::new("kill").arg("-TERM").arg(process.to_string()).status().await;

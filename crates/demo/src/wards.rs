@@ -1,5 +1,5 @@
-//! Hospitals that keep a stream open: their wards hear of commitments, receive patients, clean
-//! beds, and report.
+//! Simulated hospitals with an open capacity stream. Their wards receive commitments, admit
+//! patients, clean beds and send reports.
 
 use super::connections::Connections;
 use super::figures::Figures;
@@ -27,20 +27,20 @@ use wire::v1::{
     Event, Heartbeat, StreamCapacityRequest, StreamCapacityResponse,
 };
 
-/// Hospitals with a stream of their own; the others stay with their first report. Each stream is a
-/// task and a buffer on both sides, and a demo shares one machine with its servers.
+/// Maximum number of hospitals with their own stream; the others keep their first report. Each
+/// stream costs a task and a buffer at both ends, and the demo shares one machine with its servers.
 pub const STREAMS_MAX: usize = 256;
 
-/// How often a hospital looks after its wards.
+/// Interval between simulation steps of a hospital's wards.
 const ROUND: Duration = Duration::from_millis(2_000);
 
-/// Rounds after which a hospital without news says that its word still holds.
+/// Number of rounds without changes after which a hospital sends a heartbeat.
 const HEARTBEAT_ROUNDS: u32 = 15;
 
 /// The pause before the next server is tried.
 const PAUSE: Duration = Duration::from_millis(300);
 
-/// A hospital of some wards.
+/// A simulated hospital and its wards.
 #[derive(Debug)]
 pub struct Hospital {
     facility: String,
@@ -54,7 +54,7 @@ pub struct Hospital {
 }
 
 impl Hospital {
-    /// The hospitals of these wards, the first [`STREAMS_MAX`] of them.
+    /// Groups wards into hospitals, and returns the first [`STREAMS_MAX`] of them.
     #[must_use]
     pub fn of(wards: &[Ward], seed: u64, habits: Habits) -> Vec<Self> {
         let mut hospitals: BTreeMap<&str, Vec<Ward>> = BTreeMap::new();
@@ -74,7 +74,7 @@ impl Hospital {
         (0..).zip(hospitals).map(of).take(STREAMS_MAX).collect()
     }
 
-    /// Keeps the stream open, at one server or another, until it is told to stop.
+    /// Keeps a stream open, switching servers after a failure, until `stop` is cancelled.
     pub async fn run(
         mut self,
         connections: Connections,
@@ -85,7 +85,7 @@ impl Hospital {
         for turn in turn.. {
             tokio::select! {
                 () = stop.cancelled() => return,
-                // However it ended, the next server may go on with it.
+                // Whatever ended the stream, resume it at the next server.
                 _ = self.stream(&connections, turn, &figures) => {}
             }
             tokio::select! {
@@ -113,7 +113,7 @@ impl Hospital {
         let mut down = client.stream_capacity(ReceiverStream::new(queue)).await?.into_inner();
         let mut incarnation = None;
         let mut quiet = 0;
-        // Hospitals do not all look at their wards in the same instant.
+        // Stagger the hospitals' rounds.
         let offset = Duration::from_millis(u64::from(self.chance.below(2_000)));
         let mut rounds = tokio::time::interval_at(Instant::now() + offset, ROUND);
         loop {
@@ -135,7 +135,8 @@ impl Hospital {
         }
     }
 
-    /// Takes what comes down; the incarnation, when the stream has just been opened.
+    /// Handles one response of the stream. Returns the incarnation if the stream has just been
+    /// opened.
     fn hear(
         &mut self,
         answer: StreamCapacityResponse,
@@ -210,7 +211,7 @@ impl Hospital {
         ward.simulated.heard(number, Heard { id, standing });
     }
 
-    /// A while passes in every ward.
+    /// Advances every ward by one round and returns the items to send.
     fn round(&mut self, incarnation: u64, quiet: &mut u32) -> Vec<CapacityItem> {
         let mut said = Vec::new();
         for Ward { service, simulated, .. } in &mut self.wards {

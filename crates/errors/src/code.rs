@@ -1,8 +1,8 @@
-//! The status codes of gRPC.
+//! gRPC status codes.
 
 use crate::Exit;
 
-/// What a program does about a refusal without reading its reason, by gRPC's numbers.
+/// A gRPC status code, which lets a client handle an error without knowing its reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "gRPC describes them")]
 pub enum Code {
@@ -22,8 +22,8 @@ pub enum Code {
 }
 
 impl Code {
-    /// The status with which a command ends when a server gives a code and no reason, as proxies
-    /// and versions to come do.
+    /// Returns the exit status for a status code that comes without a known reason, as from a proxy
+    /// or a newer server.
     #[must_use]
     pub const fn exit(number: i32) -> Exit {
         match number {

@@ -1,33 +1,33 @@
-//! What the program says to the shell.
+//! Process exit statuses.
 
 use std::process::ExitCode;
 
-/// The status with which the program ends; the numbers are documented in `--help` and never change.
+/// A process exit status. The numbers are documented in `--help` and never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Exit {
-    /// It was done.
+    /// Success.
     Done = 0,
-    /// It was not done, for a reason that has no number of its own.
+    /// A failure that has no specific status.
     Other = 1,
-    /// The command line or the configuration is wrong.
+    /// The command line or the configuration is invalid.
     Usage = 2,
-    /// What was named does not exist.
+    /// The named resource does not exist.
     NotFound = 3,
-    /// Nobody has room.
+    /// No place is available.
     NoCapacity = 4,
-    /// The thing is in a state, or in hands, that do not allow it.
+    /// The resource's state or ownership does not allow the operation.
     Conflict = 5,
-    /// No majority of the cluster answers.
+    /// The cluster has no quorum.
     NoQuorum = 6,
     /// Too many requests.
     RateLimited = 7,
-    /// The caller may not.
+    /// The caller is not authenticated or not authorised.
     Denied = 8,
 }
 
 impl Exit {
-    /// Every status, for the help text and its test.
+    /// All statuses, for the help text and its test.
     pub const ALL: [Self; 9] = [
         Self::Done,
         Self::Other,
@@ -40,7 +40,7 @@ impl Exit {
         Self::Denied,
     ];
 
-    /// Its number.
+    /// Returns the numeric status.
     #[must_use]
     pub const fn number(self) -> u8 {
         self as u8

@@ -1,4 +1,4 @@
-//! What went wrong, why, and what to do.
+//! User-facing error explanations: description, cause and hint.
 
 use crate::Exit;
 use i18n::t;
@@ -6,26 +6,26 @@ use i18n::{Language, Texts};
 use std::io::{self, Write};
 use uuid::Uuid;
 
-/// An error as people are told it.
+/// An error in the form shown to users.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// With what status the program ends.
+    /// The process's exit status.
     pub exit: Exit,
-    /// The code of the reason, the same in every language and version.
+    /// The reason code, which is the same in every language and version.
     pub reason: String,
-    /// What happened.
+    /// The description of the error.
     pub what: Texts<String>,
-    /// Why; empty where nothing more is known.
+    /// The cause; empty if unknown.
     pub why: Texts<String>,
-    /// What to do.
+    /// The hint on how to fix it.
     pub remedy: Texts<String>,
-    /// By which the request is known again.
+    /// The request ID, for looking up or retrying the request.
     pub request: Option<Uuid>,
 }
 
-/// An error that can be told to people.
+/// An error that can be explained to users.
 pub trait Explain {
-    /// Tells it.
+    /// Returns the user-facing explanation.
     fn explain(&self) -> Explanation;
 }
 
@@ -48,10 +48,10 @@ impl Explanation {
         }
     }
 
-    /// Prints it.
+    /// Prints the explanation.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn print(&self, mut out: impl Write, language: Language) -> io::Result<()> {
         let said = |texts: &Texts<String>| texts.clone().into_language(language);
         let titles = [

@@ -1,4 +1,4 @@
-//! Why a command about people did not get as far as the cluster.
+//! Command errors that are detected on the client side.
 
 use crate::Exit;
 use crate::explanation::{Explain, Explanation};
@@ -6,89 +6,88 @@ use i18n::Texts;
 use i18n::t;
 use std::io;
 
-/// Why a command about people did not get as far as the cluster. None of these repeats what a file
-/// holds.
+/// A command error detected on the client side. Messages never echo the contents of a file.
 #[derive(Debug, thiserror::Error)]
 pub enum PeopleError {
     /// A file cannot be read.
     #[error("{file} cannot be read: {error}")]
     Unreadable {
-        /// Its name.
+        /// The file's name.
         file: String,
-        /// What the system says.
+        /// The I/O error.
         #[source]
         error: io::Error,
     },
     /// A file cannot be written.
     #[error("{file} cannot be written: {error}")]
     Unwritable {
-        /// Its name.
+        /// The file's name.
         file: String,
-        /// What the system says.
+        /// The I/O error.
         #[source]
         error: io::Error,
     },
-    /// A file is longer than it may be.
+    /// A file exceeds its size limit.
     #[error("{file} has more than {bytes_max} bytes")]
     TooLong {
-        /// Its name.
+        /// The file's name.
         file: String,
-        /// Bytes allowed.
+        /// The limit, in bytes.
         bytes_max: usize,
     },
-    /// A file is not what it is given as.
+    /// A file's contents are invalid.
     #[error("{file} is not valid: {}", problem.en)]
     Wrong {
-        /// Its name.
+        /// The file's name.
         file: String,
-        /// What is wrong with it, and what to do.
+        /// The problem and its remedy.
         problem: Texts<String>,
     },
-    /// A credential does not hold.
+    /// A credential failed verification.
     #[error("the credential does not hold: {}", problem.en)]
     NotGood {
-        /// Why.
+        /// The reason.
         problem: Texts<String>,
     },
-    /// Somebody has no credential that could be signed.
+    /// The person has no credential to sign.
     #[error("there is no credential to sign")]
     NoCredential,
-    /// There is no key to which envelopes for a facility could be sealed.
+    /// A facility has not published a key for encrypting envelopes.
     #[error("{facility} has published no key for envelopes")]
     NoFacilityKey {
-        /// Its name.
+        /// The facility's resource name.
         facility: String,
     },
-    /// What is sealed for one person's booking names another: nobody could open it there.
+    /// The booking belongs to a different person, so its facility could not decrypt the envelope.
     #[error("bookings/{booking} is for another person")]
     OtherPatient {
-        /// Its number.
+        /// The booking ID.
         booking: u64,
     },
-    /// What was asked for cannot be made.
+    /// The requested action is not possible.
     #[error("{}", problem.en)]
     Impossible {
-        /// Why, and what to do.
+        /// The reason and its remedy.
         problem: Texts<String>,
     },
-    /// Nobody answers for the policy that a cluster is founded with.
+    /// The caller is not an operator, which the cluster's initial policy needs as its author.
     #[error("a cluster is founded with a policy, and an operator answers for it")]
     NoOperator,
     /// No context has this name.
     #[error("there is no context {name:?}")]
     NoContext {
-        /// The name.
+        /// The requested name.
         name: String,
-        /// Those that there are.
+        /// The names of the existing contexts.
         known: String,
     },
-    /// Nobody signed in, and nobody said where.
+    /// There is no previous sign-in, and no identity provider was given.
     #[error("nobody signed in here yet")]
     NoProvider,
-    /// Signing in came to nothing.
+    /// Sign-in failed.
     #[error("not signed in: {}", .0.en)]
     NotSignedIn(Texts<String>),
-    /// The machine has no randomness.
+    /// The operating system's RNG failed.
     #[error("the system gives no random bytes: {0}")]
     NoRandomness(String),
 }
@@ -121,7 +120,7 @@ impl Explain for PeopleError {
 }
 
 impl PeopleError {
-    /// That what was asked for cannot be made, and why, in both languages.
+    /// Creates an error for an action that is not possible, with its reason in both languages.
     pub fn impossible(problem: impl Into<Texts<String>>) -> Self {
         Self::Impossible { problem: problem.into() }
     }

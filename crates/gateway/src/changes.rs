@@ -1,5 +1,5 @@
-//! Tells open screens that something of theirs changed, and not what: they ask again, with their
-//! own rights. One watch serves all of them, and only while there are any.
+//! Notifies open web pages that a resource changed, without the data: they fetch it again with
+//! their own permissions. One watch serves all subscribers, and runs only while there are any.
 
 use crate::limits::READINESS_INTERVAL;
 use crate::state::Edge;
@@ -11,10 +11,10 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 use wire::names;
 
-/// Who waits for what, by its name.
+/// The subscribers, by resource name.
 type Screens = BTreeMap<String, watch::Sender<()>>;
 
-/// The changes that one node applies.
+/// Change notifications from one node.
 #[derive(Clone)]
 pub struct Changes {
     edge: Arc<Edge>,
@@ -27,9 +27,9 @@ impl Changes {
         Self { edge, screens: Arc::default() }
     }
 
-    /// Yields after each change of `facilities/{clues}`, `bookings/{id}`, `referrals/{id}` or of
-    /// what a facility referred, `facilities/{clues}/referrals`; several changes may count as one.
-    /// Ends when the node stops. Nothing if too many streams are open.
+    /// Yields after each change to `facilities/{clues}`, `bookings/{id}`, `referrals/{id}` or a
+    /// facility's outgoing referrals, `facilities/{clues}/referrals`. Changes may be coalesced.
+    /// Ends when the node stops. Returns `None` if too many streams are open.
     #[must_use]
     pub fn of(&self, name: String) -> Option<BoxStream<'static, ()>> {
         let permit = self.edge.admission.stream().ok()?;
@@ -60,7 +60,7 @@ impl Changes {
         }
     }
 
-    /// Where the watch is cut, all streams end: their screens open them again, and look anew.
+    /// If the watch fails, all streams end; their pages reconnect and reload.
     async fn follow(self, mut watching: Option<replica::Watch>) {
         let mut due = Instant::now() + READINESS_INTERVAL;
         while let Some(watching) = watching.as_mut().filter(|_| !*self.edge.closing.borrow()) {
@@ -85,7 +85,8 @@ impl Changes {
     }
 }
 
-/// What an event changes. A look changes nothing: a screen that looks would wake itself.
+/// Returns the resources that an event changes. Read events change none, or a page would trigger
+/// its own reload.
 fn names_in(view: &View, event: &Event) -> Vec<String> {
     if matches!(event.happening, Happening::Disclosed { .. } | Happening::Denied { .. }) {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! Showing something about a person: agreed on and journalled first, so that they see who looked.
+//! Audit logging of reads of personal data. A disclosure is committed and journalled first, so that
+//! the person can see who accessed their data.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -18,13 +19,13 @@ use wire::convert::person;
 use wire::v1;
 use wire::v1::ErrorReason;
 
-/// Who looks, as a request says it.
+/// The reader of personal data, as specified in a request.
 #[derive(Clone, Copy)]
 pub(crate) struct Looker<'a> {
-    /// Who.
+    /// The reader's identity.
     pub author: Option<&'a v1::Author>,
-    /// On behalf of which institution, whose right to it is judged; empty for those who look in
-    /// their own.
+    /// The institution on whose behalf, and with whose legal basis, the data is read; empty if
+    /// readers act in their own right.
     pub institution_code: &'a str,
 }
 
@@ -41,7 +42,8 @@ impl Looker<'_> {
 }
 
 impl Edge {
-    /// Has it journalled that somebody looks, and gives a picture that is at least as new.
+    /// Journals a read of a person's data, and returns a view that is at least as new as that
+    /// record.
     pub(crate) async fn disclose(
         &self,
         call: &Call,
@@ -58,8 +60,8 @@ impl Edge {
         self.at_least(call, revision).await.ok_or_else(|| ErrorReason::OutcomeUnknown.into())
     }
 
-    /// Has it journalled that somebody looks at what happened to a person of the register, which
-    /// tells of their care. A number that is in none is nobody's.
+    /// Journals a read of a registered person's history, which reveals their care. An unregistered
+    /// id needs no record.
     pub(crate) async fn look_back(
         &self,
         call: &Call,
@@ -75,7 +77,7 @@ impl Edge {
         self.disclose(call, &whom, looker, Purpose::ReferralDocuments).await.map(drop)
     }
 
-    /// Has it journalled that somebody looks at a list that names people, in their own right.
+    /// Journals a read of a list of people, made in the reader's own right.
     pub(crate) async fn look_through(
         &self,
         call: &Call,
@@ -93,7 +95,7 @@ impl Edge {
         self.look(call, Some(author), known.into_iter().map(look).collect()).await.map(drop)
     }
 
-    /// Has it journalled that what names everybody is handed out, before a byte is.
+    /// Journals an export of everyone's data before any of it is sent.
     pub(crate) async fn hand_out(
         &self,
         call: &Call,
@@ -110,8 +112,8 @@ impl Edge {
         self.look(call, author, vec![Act::HandOut(what)]).await.map(drop)
     }
 
-    /// Has it journalled what was told about people without a right of its own. Nobody waits for
-    /// it.
+    /// Journals, asynchronously, that data about people was returned without a legal basis of its
+    /// own.
     pub(crate) fn told(
         &self,
         call: &Call,
@@ -134,8 +136,8 @@ impl Edge {
         self.note(call, commands.collect());
     }
 
-    /// The same of a list about which somebody says who they are. A facility's own read theirs all
-    /// day long, and leave one event in a while.
+    /// Journals a list read by an identified caller. Facility staff read their lists all day, so
+    /// they produce only one event per interval.
     pub(crate) fn listed(&self, call: &Call, people: impl IntoIterator<Item = PersonId>) {
         let Some(author) = call.who.author else { return };
         let counts = |person: &PersonId| {
@@ -144,7 +146,8 @@ impl Edge {
         self.told(call, people.into_iter().filter(counts), None, Purpose::Booking);
     }
 
-    /// The same of all that a facility has: its own leave one event for the whole list.
+    /// Journals a read of a facility's whole list. Its own staff produce one event for the list,
+    /// not one per person.
     pub(crate) fn listed_at(
         &self,
         call: &Call,
@@ -157,7 +160,7 @@ impl Edge {
         }
     }
 
-    /// Has it journalled, once in a while, that somebody reads a facility's bookings or events.
+    /// Journals, at most once per interval, a read of a facility's bookings or events.
     pub(crate) fn read_list(&self, call: &Call, facility: FacilityId) {
         let author = call.who.author;
         if author.is_some()
@@ -170,12 +173,13 @@ impl Edge {
         }
     }
 
-    /// Proposes looks that nobody waits for: now, or once there is a majority again.
+    /// Proposes read records asynchronously: now, or once there is a quorum again.
     pub(crate) fn note(&self, call: &Call, mut looks: Vec<Command>) {
         if looks.is_empty() {
             return;
         }
-        // They have happened, however soon their call or a representation was to end.
+        // The reads have already happened, so the call's deadline and the end of a representation
+        // must not reject them.
         for look in &mut looks {
             (look.not_after, look.presence.representative.0) = (Moment::ZERO, None);
         }
@@ -187,8 +191,8 @@ impl Edge {
         self.reads.record_in_background(&self.replica, looks, call.until);
     }
 
-    /// Has looks agreed on, and says where in the log the last one is. A retry is another look:
-    /// what permitted the first one may be gone by now, so that no request answers for a later one.
+    /// Commits read records and returns the revision of the last one. They have no request id: each
+    /// retry is a new read, because the legal basis of the first may have ended.
     pub(crate) async fn look(
         &self,
         call: &Call,

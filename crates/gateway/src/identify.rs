@@ -1,5 +1,5 @@
-//! Turning what people are called outside into what they are called inside: the identifier becomes
-//! keyed tokens here, at the edge, and goes no further.
+//! Pseudonymizes personal identifiers. An identifier becomes keyed tokens here, in the gateway, and
+//! goes no further.
 
 use crate::errors::Complaint;
 use identity::{
@@ -13,31 +13,31 @@ use wire::convert::person::Reference;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, v1};
 
-/// Somebody a request names, as the rooms below may know them.
+/// A request's reference to a person, in the form that lower layers may see.
 #[derive(Clone, Debug)]
 pub(crate) enum Named {
-    /// By number.
+    /// A person id.
     Number(PersonId),
-    /// By an identifier of which only tokens are left.
+    /// A pseudonymized identifier.
     Identified(Identified),
 }
 
-/// What is left of an identifier.
+/// The tokens and attributes derived from an identifier.
 #[derive(Clone, Debug)]
 pub(crate) struct Identified {
-    /// The token to write.
+    /// The token under the current key.
     pub current: Link,
-    /// Every token it may be known by, newest first.
+    /// The tokens under all keys, newest first.
     pub all: Vec<Link>,
-    /// How somebody stands who is known by it.
+    /// The status of a person with this kind of identifier.
     pub standing: Standing,
-    /// The year and month of birth that it tells.
+    /// The year and month of birth encoded in the identifier.
     born: Option<(u16, u8)>,
     token: Token,
 }
 
 impl Named {
-    /// The year and month of birth, where they are named by a CURP.
+    /// Returns the year and month of birth, if the reference is a CURP.
     pub const fn born(&self) -> Option<(u16, u8)> {
         match self {
             Self::Identified(known) => known.born,
@@ -45,10 +45,10 @@ impl Named {
         }
     }
 
-    /// The person in a picture of the ledger.
+    /// Resolves the person in a view.
     ///
     /// # Errors
-    /// When nobody is known by it; the identifier is not repeated.
+    /// If no person matches. The error does not include the identifier.
     pub fn find(&self, field: &str, view: &View) -> Result<PersonId, InputError> {
         let unknown = || InputError::unknown(field, "", Refusal::UnknownPerson);
         match self {
@@ -59,19 +59,19 @@ impl Named {
 }
 
 impl Identified {
-    /// The person in a picture of the ledger, if anybody is known by it.
+    /// Resolves the person in a view, if one matches.
     pub fn find(&self, view: &View) -> Option<PersonId> {
         self.all.iter().find_map(|link| view.find_person(link))
     }
 
-    /// The token they are known by, or the one to write where nobody is.
+    /// Returns the token under which the person is registered, or else the current one.
     pub fn link(&self, view: &View) -> Link {
         let known = self.all.iter().find(|link| view.find_person(link).is_some());
         known.copied().unwrap_or(self.current)
     }
 
-    /// Whoever is known by it under older keys, and those tokens; nobody where another edge writes
-    /// a newer key's already.
+    /// Returns the person and their tokens under older keys. `None` if there are none, or another
+    /// gateway already writes a newer key's token.
     pub fn outdated(&self, view: &View) -> Option<(PersonId, Vec<Link>)> {
         let newest = self.link(view);
         let person =
@@ -82,17 +82,17 @@ impl Identified {
         (!older.is_empty()).then_some((person, older))
     }
 
-    /// The number of the person known by it, or the one they are to be registered under by this
-    /// request.
+    /// Returns the person's id, or the id under which this request would register them.
     pub fn number(&self, view: &View, request: u128) -> PersonId {
         self.find(view).unwrap_or_else(|| self.token.person(request))
     }
 }
 
-/// Reads a reference and forgets the identifier in it.
+/// Parses a person reference and replaces its identifier with tokens.
 ///
 /// # Errors
-/// When nobody is named, biometric data come along, the identifier is none, or there are no keys.
+/// If the reference is empty, includes biometric data or has an invalid identifier, or no identity
+/// keys are configured.
 pub(crate) fn named(
     keys: Option<&Keys>,
     field: &str,

@@ -1,9 +1,9 @@
-//! In which language a caller is answered.
+//! Language negotiation.
 
 use i18n::Language;
 
-/// The language a caller asks for by `accept-language`: the first of its list that is one of ours,
-/// by weight as RFC 9110 §12.5.4 has it.
+/// Returns the supported language with the highest weight in `accept-language` (RFC 9110 §12.5.4);
+/// the first one wins a tie.
 pub(crate) fn asked(header: Option<&str>) -> Language {
     let mut best = (0, Language::default());
     for item in header.unwrap_or_default().split(',').take(ITEMS_MAX) {
@@ -15,10 +15,10 @@ pub(crate) fn asked(header: Option<&str>) -> Language {
     best.1
 }
 
-/// Items of the header that are looked at.
+/// The maximum header items examined.
 const ITEMS_MAX: usize = 16;
 
-/// A tag and its weight in thousandths.
+/// Parses an item into its tag and its weight in thousandths.
 fn weighed(item: &str) -> (&str, u32) {
     let (tag, rest) = item.split_once(';').unwrap_or((item, ""));
     let weight = rest.trim().strip_prefix("q=").and_then(|q| q.parse::<f32>().ok());

@@ -1,16 +1,16 @@
-//! The gRPC services: checks requests, limits callers, and turns refusals into status codes.
+//! The gRPC services: validates requests, limits callers, and converts rejections to status codes.
 //!
-//! Start at [`Gateway`], which serves over a [`Replica`](replica::Replica). A request passes
-//! `admission`, becomes a command or a read in `services` and `streams`, and is answered with a
-//! message or a `complaint`, which becomes a google.rpc.Status. What comes as JSON or gRPC-Web
-//! passes `json` first, and then the same way.
+//! Start at [`Gateway`], which serves a [`Replica`](replica::Replica). A request passes
+//! `admission`, becomes a command or a read in `services` or `streams`, and yields a response or an
+//! `api_error`, which becomes a google.rpc.Status. JSON and gRPC-Web requests are translated in
+//! `json` first.
 //!
-//! Invariants: every refusal has a published reason, a text in two languages, and says when to try
-//! again; nothing waits without a bound; a slow reader delays only itself; an identifier of a
-//! person becomes a keyed token in `identify` and goes no further.
+//! Invariants: every error has a published reason, a text in two languages and retry guidance;
+//! every wait is bounded; a slow consumer delays only itself; personal identifiers become keyed
+//! tokens in `identify` and go no further.
 //!
-//! Must not use: rules about places, openraft, storage. Without TLS only loopback addresses are
-//! served.
+//! Must not contain booking rules or use openraft or storage. Without TLS, only loopback addresses
+//! are served.
 
 mod admission;
 mod background;

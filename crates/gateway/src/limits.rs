@@ -1,57 +1,59 @@
-//! Bounds of the edge, with their reasons. A bound met is a clear refusal, never a crash.
+//! The gateway's limits and their rationale. Exceeding a limit causes a clear error, never a crash.
 
 use std::time::Duration;
 
-/// Rows of one import: a few hundred kilobytes, applied in well under a millisecond each.
+/// The maximum rows per import: a few hundred kilobytes, each row applied in well under a
+/// millisecond.
 pub(crate) const IMPORT_ROWS_MAX: usize = 500;
 
-/// Wards of one request: those of four hospitals as large as they may be.
+/// The maximum wards per request: enough for four hospitals of maximum size.
 pub(crate) const COUNTS_MAX: usize = 1_000;
 
-/// Operations or items of one message of a stream: what one call of the replica takes.
+/// The maximum operations or items per stream message, equal to the replica's limit per call.
 pub(crate) const BATCH_MAX: usize = 8_192;
 
-/// Messages of one stream whose outcome is awaited. While one group is agreed on the next ones
-/// fill; more would only wait in another queue.
+/// The maximum messages per stream awaiting their outcome. The next batches fill while one is
+/// committed; more would only wait in another queue.
 pub(crate) const STREAM_MESSAGES_IN_FLIGHT_MAX: usize = 16;
 
-/// People of one waiting room.
+/// The maximum people verified per request: one waiting room.
 pub(crate) const VERIFY_MAX: usize = 256;
 
-/// Entries of one page.
+/// The maximum entries per page.
 pub(crate) const PAGE_SIZE_MAX: usize = 1_000;
 
-/// Entries of a page when the request does not say.
+/// The default page size.
 pub(crate) const PAGE_SIZE_DEFAULT: usize = 100;
 
-/// Records looked at for one page: a filter that fits nothing must not walk the nation at once.
+/// The maximum records scanned per page, so that a filter without matches does not scan the whole
+/// country.
 pub(crate) const PAGE_LOOKED_AT_MAX: usize = 20_000;
 
-/// Free days that a search tells of each service.
+/// The maximum available days that a search returns per service.
 pub(crate) const DAYS_TOLD_MAX: u32 = 14;
 
-/// Bytes of one page: clients of gRPC take messages of 4 MiB unless they are told otherwise.
+/// The maximum bytes per page. gRPC clients accept 4 MiB by default.
 pub(crate) const PAGE_BYTES_MAX: usize = 3 << 20;
 
-/// Events of one message of a watch: some hundred kilobytes.
+/// The maximum events per watch message: a few hundred kilobytes.
 pub(crate) const EVENTS_PER_MESSAGE_MAX: usize = 1_024;
 
-/// Commitments or capacities of one message of a stream's beginning.
+/// The maximum commitments or capacities per message of a stream's initial state.
 pub(crate) const STATE_PER_MESSAGE_MAX: usize = 512;
 
-/// The longest silence of a watch: then a bookmark says up to where nothing has happened.
+/// The longest that a watch stays idle before it sends a bookmark with its current revision.
 pub(crate) const BOOKMARK_INTERVAL: Duration = Duration::from_secs(10);
 
-/// How long a bulk operation may wait when its message does not say.
+/// The default timeout of a bulk operation.
 pub(crate) const BULK_TIMEOUT_DEFAULT: Duration = Duration::from_secs(10);
 
-/// How long a bulk operation may wait at most.
+/// The maximum timeout of a bulk operation.
 pub(crate) const BULK_TIMEOUT_MAX: Duration = Duration::from_secs(60);
 
-/// Candidates of a search when the request does not say.
+/// The default number of search candidates.
 pub(crate) const CANDIDATES_DEFAULT: usize = 10;
 
-/// Callers whose budgets are kept apart. Beyond it new ones share one.
+/// The maximum callers with their own rate-limit bucket. Further callers share one.
 pub(crate) const CALLERS_MAX: usize = 200_000;
 
 /// Seconds of unused rate limit that a caller may spend at once: a page makes many calls.
@@ -60,158 +62,163 @@ pub(crate) const RATE_BURST_SECONDS: u32 = 20;
 /// Seconds of calls that may wait for a rate limit. Further calls are rejected.
 pub(crate) const RATE_QUEUE_SECONDS: u32 = 5;
 
-/// Calls of one citizen that are served or stand in line at once: a slow one, and one beside it.
+/// The maximum calls of one citizen that run or wait in the shared queue: a slow one and one more.
 pub(crate) const CITIZEN_CALLS_MAX: usize = 2;
 
-/// Other callers that it takes to fill the room for calls. So many times that room may wait.
+/// The minimum number of non-citizen callers needed to fill the concurrency limit. The queue holds
+/// this multiple of the limit.
 pub(crate) const LANES_MIN: usize = 4;
 
-/// Calls that every caller may have open, served or waiting: all that one screen asks for.
+/// The calls that any caller may have open, running or waiting: enough to load one screen.
 pub(crate) const LANE_CALLS_MIN: usize = 32;
 
-/// New commitments that are counted for their authors at once, while the ledger waits.
+/// The new commitments counted for quotas per step, during which the ledger is blocked.
 pub(crate) const SHARES_STEP: usize = 1_024;
 
-/// How often budgets of callers that have gone are forgotten.
+/// How often the rate-limit state of idle callers is evicted.
 pub(crate) const CALLERS_TIDY_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The share of a caller's deadline that is kept for the way back: an answer that arrives after
-/// the deadline is none.
+/// The divisor for the part of a deadline that is reserved for returning the response, which is
+/// useless if late.
 pub(crate) const WAY_BACK_SHARE: u32 = 20;
 
-/// The most of a deadline that is kept for the way back.
+/// The maximum time reserved for returning the response.
 pub(crate) const WAY_BACK_MAX: Duration = Duration::from_millis(50);
 
-/// Bytes of one request of the catalogue: an import of 500 facilities with all they offer.
+/// The maximum bytes of a catalogue request: an import of 500 facilities with all their services.
 pub(crate) const CATALOGUE_BYTES_MAX: usize = 4 << 20;
 
-/// Bytes of one message of a facility: 8,192 reports take less.
+/// The maximum bytes of a capacity message; enough for 8,192 reports.
 pub(crate) const CAPACITY_BYTES_MAX: usize = 1 << 20;
 
-/// Bytes of one message of a desk: 8,192 operations with several candidates each.
+/// The maximum bytes of a booking message: 8,192 operations with several candidates each.
 pub(crate) const BOOKING_BYTES_MAX: usize = 2 << 20;
 
-/// Bytes of one request of an operator.
+/// The maximum bytes of a cluster administration request.
 pub(crate) const CLUSTER_BYTES_MAX: usize = 64 << 10;
 
-/// Bytes of a message about people: a part of a feed has 256 lines.
+/// The maximum bytes of a message about people. One part of a feed has 256 lines.
 pub(crate) const PEOPLE_BYTES_MAX: usize = 256 << 10;
 
-/// Bytes of a message about what permits what: a policy has rules and cohorts.
+/// The maximum bytes of a consent or policy message. A policy has rules and cohorts.
 pub(crate) const PERMISSION_BYTES_MAX: usize = 64 << 10;
 
-/// Bytes of a message about a referral: a return names a few places.
+/// The maximum bytes of a referral message. A counter-referral lists a few places.
 pub(crate) const REFERRAL_BYTES_MAX: usize = 16 << 10;
 
-/// Bytes of a request in JSON: those of the largest message. What is in it must be within the bound
-/// of its service as well.
+/// The maximum bytes of a JSON request, equal to the largest message limit. The service's own limit
+/// also applies.
 pub(crate) const JSON_BYTES_MAX: usize = CATALOGUE_BYTES_MAX;
 
-/// How long a stream of events goes on over HTTP/1.1, where no reader can be asked whether it
-/// lives. Readers open it again by themselves, and miss nothing.
+/// The maximum duration of an event stream over HTTP/1.1, which has no keep-alive pings. Clients
+/// reconnect automatically and miss nothing.
 pub(crate) const EVENTS_LENGTH_MAX: Duration = Duration::from_secs(900);
 
-/// Bytes of one piece of an export.
+/// The size of one export chunk in bytes.
 pub(crate) const EXPORT_PIECE_BYTES: usize = 1 << 20;
 
-/// Batches of the journal that are read at once for an auditor: some milliseconds of a thread.
+/// The journal batches read per step for an auditor: a few milliseconds of work.
 pub(crate) const JOURNAL_BATCHES_PER_STEP: usize = 256;
 
-/// How often the journal's end is looked at by those who follow it: it is synced as often.
+/// How often followers of the journal poll its end; equal to its sync interval.
 pub(crate) const JOURNAL_LOOK_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Bytes of a call's headers: a token may have half of them.
+/// The maximum bytes of a call's headers. A token may take half.
 pub(crate) const HEADER_BYTES_MAX: u32 = 2 * auth::limits::TOKEN_BYTES_MAX as u32;
 
-/// Bytes of headers that HTTP/2 decodes, so that the error for oversized ones can explain itself.
+/// The header bytes that HTTP/2 decodes, so that oversized headers get a descriptive error.
 pub(crate) const HEADER_BYTES_DECODED_MAX: u32 = 8 * HEADER_BYTES_MAX;
 
-/// Bytes of an `Idempotency-Key`: the limit that other public APIs have.
+/// The maximum bytes of an `Idempotency-Key`, as in other public APIs.
 pub(crate) const IDEMPOTENCY_KEY_BYTES_MAX: usize = 255;
 
 /// How long a closing HTTP/1 connection discards input, so that the client can read the response.
 pub(crate) const LINGER_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The silence after which it closes earlier.
+/// The idle time after which a lingering connection closes early.
 pub(crate) const LINGER_IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Bytes in flight on one stream: a bulk message and the next.
+/// The flow-control window per stream: one bulk message and the next.
 pub(crate) const WINDOW_PER_STREAM_BYTES: u32 = 1 << 20;
 
-/// Bytes in flight on one connection: several bulk streams.
+/// The flow-control window per connection: several bulk streams.
 pub(crate) const WINDOW_PER_CONNECTION_BYTES: u32 = 4 << 20;
 
-/// How often a silent connection is asked whether somebody is there.
+/// The interval between keep-alive pings on an idle connection.
 pub(crate) const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(30);
 
-/// How long the answer may take.
+/// The keep-alive response timeout.
 pub(crate) const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Streams a client may reset before they are taken up (CVE-2023-44487).
+/// The maximum streams that a client may reset before they are accepted (CVE-2023-44487).
 pub(crate) const PENDING_RESETS_MAX: usize = 20;
 
-/// Streams a client may have this node reset by protocol errors (CVE-2025-8671).
+/// The maximum streams that this node resets because of a client's protocol errors (CVE-2025-8671).
 pub(crate) const LOCAL_RESETS_MAX: usize = 64;
 
-/// Connections that are let in only to be told that no seat is left.
+/// The maximum over-limit connections, which are accepted only to receive an error.
 pub(crate) const TOLD_CONNECTIONS_MAX: usize = 64;
 
-/// How long those stay: enough to greet, ask and read the answer across the country.
+/// How long an over-limit connection stays open: enough for a handshake, a request and its response
+/// across the country.
 pub(crate) const TOLD_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// How long a new connection may say nothing: then nobody is there, or somebody who only wants the
-/// seat. Once it has greeted, it is asked now and then whether it lives.
+/// The handshake timeout, which stops dead or idle clients from holding a permit. Afterwards
+/// keep-alive pings take over.
 pub(crate) const GREETING_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long no connection is taken in after the system had no descriptor for one.
+/// How long accepting pauses after the system ran out of descriptors.
 pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 
-/// Stranded bookings in one answer: for each a place is looked for.
+/// The maximum stranded bookings per response. Each needs a search for alternatives.
 pub(crate) const STRANDED_MAX: usize = 100;
-/// Places that are named for each.
+/// The alternative places listed for each stranded booking.
 pub(crate) const NEXT_PLACES: usize = 3;
-/// Free slots of a service that are tried for them: a room may have few of its specialist's hours.
+/// The free slots tried per service for alternatives. A room may have few hours with the right
+/// specialist.
 pub(crate) const NEXT_SLOTS_TRIED: usize = 128;
 
-/// How often a stream looks whether its caller's login still holds.
+/// How often a stream checks that its caller's credentials are still valid.
 pub(crate) const LOGIN_LOOK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// How often readiness is looked at for health.
+/// How often readiness is evaluated for the health service.
 pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
 
-/// How long before a teleconsultation its link and number are told: time to try the camera.
+/// How long before a teleconsultation its link and number are revealed, to allow a camera test.
 pub(crate) const CONNECT_EARLY_SECONDS: u64 = 15 * 60;
-/// How long after its end they still are: consultations run late.
+/// How long after its end they remain available, because consultations run late.
 pub(crate) const CONNECT_LATE_SECONDS: u64 = 3_600;
 
-/// Appointments that a change of hours names: what fits into the 4 MiB that clients take.
+/// The maximum affected appointments listed for a schedule change; fits in the 4 MiB that clients
+/// accept.
 pub(crate) const AFFECTED_MAX: usize = 10_000;
 
 const _: () = {
     assert!(PAGE_SIZE_DEFAULT <= PAGE_SIZE_MAX);
     assert!(PAGE_SIZE_MAX <= PAGE_LOOKED_AT_MAX);
     assert!(CANDIDATES_DEFAULT <= router::limits::CANDIDATES_MAX);
-    // A message sent again after a cut must still be within what the ledger remembers of a stream.
+    // A message resent after a disconnect must still be within the ledger's deduplication window.
     assert!(BATCH_MAX * 2 <= ledger::limits::STREAM_WINDOW as usize);
 };
 
-/// How long one event stands for a reader's looks at the same list: screens read theirs again
-/// whenever anything changes.
+/// The interval during which one event covers a reader's repeated reads of a list. Screens reload
+/// on every change.
 pub const READ_INTERVAL: Duration = Duration::from_secs(10 * 60);
 
-/// Looks that are remembered for that long; beyond them some are journalled again.
+/// The maximum recent reads cached for deduplication. Beyond it, some are journalled again.
 pub const READS_REMEMBERED_MAX: usize = 1 << 18;
 
-/// Looks that wait for a majority; beyond them they are only counted, in the node's log.
+/// The maximum read records queued while there is no quorum. Further ones are only counted in the
+/// node's log.
 pub const READS_WAITING_MAX: usize = 1 << 16;
 
-/// How many of those are proposed together.
+/// The queued read records proposed per batch.
 pub const READS_PER_STEP: usize = 256;
 
-/// Appointments in a calendar: telephones fetch all of them each time.
+/// The maximum appointments in a calendar. Phones fetch all of them each time.
 pub const CALENDAR_ENTRIES_MAX: usize = 1_000;
 
-/// How far ahead the calendar of a service goes.
+/// How far ahead a service's calendar extends.
 pub const CALENDAR_AHEAD_SECONDS: u64 = 7 * 24 * 60 * 60;
 
 /// How long a past visit stays in the calendar of a service.

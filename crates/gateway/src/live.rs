@@ -1,9 +1,9 @@
-//! What is live at a facility.
+//! A facility's live commitments.
 
 use ledger::View;
 use ledger::model::{CommitmentId, FacilityId};
 
-/// The live commitments of a facility, by service and number.
+/// Returns a facility's live commitments, ordered by service and id.
 pub(crate) fn live_of(view: &View, facility: FacilityId) -> Vec<CommitmentId> {
     let services = view.facility(facility).map(|found| found.services.as_slice());
     let services = services.unwrap_or_default().iter().filter_map(|(_, id)| view.service(*id));

@@ -1,6 +1,6 @@
-//! Pages of a list. Each begins with the entry at which the one before ended, named by its key in
-//! the order of the list. So a list never has to begin anew, however many read and whatever changes
-//! meanwhile: what stays in it comes once.
+//! Keyset pagination. Each page starts at the sort key where the previous one ended, so a listing
+//! never has to restart, and an entry that stays in the list appears exactly once despite
+//! concurrent changes.
 
 use crate::errors::Complaint;
 use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
@@ -9,15 +9,15 @@ use prost::Message;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
-/// What orders the entries of a list, in numbers.
+/// A list's sort key, as a sequence of numbers.
 pub(crate) trait Key: Copy {
-    /// That of the first entry there could be.
+    /// The smallest key.
     const FIRST: Self;
 
-    /// The numbers.
+    /// Returns the key's numbers.
     fn numbers(&self) -> &[u64];
 
-    /// The key of these numbers; none where there are too many or too few.
+    /// Builds a key from numbers; `None` if their count is wrong.
     fn read(numbers: &[u64]) -> Option<Self>;
 }
 
@@ -45,31 +45,30 @@ impl<const N: usize> Key for [u64; N] {
     }
 }
 
-/// Where a list goes on. The text is opaque to callers: it names the revision, the key, and the
-/// filter it belongs to.
+/// A page token. Its text is opaque to callers and encodes the revision, the key and the filter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Token<K> {
-    /// The revision of the page before: the next one is at least as new.
+    /// The previous page's revision. The next page is at least as new.
     pub revision: Revision,
-    /// The key of the next page's first entry, if that is still there then.
+    /// The key at which the next page starts.
     pub key: K,
     /// The filter's fingerprint.
     filter: u64,
 }
 
 impl<K: Key> Token<K> {
-    /// The token of a list's next page.
+    /// Creates the token for the next page.
     pub const fn new(revision: Revision, key: K, filter: u64) -> Self {
         Self { revision, key, filter }
     }
 
-    /// The token as text.
+    /// Encodes the token as text.
     pub fn text(self) -> String {
         let key: String = self.key.numbers().iter().map(|number| format!("{number:x}.")).collect();
         format!("{:x}.{key}{:x}", self.revision.0, self.filter)
     }
 
-    /// Reads a request's token; `None` for the first page.
+    /// Parses a request's token; `None` for the first page.
     pub fn read(text: &str, filter: u64) -> Result<Option<Self>, Complaint> {
         if text.is_empty() {
             return Ok(None);
@@ -86,21 +85,21 @@ impl<K: Key> Token<K> {
     }
 }
 
-/// What is left of a page: entries, and bytes of its message.
+/// The remaining capacity of a page, in entries and bytes.
 pub(crate) struct Room {
     entries: usize,
     bytes: usize,
 }
 
 impl Room {
-    /// An empty page for so many entries.
+    /// Creates an empty page for `entries` entries.
     pub const fn new(entries: usize) -> Self {
         Self { entries, bytes: PAGE_BYTES_MAX }
     }
 
-    /// Whether another entry still comes onto the page. The first one always does.
+    /// Reserves space for an entry and returns whether it fits. The first one always does.
     pub fn takes(&mut self, entry: &impl Message) -> bool {
-        // A field's number and length come before it.
+        // Allow for the field tag and length prefix.
         let bytes = entry.encoded_len() + 8;
         if self.entries == 0 || (self.bytes < bytes && self.bytes < PAGE_BYTES_MAX) {
             return false;
@@ -110,17 +109,17 @@ impl Room {
     }
 }
 
-/// A filter's fingerprint (FNV-1a): a request without its page.
+/// Returns a filter's fingerprint: the FNV-1a hash of a request without its paging fields.
 pub(crate) fn filter(request: &impl Message) -> u64 {
     request.encode_to_vec().iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
     })
 }
 
-/// How many entries a page has: what is more than `max` is less, as AIP-158 has it.
+/// Returns the page size, capped at `max` (AIP-158).
 ///
 /// # Errors
-/// A negative number, which nobody can have meant.
+/// If the requested size is negative.
 pub(crate) fn size(asked: i32, max: usize) -> Result<usize, Complaint> {
     match usize::try_from(asked) {
         Ok(0) => Ok(PAGE_SIZE_DEFAULT.min(max)),

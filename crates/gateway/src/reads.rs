@@ -1,4 +1,4 @@
-//! Looks that are answered first and journalled afterwards, so that no ward waits for a majority.
+//! Asynchronous audit logging of reads, so that reads do not need a quorum.
 
 use crate::limits::{READ_INTERVAL, READS_PER_STEP, READS_REMEMBERED_MAX, READS_WAITING_MAX};
 use ledger::Command;
@@ -11,18 +11,18 @@ use workers::report_proposal;
 /// The name of this worker in logs and status.
 pub(crate) const TASK: &str = "read-journal";
 
-/// The looks of one node.
+/// One node's recent and pending read records.
 #[derive(Clone, Default)]
 pub(crate) struct Reads(Arc<Mutex<Kept>>);
 
 #[derive(Default)]
 struct Kept {
-    /// Hashes of who looked at what lately, under a random key.
+    /// Randomly keyed hashes of recent (reader, resource) pairs.
     recent: HashSet<u64>,
-    /// The same, oldest first.
+    /// The same hashes with their times, oldest first.
     order: VecDeque<(Instant, u64)>,
     waiting: VecDeque<Command>,
-    /// How many found no room among those.
+    /// The number of records dropped because the queue was full.
     lost: usize,
 }
 
@@ -31,7 +31,7 @@ impl Reads {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Whether no event of the last minutes stands for this look.
+    /// Returns whether no recent event already covers this read.
     pub fn is_new(&self, look: impl Hash, now: Instant) -> bool {
         let Kept { recent, order, .. } = &mut *self.kept();
         while let Some(&(at, oldest)) = order.front()
@@ -46,7 +46,7 @@ impl Reads {
         is_new
     }
 
-    /// Keeps looks until there is a majority.
+    /// Queues read records until there is a quorum.
     pub fn keep(&self, looks: Vec<Command>) {
         let mut kept = self.kept();
         let room = READS_WAITING_MAX - kept.waiting.len();
@@ -54,7 +54,8 @@ impl Reads {
         kept.waiting.extend(looks.into_iter().take(room));
     }
 
-    /// Proposes looks, and keeps them unless they were surely agreed on: better twice than never.
+    /// Proposes read records, and queues them again unless they certainly committed. A duplicate is
+    /// better than a loss.
     pub async fn record(&self, replica: &Replica, looks: Vec<Command>, until: Instant) -> bool {
         let Err(error) = replica.propose(looks.clone(), until).await else { return true };
         report_proposal(replica, TASK, &error);

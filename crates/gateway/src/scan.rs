@@ -1,5 +1,5 @@
-//! One look through everything a node holds, however many ask for it and however long it takes: a
-//! journal of years takes longer than any call may wait.
+//! One shared integrity check of a node's data. It outlives its callers, because checking years of
+//! journal takes longer than any deadline.
 
 use crate::errors::Complaint;
 use replica::{Instant, Soundness};
@@ -8,22 +8,22 @@ use std::time::Duration;
 use tokio::sync::watch;
 use wire::v1::ErrorReason;
 
-/// How long what was found is kept for those who have not heard it yet.
+/// How long a result is retained if no caller has received it yet.
 const KEPT: Duration = Duration::from_secs(600);
 
-/// What a look has found, and when; nothing while it goes on.
+/// A check's result and completion time; `None` while it is running.
 type Found = Option<(Soundness, Instant)>;
 
-/// The look that is under way, or of which nobody has heard yet.
+/// The running check, or the finished one whose result is not yet delivered.
 #[derive(Default)]
 pub(crate) struct Scan(Mutex<Option<watch::Receiver<Found>>>);
 
 impl Scan {
-    /// What the look that is under way finds; where there is none, this one begins. It goes on when
-    /// nobody waits any more, and whoever asks next joins it.
+    /// Returns the result of the running check, starting one if necessary. The check continues
+    /// without waiters, and the next caller joins it.
     ///
     /// # Errors
-    /// `Verifying` when it is not over by then.
+    /// `Verifying` if it does not finish by the deadline.
     pub async fn join(
         &self,
         look: impl FnOnce() -> Soundness + Send + 'static,
@@ -32,7 +32,7 @@ impl Scan {
         let mut current = self.current(look);
         let over = tokio::time::timeout_at(until, current.wait_for(Option::is_some)).await;
         let over = over.map_err(|_| ErrorReason::Verifying)?;
-        // None when it broke off: the next one to ask begins anew.
+        // `None` if the check was aborted; the next caller starts a new one.
         let found = over.ok().and_then(|found| found.as_ref().map(|(found, _)| found.clone()));
         let mut known = self.lock();
         if known.as_ref().is_some_and(|known| known.same_channel(&current)) {

@@ -1,4 +1,4 @@
-//! Serving: the services behind admission, on one listener, until the node stops.
+//! Serves all services behind admission on one listener until the node stops.
 
 use crate::admission::{Admission, AdmissionLayer};
 use crate::background;
@@ -45,28 +45,28 @@ use wire::v1::policy_service_server::PolicyServiceServer;
 use wire::v1::referral_service_server::ReferralServiceServer;
 use workers::{Executor, Map};
 
-/// Why nothing is served (any more).
+/// An error that prevents or ends serving.
 #[derive(Debug, thiserror::Error)]
 pub enum ServeError {
-    /// The listener is open to others than this machine.
+    /// The listener is reachable from other machines, without TLS.
     #[error(
         "{address} can be reached from outside, and there is no TLS: set [tls] in the node's file, \
          or bind to 127.0.0.1 or [::1]"
     )]
     NotLoopback {
-        /// Where it listens.
+        /// The listen address.
         address: SocketAddr,
     },
     /// The listener's address is not known.
     #[error("the listener has no address: {0}")]
     Listener(#[from] std::io::Error),
-    /// What reflection shows could not be read.
+    /// The descriptors for reflection cannot be read.
     #[error("the descriptors of the messages cannot be read: {0}")]
     Descriptors(#[from] tonic_reflection::server::Error),
-    /// A method has no row in the table of rights.
+    /// A method has no row in the access table.
     #[error("nobody has the right to call {method}: it has no row in gateway/src/rights.rs")]
     Unlisted {
-        /// Which.
+        /// The method's name.
         method: String,
     },
     /// The transport failed.
@@ -74,7 +74,7 @@ pub enum ServeError {
     Transport(#[from] tonic::transport::Error),
 }
 
-/// The edge of one node, ready to be served.
+/// A node's gateway, ready to serve.
 pub struct Gateway {
     edge: Arc<Edge>,
     closing: watch::Sender<bool>,
@@ -82,7 +82,7 @@ pub struct Gateway {
 }
 
 impl Gateway {
-    /// The edge over a node's replica.
+    /// Creates the gateway for a replica.
     #[must_use]
     pub fn new(replica: Replica, clock: Arc<dyn Clock>, settings: Settings) -> Self {
         let closing = watch::Sender::new(false);
@@ -104,16 +104,16 @@ impl Gateway {
         Self { edge: Arc::new(edge), closing, site: None }
     }
 
-    /// Serves pages as well, made with what tells their screens of changes.
+    /// Also serves a web UI, built from the gateway's change notifications.
     #[must_use]
     pub fn with_site<S: Site>(self, site: impl FnOnce(Changes) -> S) -> Self {
         Self { site: Some(Arc::new(site(Changes::new(Arc::clone(&self.edge))))), ..self }
     }
 
-    /// Everything that is served, behind admission: the services, health and reflection.
+    /// Returns all routes: the services behind admission, health and reflection.
     ///
     /// # Errors
-    /// When the descriptors for reflection cannot be read, or a method is nobody's to call.
+    /// If the reflection descriptors cannot be read, or a method has no access rule.
     pub fn routes(&self) -> Result<(Routes, HealthReporter), ServeError> {
         if let Some(method) = crate::admission::rights::unlisted() {
             return Err(ServeError::Unlisted { method });
@@ -162,16 +162,16 @@ impl Gateway {
             .add_service(admitted(CLUSTER_BYTES_MAX).named_layer(access))
             .add_service(health)
             .add_service(reflection().build_v1()?)
-            // Python's client still asks for the older version.
+            // Python's client still requests the older version.
             .add_service(reflection().build_v1alpha()?);
         Ok((routes, reporter))
     }
 
-    /// Serves until `shutdown` is done: then streams end first, calls have a while to end, and
-    /// whatever is open after that is cut.
+    /// Serves until `shutdown` completes. Then streams end first, calls get a grace period, and
+    /// remaining connections are closed.
     ///
     /// # Errors
-    /// When others than this machine reach the listener without TLS, or the transport fails.
+    /// If the listener is reachable from other machines without TLS, or the transport fails.
     pub async fn serve(
         self,
         listener: TcpListener,
@@ -209,7 +209,7 @@ impl Gateway {
     }
 }
 
-/// A transport with the bounds of the edge.
+/// Returns a server builder with the gateway's transport limits.
 fn server(settings: &Settings) -> Server {
     Server::builder()
         .accept_http1(true)
@@ -223,7 +223,7 @@ fn server(settings: &Settings) -> Server {
         .http2_max_header_list_size(HEADER_BYTES_DECODED_MAX)
 }
 
-/// Health follows readiness.
+/// Keeps the health service in line with readiness.
 async fn report_health(edge: Arc<Edge>, reporter: HealthReporter) {
     let (mut closing, services) = (edge.closing.clone(), services());
     loop {
@@ -244,7 +244,8 @@ async fn report_health(edge: Arc<Edge>, reporter: HealthReporter) {
     }
 }
 
-/// The names readiness is asked by: every service's, the empty one for the node, and `readyz`.
+/// Returns the names whose health reflects readiness: every service, the empty name for the node,
+/// and `readyz`.
 fn services() -> Vec<String> {
     let described = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET);
     let files = described.expect("the description is generated").file;

@@ -1,4 +1,4 @@
-//! What the edge may be told to do differently: data only.
+//! The gateway's settings; plain data.
 
 use crate::limits::BATCH_MAX;
 use audit::{Jurisdiction, Signer};
@@ -10,7 +10,7 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// The edge's settings.
+/// The gateway's settings.
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// How many commands unauthenticated loopback callers may send together.
@@ -19,80 +19,81 @@ pub struct Settings {
     pub budget_per_caller: Budget,
     /// The limits of all other callers.
     pub rate_limits: RateLimits,
-    /// Places that a citizen may have held or booked by themself at a time.
+    /// The maximum places that a citizen may hold or book through self-service at one time.
     pub citizen_places_max: usize,
-    /// Places that a desk or a facility may hold at a time.
+    /// The maximum places that a desk or facility may hold at one time.
     pub caller_holds_max: usize,
-    /// Whose tokens are taken; without it whoever calls from this machine is taken at their word.
+    /// The token authenticator. Without it, localhost callers are not authenticated and can claim
+    /// any identity.
     pub logins: Option<Arc<auth::Logins>>,
-    /// The proxies that are believed when they say from where a call comes.
+    /// The proxies whose forwarding headers are trusted.
     pub proxies: Vec<IpAddr>,
-    /// Calls answered at the same time; a stream counts while it is opened.
+    /// The maximum concurrent calls. A stream counts only while it is being opened.
     pub calls_max: usize,
-    /// Streams open at the same time.
+    /// The maximum open streams.
     pub streams_max: usize,
-    /// Connections open at the same time; the system must have a descriptor for each.
+    /// The maximum open connections. Each needs a file descriptor.
     pub connections_max: usize,
-    /// Calls at the same time on one connection.
+    /// The maximum concurrent calls per connection.
     pub calls_per_connection_max: u32,
-    /// The deadline of calls that carry none; the answer says so in `x-cupo-deadline-default`.
+    /// The deadline of calls that set none. The response reports it in `x-cupo-deadline-default`.
     pub deadline_default: Duration,
-    /// The longest deadline a call may carry.
+    /// The longest deadline that a call may set.
     pub deadline_max: Duration,
-    /// Whether calls without a deadline are refused instead.
+    /// Whether calls without a deadline are rejected instead.
     pub deadline_required: bool,
-    /// How old the picture may be when a read does not say.
+    /// The maximum staleness of reads that specify no consistency.
     pub staleness_default: Duration,
-    /// Whether this node finds places for the referrals that search, while it leads.
+    /// Whether this node runs the referral dispatcher while it is leader.
     pub dispatch: bool,
-    /// Measured ways between municipalities, which stand for reckoned ones in searches and
-    /// proposals.
+    /// Measured travel times between municipalities, which replace estimates in searches and
+    /// dispatch.
     pub measured_ways: Arc<MeasuredWays>,
-    /// How long open calls have to end when the node stops.
+    /// The grace period for open calls when the node stops.
     pub stop_grace: Duration,
-    /// The sites whose pages may call from a browser, as browsers name them:
-    /// `https://citas.example.mx`.
+    /// The origins allowed to call from a browser, such as `https://citas.example.mx`.
     pub origins: Vec<String>,
-    /// The keys that turn identifiers of people into tokens; without them people are named by
+    /// The keys that pseudonymize personal identifiers. Without them, people are identified by
     /// number.
     pub identity_keys: Option<Arc<identity::Keys>>,
-    /// What checks the credentials by which people sign in at a counter.
+    /// The verifier of the signed credentials that people present at a counter.
     pub credentials: Option<Arc<identity::Verifier>>,
-    /// In whose name, and from where, this node signs; without it nothing is signed or exported.
+    /// The node's signing identity. Without it, nothing is signed or exported.
     pub attestation: Option<Attestation>,
-    /// How connections are secured; without it only those on the same machine are served.
+    /// The TLS acceptor. Without it, only localhost is served.
     pub acceptor: Option<Acceptor>,
 }
 
-/// In whose name a node signs.
+/// A node's signing identity.
 #[derive(Clone, Debug)]
 pub struct Attestation {
     /// The cluster's name.
     pub cluster: String,
-    /// The node's number.
+    /// The node id.
     pub node: u64,
-    /// Where the node is.
+    /// The node's jurisdiction.
     pub jurisdiction: Jurisdiction,
-    /// Where the cluster's data may be.
+    /// The jurisdictions where the cluster's data may be stored.
     pub allowed: BTreeSet<Jurisdiction>,
-    /// The node's key.
+    /// The node's signing key.
     pub signer: Signer,
 }
 
-/// The commands of the largest message: a smaller budget would refuse it for ever.
+/// The commands in the largest message. A smaller burst would always reject it.
 const MESSAGE: NonZeroU32 = NonZeroU32::new(BATCH_MAX as u32).expect("a message has commands");
 
-/// A budget of commands that fills again evenly.
+/// A token-bucket rate limit for commands.
 #[derive(Clone, Copy, Debug)]
 pub struct Budget {
     /// Commands per second.
     pub per_second: NonZeroU32,
-    /// Commands at once after a pause; at least one message of a stream.
+    /// The burst size in commands; at least one stream message.
     pub burst: NonZeroU32,
 }
 
 impl Budget {
-    /// A budget of this many commands per second, and as many at once, or one message of a stream.
+    /// Returns a limit of `commands` per second, with a burst of the same size or of one stream
+    /// message if larger.
     #[must_use]
     pub fn per_second(commands: NonZeroU32) -> Self {
         Self { per_second: commands, burst: commands.max(MESSAGE) }
@@ -102,19 +103,19 @@ impl Budget {
 /// Commands per second that a node accepts. The shipped values are in `configuration`.
 #[derive(Clone, Copy, Debug)]
 pub struct RateLimits {
-    /// Of all callers together. Citizens and anonymous callers share half of it.
+    /// For all callers together. Citizens and anonymous callers share half of it.
     pub total: NonZeroU32,
-    /// Of all logins of one institution.
+    /// For all callers of one institution.
     pub institution: NonZeroU32,
-    /// Of one address, for callers without a login.
+    /// For one address, for anonymous callers.
     pub anonymous: NonZeroU32,
-    /// Of one citizen.
+    /// For one citizen.
     pub citizen: NonZeroU32,
-    /// Of one desk login.
+    /// For one desk login.
     pub desk: NonZeroU32,
-    /// Of one facility login.
+    /// For one facility login.
     pub facility: NonZeroU32,
-    /// Of one operator or auditor.
+    /// For one operator or auditor.
     pub operator: NonZeroU32,
 }
 
@@ -131,7 +132,7 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             budget: Budget::per_second(MILLION),
-            // On loopback every caller has the same address, so it may have nearly everything.
+            // All loopback callers share one address, so its limit equals the total.
             budget_per_caller: Budget::per_second(MILLION),
             rate_limits: RateLimits::default(),
             citizen_places_max: 16,

@@ -1,16 +1,16 @@
-//! Pages on the same port. They reach the services as every caller does: through admission.
+//! A web UI on the same port. It calls the services through admission, like any other client.
 
 use futures::future::BoxFuture;
 use tonic::body::Body;
 use tonic::codegen::http::{Request, Response};
 use tonic::service::Routes;
 
-/// What answers browsers.
+/// A handler of browser requests.
 pub trait Site: Send + Sync + 'static {
-    /// Whether a request is for a page.
+    /// Returns whether a request is for the web UI.
     fn takes(&self, request: &Request<Body>) -> bool;
 
-    /// Answers it by calling these services. The request's extensions say which connection it came
-    /// by, and must go with each call.
+    /// Handles a request by calling these services. The request's extensions identify its
+    /// connection, and must be passed on with each call.
     fn answer(&self, services: Routes, request: Request<Body>) -> BoxFuture<'_, Response<Body>>;
 }

@@ -1,4 +1,4 @@
-//! Where the journal stands, as its tree says, and signed in this node's name.
+//! The journal's Merkle tree head, signed by this node.
 
 use crate::errors::Complaint;
 use crate::settings::Attestation;
@@ -8,11 +8,11 @@ use ledger::model::Revision;
 use replica::history::{HistoryError, Standing, Tree};
 use wire::v1::ErrorReason;
 
-/// What the tree says, or why it does not go so far.
+/// A result from the Merkle tree, or the error for a revision that it has not reached.
 pub(crate) type OfTree<T> = Result<T, Complaint>;
 
 impl Edge {
-    /// Reads the tree, which lies on disk.
+    /// Reads the Merkle tree from disk on a blocking thread.
     pub(crate) async fn of_tree<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError> + Send + 'static,
@@ -22,7 +22,7 @@ impl Edge {
         Ok(read.map_err(|_| ErrorReason::Stopping)??)
     }
 
-    /// In whose name this node signs.
+    /// Returns this node's signing identity.
     pub(crate) fn attestation(&self) -> Result<&Attestation, Complaint> {
         let own = self.settings.attestation.as_ref();
         own.ok_or_else(|| {
@@ -30,7 +30,7 @@ impl Edge {
         })
     }
 
-    /// Signs where the journal stands.
+    /// Signs a tree head.
     pub(crate) fn sign(&self, at: Standing) -> Result<SignedHead, Complaint> {
         let own = self.attestation()?;
         Ok(own.signer.sign(Head {
@@ -48,7 +48,7 @@ impl Edge {
     }
 }
 
-/// Where the journal stands at the end of the batch that holds a revision.
+/// Returns the tree head at the end of the batch that contains a revision.
 pub(crate) fn end_of(
     tree: &Tree<'_>,
     revision: Option<u64>,
@@ -68,7 +68,7 @@ pub(crate) fn end_of(
     }
 }
 
-/// A revision that the tree has not taken in.
+/// Returns the error for a revision that the tree has not reached.
 pub(crate) fn ahead(tree: &Tree<'_>) -> Result<Complaint, HistoryError> {
     let newest = tree.standing(tree.size())?.map_or(Revision::ZERO, |at| at.revision);
     Ok(Complaint::ahead(newest))

@@ -1,4 +1,4 @@
-//! What all services share: the way of one request down to agreement and back.
+//! State shared by all services, and the path of a request through consensus.
 
 use crate::admission::{Admission, Call, Shares, Waited, Who};
 use crate::errors::Complaint;
@@ -21,36 +21,36 @@ use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 use workers::Map;
 
-/// The edge of one node.
+/// The gateway state of one node.
 pub(crate) struct Edge {
-    /// What decides.
+    /// The node's replica.
     pub replica: Replica,
-    /// What time it is.
+    /// The cluster clock.
     pub clock: Arc<dyn Clock>,
     /// The settings.
     pub settings: Settings,
-    /// Budgets and bounds.
+    /// Rate limits and quotas.
     pub admission: Arc<Admission>,
-    /// Where services stand.
+    /// The spatial index of services.
     pub map: Arc<Map>,
-    /// The look through everything this node holds.
+    /// The integrity check of this node's data.
     pub scan: Scan,
-    /// Looks that nobody waits for.
+    /// The asynchronous audit log of reads.
     pub reads: Reads,
-    /// Turns true when the node stops: streams end first.
+    /// Becomes true when the node stops, so that streams end first.
     pub closing: watch::Receiver<bool>,
 }
 
-/// A change that was carried out.
+/// A successfully applied change.
 pub(crate) struct Changed {
-    /// What it answered.
+    /// The ledger's result.
     pub done: Done,
-    /// Where in the log.
+    /// The revision of the change.
     pub revision: Revision,
 }
 
 impl Edge {
-    /// Takes a request in: what is known of the call, and what is asked.
+    /// Splits a request into its call context and message.
     pub fn begin<T>(&self, request: Request<T>) -> Result<(Call, T), Status> {
         Ok((self.call(request.metadata(), request.extensions())?, request.into_inner()))
     }
@@ -62,7 +62,7 @@ impl Edge {
         Ok(call.made_by(who.map_err(|complaint| complaint.status(call.language))?))
     }
 
-    /// Whether the login of whoever calls still holds.
+    /// Checks that the caller's credentials are still valid.
     pub fn holds(&self, who: &Who) -> Result<(), Complaint> {
         if who.proven().is_none() {
             return Ok(());
@@ -70,7 +70,7 @@ impl Edge {
         self.replica.look_up(|view| who.holds(view, self.clock.now()))
     }
 
-    /// Where whoever calls works, and in whose name they ask, once the level in force knows of it.
+    /// Returns the caller's facility and person for the ledger, if the feature level supports them.
     pub fn presence(&self, call: &Call) -> Result<Presence, InputError> {
         let Who { facility, person, .. } = call.who;
         if facility.is_none() && person.is_none() {
@@ -91,9 +91,8 @@ impl Edge {
         })
     }
 
-    /// Has commands agreed on, apart from those that touch what is not their caller's or go beyond
-    /// their share: everything that callers ask for comes through here. Whoever is refused is
-    /// refused by a picture that is certainly new enough.
+    /// Proposes commands, except those that fail ownership checks or exceed the caller's quota. All
+    /// client commands pass through here. A rejection is confirmed against a linearizable view.
     pub async fn propose(
         &self,
         who: &Who,
@@ -140,13 +139,13 @@ impl Edge {
         Ok(against.into_iter().map(one).collect())
     }
 
-    /// Refuses to tell a caller what is not theirs.
+    /// Rejects access to a resource that does not belong to the caller.
     pub fn own(&self, call: &Call, view: &View, touched: &Touched) -> Result<(), Complaint> {
         if call.who.own_only { call.who.judge(view, touched) } else { Ok(()) }
     }
 
-    /// Carries one act out. What it names is looked up in the newest picture here, and, should it
-    /// not be there, once more in one that is certainly new enough.
+    /// Applies one operation. Its references are resolved in the local view and, if not found,
+    /// again in a linearizable one.
     pub async fn change<T: Changing + Sync>(
         &self,
         call: &Call,
@@ -156,7 +155,7 @@ impl Edge {
         self.carry_out(call, asked, &|view| act(view, asked)).await
     }
 
-    /// The same, compiled once for all requests.
+    /// The non-generic part of `change`, compiled once for all request types.
     async fn carry_out(
         &self,
         call: &Call,
@@ -186,7 +185,7 @@ impl Edge {
         }
     }
 
-    /// A change whose answer is only where it took effect.
+    /// Applies a change whose response is only its revision.
     pub async fn plain<T: Changing + Sync>(
         &self,
         call: &Call,
@@ -197,7 +196,8 @@ impl Edge {
         Ok(v1::ChangeResponse { revision: changed.revision.0, ..Default::default() })
     }
 
-    /// What else a person has that is in the way of what was granted or confirmed by this change.
+    /// Returns the person's other commitments that conflict with those granted or confirmed by this
+    /// change.
     pub async fn in_the_way(
         &self,
         call: &Call,
@@ -215,7 +215,7 @@ impl Edge {
             |view: &View| (view.revision() >= changed.revision).then(|| told(view, all.clone()));
         match self.replica.look_up(here) {
             Some(named) => named,
-            // It was agreed on elsewhere, and comes.
+            // The change is committed but not yet applied on this node.
             None => self
                 .at_least(call, changed.revision)
                 .await
@@ -223,7 +223,7 @@ impl Edge {
         }
     }
 
-    /// The picture a read asks for.
+    /// Returns a view with the requested consistency.
     pub async fn read(
         &self,
         call: &Call,
@@ -246,7 +246,7 @@ impl Edge {
         Ok(self.replica.read(want, call.until).await?)
     }
 
-    /// A picture that has at least this revision; `None` when it does not come in time.
+    /// Returns a view at or after this revision; `None` if the deadline passes first.
     pub async fn at_least(&self, call: &Call, revision: Revision) -> Option<Arc<View>> {
         let view = self.replica.view();
         if view.revision() >= revision {
@@ -255,17 +255,18 @@ impl Edge {
         self.replica.read(Consistency::AtLeast(revision), call.until).await.ok()
     }
 
-    /// The time by which what is shown is judged: the newer of the log's and the cluster's.
+    /// Returns the current time for reads: the later of log time and cluster time.
     pub fn now(&self, view: &View) -> Moment {
         view.moment().max(self.clock.now())
     }
 
-    /// Whether this node can do all its work: it takes requests and no worker is stalled.
+    /// Returns whether this node is fully operational: it accepts requests and no worker is
+    /// stalled.
     pub fn is_ready(&self) -> bool {
         self.takes_requests() && !self.replica.failures().is_stalled()
     }
 
-    /// Whether this node takes requests: a leader is known and was heard lately.
+    /// Returns whether this node accepts requests: it has had recent contact with a leader.
     pub fn takes_requests(&self) -> bool {
         let status = self.replica.status();
         let fresh = status.age.is_some_and(|age| age <= self.settings.staleness_default);
@@ -274,8 +275,8 @@ impl Edge {
     }
 }
 
-/// What is against a command of somebody who may do only what is theirs. What was done already is
-/// answered again, whatever has become of it.
+/// Returns the ownership error of a command, if any. An already applied request gets its cached
+/// response, even if its resource no longer exists.
 fn objection(who: &Who, view: &View, command: &Command) -> Option<Complaint> {
     match touched::by(view, &command.act) {
         Ok(touched) => touched.iter().find_map(|touched| who.judge(view, touched).err()),

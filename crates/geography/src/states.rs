@@ -1,32 +1,34 @@
-//! The thirty-two states and their main towns: public facts of INEGI's census of 2020.
+//! The 32 states and their main towns, from INEGI's 2020 census.
 //!
-//! A state's number is its place in the table, from 1, as INEGI counts. The letters are those of
-//! CLUES and CURP. Towns stand for the municipalities around them; positions are of the town's
-//! centre to a hundredth of a degree, about a kilometre.
+//! A state's INEGI number is its position in the table, starting at 1. The letters are those used
+//! in CLUES and CURP. Each town represents its municipality. Positions are town centres to a
+//! hundredth of a degree, about a kilometre.
 
 /// A state.
 #[derive(Clone, Copy, Debug)]
 pub struct State {
-    /// Two letters, as a CLUES begins.
+    /// The two-letter code that starts a CLUES.
     pub letters: &'static str,
-    /// Its name.
+    /// The state's name.
     pub name: &'static str,
-    /// Its people in 2020, in thousands.
+    /// Population in 2020, in thousands.
     pub thousands: u32,
-    /// Whether its health services were handed to IMSS-Bienestar; otherwise the state runs them.
+    /// Whether its health services were transferred to IMSS-Bienestar. Otherwise the state runs
+    /// them.
     pub handed_over: bool,
-    /// Its main towns, neighbours next to each other: what lies between two of them is country.
+    /// The main towns, with neighbours adjacent in the list. Rural sites are placed between
+    /// adjacent towns.
     pub towns: &'static [Town],
 }
 
-/// A town and the municipality it stands for.
+/// A town and the municipality that it represents.
 #[derive(Clone, Copy, Debug)]
 pub struct Town {
     /// INEGI's number of the municipality within its state.
     pub municipality: u16,
-    /// Its name.
+    /// The town's name.
     pub name: &'static str,
-    /// People of the municipality in 2020, in thousands.
+    /// Population of the municipality in 2020, in thousands.
     pub thousands: u32,
     /// Degrees north × 100.
     pub north_e2: i32,

@@ -1,17 +1,17 @@
-//! The two languages of what people read.
+//! The two languages of user-facing text.
 
-/// A language. Every text exists in each.
+/// A supported language. Every text exists in each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Language {
-    /// Spanish as spoken in Mexico: whoever does not ask for another.
+    /// Mexican Spanish, the default.
     #[default]
     Es,
     /// English.
     En,
 }
 
-/// The texts of one message, by language: a language that is added here is missed by the compiler
-/// in every message.
+/// One message in every language. Adding a language here causes a compile error in every message
+/// that lacks it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Texts<T> {
     /// Spanish.
@@ -21,7 +21,7 @@ pub struct Texts<T> {
 }
 
 impl<T> Texts<T> {
-    /// The text in this language.
+    /// Returns the text in `language`.
     pub fn into_language(self, language: Language) -> T {
         match language {
             Language::Es => self.es,
@@ -42,7 +42,7 @@ impl<T> Texts<T> {
         Texts { es: transform(self.es), en: transform(self.en) }
     }
 
-    /// One text for each language.
+    /// Builds the text for each language.
     pub fn each(make: impl Fn(Language) -> T) -> Self {
         Self { es: make(Language::Es), en: make(Language::En) }
     }
@@ -66,7 +66,7 @@ impl Language {
         }
     }
 
-    /// Its tag in requests and answers (BCP 47).
+    /// Returns the BCP 47 tag used in requests and responses.
     #[must_use]
     pub const fn tag(self) -> &'static str {
         match self {
@@ -75,7 +75,7 @@ impl Language {
         }
     }
 
-    /// The language that a tag such as `en-GB` or `es_MX.UTF-8` begins with.
+    /// Parses the language at the start of a tag such as `en-GB` or `es_MX.UTF-8`.
     #[must_use]
     pub fn of_tag(tag: &str) -> Option<Self> {
         match tag.get(..2)?.to_ascii_lowercase().as_str() {

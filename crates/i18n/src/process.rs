@@ -1,20 +1,19 @@
-//! In which language the program speaks: Spanish, unless somebody says otherwise.
+//! Selection of the process's language, which defaults to Spanish.
 
 use crate::Message;
 use std::sync::OnceLock;
 
 use crate::Language;
 
-/// The language that the first of these settings names; Spanish where none does. `C` and `POSIX`
-/// name none.
+/// Returns the language of the first setting that names one, or Spanish. `C` and `POSIX` name none.
 fn choose<'a>(settings: impl IntoIterator<Item = Option<&'a str>>) -> Language {
     settings.into_iter().flatten().find_map(Language::of_tag).unwrap_or_default()
 }
 
 static SPOKEN: OnceLock<Language> = OnceLock::new();
 
-/// Settles the language of this process from its arguments and environment, before anything is
-/// said: the help texts are made while the arguments are still being read.
+/// Initialises the process's language from its arguments and environment. Call it before any
+/// output, because help texts are built while the arguments are still being parsed.
 pub fn settle(arguments: &[String]) -> Language {
     let after = |flag: &str| {
         arguments.iter().enumerate().find_map(|(at, argument)| {
@@ -37,7 +36,7 @@ pub fn settle(arguments: &[String]) -> Language {
     *SPOKEN.get_or_init(|| choose(settings.iter().map(Option::as_deref)))
 }
 
-/// The language that [`settle`] settled; Spanish before.
+/// Returns the language chosen by [`settle`], or Spanish before that call.
 #[must_use]
 pub fn spoken() -> Language {
     SPOKEN.get().copied().unwrap_or_default()

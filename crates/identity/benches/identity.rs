@@ -1,5 +1,5 @@
-//! What the edge pays for a person: a token, a credential issued and verified, an envelope sealed
-//! and opened; and what a revocation list costs to carry.
+//! Benchmarks of the gateway's per-person work (tokens, issuing and verifying credentials, sealing
+//! and opening envelopes) and of revocation list size.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use identity::{

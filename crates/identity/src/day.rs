@@ -1,21 +1,21 @@
-//! A day of the calendar, by its number: dates are arguments here, never asked of a clock.
+//! Calendar days as numbers. Dates are always arguments; this crate reads no clock.
 
 use std::fmt;
 
-/// Days of 400 years, after which the Gregorian calendar repeats.
+/// Days in 400 years, the period of the Gregorian calendar.
 const ERA_DAYS: i32 = 146_097;
 
-/// Seconds of a day.
+/// Seconds per day.
 pub(crate) const DAY_SECONDS: u64 = 86_400;
 
-/// The date and time of day, UTC, of this many seconds since 1970, as people read them.
+/// Formats a Unix time in seconds as a readable UTC date and time.
 pub(crate) fn date_and_time(seconds: u64) -> String {
     let day = Day(i32::try_from(seconds / DAY_SECONDS).unwrap_or(i32::MAX));
     let second = seconds % DAY_SECONDS;
     format!("{day} {:02}:{:02}:{:02} UTC", second / 3_600, second / 60 % 60, second % 60)
 }
 
-/// A day, counted from 1 January 1970 (day 0), before it with negative numbers.
+/// A date as the number of days since 1 January 1970; negative for earlier dates.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Day(pub i32);
 
@@ -27,7 +27,7 @@ impl From<ledger::model::Day> for Day {
 }
 
 impl Day {
-    /// The day of this date, if there is one; years 1 to 9999.
+    /// Returns the day of a valid date in years 1 to 9999.
     #[must_use]
     pub fn of(year: i32, month: u8, day: u8) -> Option<Self> {
         let number = Self::number(year, i32::from(month), i32::from(day));
@@ -38,7 +38,7 @@ impl Day {
         exists.then_some(found)
     }
 
-    /// The day written as `YYYY-MM-DD`, if it is one.
+    /// Parses a date of the form `YYYY-MM-DD`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let bytes = text.as_bytes();
@@ -55,7 +55,7 @@ impl Day {
         Self::of(year, text[5..7].parse().ok()?, text[8..].parse().ok()?)
     }
 
-    /// Year, month and day of the month.
+    /// Returns the year, month and day of the month.
     #[must_use]
     pub fn civil(self) -> (i32, u8, u8) {
         // Counted from 1 March of year 0, so that a leap day ends a year (Hinnant's algorithm).
@@ -74,7 +74,7 @@ impl Day {
         (year, narrow(month), narrow(day))
     }
 
-    /// This many days later, if that many can be counted.
+    /// Adds a number of days; `None` on overflow.
     #[must_use]
     pub fn plus(self, days: u32) -> Option<Self> {
         self.0.checked_add_unsigned(days).map(Self)

@@ -1,16 +1,17 @@
-//! Randomness, which comes from the caller: the same bytes give the same result in a test.
+//! Caller-supplied randomness, so that tests are deterministic.
 
 use rand_core::{TryCryptoRng, TryRng};
 use std::convert::Infallible;
 use std::fmt;
 use zeroize::Zeroizing;
 
-/// Random bytes for one act, drawn by the caller from its system's generator. They are taken by
-/// value and cannot be copied, because the same bytes for two acts would betray what both seal.
+/// Single-use random bytes, which the caller takes from the system's generator. They are passed by
+/// value and cannot be copied, because reusing them for two operations would expose both
+/// plaintexts.
 pub struct Fresh<const BYTES: usize>(Zeroizing<[u8; BYTES]>);
 
 impl<const BYTES: usize> Fresh<BYTES> {
-    /// Bytes just drawn from a cryptographic generator.
+    /// Wraps bytes freshly taken from a cryptographic generator.
     #[must_use]
     pub fn new(bytes: [u8; BYTES]) -> Self {
         Self(Zeroizing::new(bytes))
@@ -20,7 +21,7 @@ impl<const BYTES: usize> Fresh<BYTES> {
         &self.0
     }
 
-    /// Two parts of the bytes, for an act that needs two secrets.
+    /// Splits the bytes in two, for an operation that needs two secrets.
     pub(crate) fn split<const FIRST: usize, const REST: usize>(
         self,
     ) -> (Fresh<FIRST>, Fresh<REST>) {
@@ -39,7 +40,7 @@ impl<const BYTES: usize> fmt::Debug for Fresh<BYTES> {
     }
 }
 
-/// A generator for a library that wants one: it hands out these bytes, and nothing after them.
+/// An RNG adapter for libraries that require one. It yields the given bytes and no more.
 pub(crate) struct Dealt<const BYTES: usize> {
     bytes: Fresh<BYTES>,
     taken: usize,

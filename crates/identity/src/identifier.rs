@@ -1,24 +1,24 @@
-//! What a person is called outside: the only input from which a token is made.
+//! External identifiers of a person, the only input from which tokens are derived.
 
 use crate::curp::Curp;
 use crate::nss::Nss;
 use crate::temporary::Temporary;
 
-/// An identifier of a person. It never leaves the edge: what does is its [token](crate::Keys).
+/// An identifier of a person. It never leaves the gateway; only its [token](crate::Keys) does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Identifier {
-    /// The register's key.
+    /// The national population registry code.
     Curp(Curp),
-    /// The IMSS's number.
+    /// The IMSS social security number.
     Nss(Nss),
-    /// What a facility gave meanwhile.
+    /// A temporary identifier assigned by a facility.
     Temporary(Temporary),
 }
 
 impl Identifier {
-    /// What a token is made of: the kind's number, and then what tells two of that kind apart. Both
-    /// parts of a temporary one before its label have a fixed length, so no two identifiers give
-    /// the same pieces.
+    /// Returns the token input: the kind's number, then the bytes that distinguish identifiers of
+    /// that kind. In a temporary identifier, both parts before the label have a fixed length, so
+    /// the encoding is unambiguous.
     pub(crate) fn pieces(&self) -> [&[u8]; 3] {
         match self {
             Self::Curp(curp) => [&[1], &[], curp.as_bytes()],

@@ -1,4 +1,4 @@
-//! How 32 bytes of a key are written in a file: as hexadecimal or base64.
+//! Text encoding of 32-byte keys in files: hexadecimal or base64.
 
 use crate::limits::KEY_BYTES;
 use base64::Engine;
@@ -7,7 +7,7 @@ use serde::Deserialize;
 use std::fmt::Write as _;
 use zeroize::{Zeroize, Zeroizing};
 
-/// A secret's text as it stands in a file: wiped when dropped, and never shown.
+/// The text of a secret as read from a file. It is zeroized on drop and never displayed.
 #[derive(Deserialize)]
 #[serde(transparent)]
 pub(crate) struct SecretText(String);
@@ -19,16 +19,16 @@ impl Drop for SecretText {
 }
 
 impl SecretText {
-    /// The key it writes, if it is 32 bytes that could be drawn by chance.
+    /// Decodes the key, if it is 32 bytes that are not all equal.
     pub(crate) fn key(&self) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
         let key = key_of(&self.0)?;
-        // A place-holder of one character is what a forgotten file has.
+        // A single repeated byte indicates a placeholder that was never replaced.
         let is_drawn = key.iter().any(|b| *b != key[0]);
         is_drawn.then_some(key)
     }
 }
 
-/// The 32 bytes this text writes.
+/// Decodes 32 bytes from hexadecimal or base64.
 pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     let mut key = Zeroizing::new([0; KEY_BYTES]);
     if text.len() == 2 * KEY_BYTES {
@@ -37,7 +37,7 @@ pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
         }
         return Some(key);
     }
-    // Another text than 44 characters writes another number of bytes.
+    // Base64 of 32 bytes is always 44 characters long.
     if text.len() != KEY_BYTES.div_ceil(3) * 4 {
         return None;
     }
@@ -49,7 +49,7 @@ pub(crate) fn key_of(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     Some(key)
 }
 
-/// Bytes as hexadecimal.
+/// Encodes bytes as hexadecimal.
 pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(2 * bytes.len());
     for byte in bytes {
@@ -58,8 +58,8 @@ pub(crate) fn hexadecimal(bytes: &[u8]) -> String {
     text
 }
 
-/// The line of a text in which a parser stopped: all of its complaint that may be shown, since the
-/// rest repeats what stands there.
+/// Returns the line number of a parse error. The rest of the error must not be shown, because it
+/// quotes the file's contents.
 pub(crate) fn line_of(text: &str, error: &toml::de::Error) -> usize {
     let at = error.span().map_or(0, |span| span.start.min(text.len()));
     text.as_bytes()[..at].iter().filter(|b| **b == b'\n').count() + 1

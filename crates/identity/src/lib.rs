@@ -1,17 +1,17 @@
-//! Identifiers of people, and the keys that protect them.
+//! Personal identifiers and the keys that protect them.
 //!
 //! Start at [`Identifier`] and [`Keys`], which turn identifiers into tokens; at [`Issuer`] and
 //! [`Verifier`] for credentials, and [`RevocationList`] for revoked ones; at [`Picture`], [`card`]
-//! and [`sheet`] to draw them; at [`seal`] and [`open`] for a patient's documents, encrypted for
+//! and [`sheet`] to render them; at [`seal`] and [`open`] for a patient's documents, encrypted for
 //! one facility.
 //!
-//! Invariants: no message, `Debug` or `Display` shows an identifier or a secret, and both are wiped
-//! from memory when dropped; whatever is signed or sealed has exactly one encoding, and a flipped
-//! bit is refused; no input can panic; a credential is verified with published keys and a list
-//! alone.
+//! Invariants: no message, `Debug` or `Display` shows an identifier or a secret, and both are
+//! zeroed on drop; signed or sealed data has exactly one encoding, and a flipped bit is rejected;
+//! no input can cause a panic; verifying a credential needs only the published keys and a
+//! revocation list.
 //!
-//! Must not use: clocks (days and moments are arguments), random numbers (so are [`Fresh`] bytes),
-//! disks, networks, threads.
+//! Must not use: clocks (dates and times are arguments), random number generators ([`Fresh`] bytes
+//! are arguments), disks, networks, threads.
 
 mod credential;
 mod curp;

@@ -1,4 +1,4 @@
-//! NSS: the number a person has at the IMSS.
+//! NSS: the IMSS social security number.
 
 use crate::error::NssError;
 use crate::limits::NSS_DIGITS;
@@ -6,17 +6,17 @@ use std::fmt;
 use subtle::ConstantTimeEq;
 use zeroize::{Zeroize, ZeroizeOnDrop};
 
-/// A validated NSS (Número de Seguridad Social): ten digits and Luhn's. It shows nothing of itself,
-/// compares in constant time, and is wiped from memory when dropped.
+/// A validated NSS (Número de Seguridad Social): ten digits and a Luhn check digit. It is redacted
+/// when formatted, compared in constant time, and zeroized on drop.
 #[derive(Clone, Zeroize, ZeroizeOnDrop)]
 pub struct Nss([u8; NSS_DIGITS]);
 
 impl Nss {
-    /// The number in this text.
+    /// Parses an NSS.
     ///
     /// # Errors
-    /// When it is not eleven digits, all of them zero, or the last is not the one the first ten ask
-    /// for. The text is not repeated.
+    /// Fails if the text is not eleven digits, is all zeros, or has a wrong check digit. The error
+    /// does not contain the text.
     pub fn parse(text: &str) -> Result<Self, NssError> {
         let characters = text.chars().count();
         if characters != NSS_DIGITS {
@@ -26,7 +26,7 @@ impl Nss {
             return Err(NssError::Digit { position: position + 1 });
         }
         let found = Self(text.as_bytes().try_into().expect("a digit is one byte, and eleven are"));
-        // Luhn's rule holds for it, and forms are filled with it.
+        // All zeros passes the Luhn check, but is a common placeholder in forms.
         if found.0.iter().all(|b| *b == b'0') {
             return Err(NssError::Zeros);
         }
@@ -38,7 +38,8 @@ impl Nss {
     }
 }
 
-/// The sum of the digits, every second one from the right doubled (ISO/IEC 7812-1, annex B).
+/// Returns the sum of the digits, with every second one from the right doubled (ISO/IEC 7812-1,
+/// annex B).
 fn luhn_sum(digits: &[u8; NSS_DIGITS]) -> u32 {
     let doubled = |digit: u32| if digit < 5 { 2 * digit } else { 2 * digit - 9 };
     let values = digits.iter().rev().map(|b| u32::from(b - b'0'));
@@ -79,7 +80,7 @@ mod tests {
         fn check(text: &str, expected: Result<(), NssError>) {
             assert_eq!(Nss::parse(text).map(drop), expected, "{text}");
         }
-        // Invented: serial numbers in a row, with the digit that the rule gives.
+        // Made-up sequential numbers with valid check digits.
         check("12345678903", Ok(()));
         check("98765432103", Ok(()));
         check("00000000018", Ok(()));

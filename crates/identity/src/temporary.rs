@@ -1,4 +1,4 @@
-//! Temporary identifiers: what a facility calls somebody who has no CURP yet, or shows none.
+//! Temporary identifiers, which a facility assigns to patients who have or present no CURP.
 
 use crate::curp::Curp;
 use crate::error::TemporaryError;
@@ -8,20 +8,21 @@ use ledger::model::Clues;
 use std::fmt;
 use zeroize::Zeroizing;
 
-/// Why somebody has only a temporary identifier. Numbers are kept: tokens are made of them.
+/// The reason for a temporary identifier. The discriminants must not change, because tokens are
+/// derived from them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum TemporaryKind {
-    /// Born just now and not registered.
+    /// A newborn who is not yet registered.
     Newborn = 1,
-    /// Of another country, without a CURP.
+    /// A foreign national without a CURP.
     Foreigner = 2,
-    /// Nobody knows who it is, or cannot ask.
+    /// A patient whose identity is unknown or who cannot be asked.
     Unidentified = 3,
 }
 
-/// An identifier that one facility gave, unique there for its kind: a wristband's number, say. It
-/// shows nothing of itself and is wiped from memory when dropped.
+/// An identifier assigned by a facility, such as a wristband number, unique per facility and kind.
+/// Its label is redacted when formatted and zeroized on drop.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Temporary {
     kind: TemporaryKind,
@@ -30,11 +31,12 @@ pub struct Temporary {
 }
 
 impl Temporary {
-    /// The identifier with this label; lower case is taken for upper case.
+    /// Creates an identifier, converting the label to upper case.
     ///
     /// # Errors
-    /// When the label is empty or longer than 32, has other characters than `A-Z 0-9 - . /`, or is
-    /// a CURP or NSS, which are to be given as such. The text is not repeated.
+    /// Fails if the label is empty, longer than 32 characters, contains characters outside `A-Z
+    /// 0-9 - . /`, or is a CURP or NSS (which must be passed as such). The error does not contain
+    /// the label.
     pub fn new(kind: TemporaryKind, facility: Clues, label: &str) -> Result<Self, TemporaryError> {
         let characters = label.chars().count();
         if characters == 0 || characters > TEMPORARY_CHARACTERS_MAX {
@@ -50,7 +52,7 @@ impl Temporary {
         Ok(Self { kind, facility, label: Zeroizing::new(label.to_ascii_uppercase()) })
     }
 
-    /// Why it is temporary.
+    /// Returns the reason why the identifier is temporary.
     #[must_use]
     pub fn kind(&self) -> TemporaryKind {
         self.kind

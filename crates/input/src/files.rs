@@ -1,4 +1,4 @@
-//! Files: read within a bound, written for whom they are meant.
+//! File helpers: size-limited reads, and writes with the appropriate permissions.
 
 use crate::table;
 use errors::PeopleError;
@@ -10,7 +10,7 @@ use std::io::{self, BufRead, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
-/// The bytes of a file, or of stdin where its name is `-`.
+/// Reads a file, or stdin if the path is `-`.
 pub fn bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, PeopleError> {
     if file == Path::new("-") {
         return within(io::stdin().lock(), file, bytes_max);
@@ -28,7 +28,7 @@ fn within(from: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<u8>, Peo
     Ok(bytes)
 }
 
-/// The text of a file, or of stdin where its name is `-`, in whatever encoding an editor saves.
+/// Reads a text file, or stdin if the path is `-`, detecting its encoding.
 pub fn text(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
     let text = match String::from_utf8(bytes(file, bytes_max)?) {
         Ok(text) if !text.starts_with('\u{feff}') => text,
@@ -41,7 +41,7 @@ pub fn text(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
     }
 }
 
-/// The text of a file; of stdin one line, which whoever types it ends with Enter.
+/// Reads a whole text file, or a single line from stdin so that typed input ends with Enter.
 pub fn line(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
     if file != Path::new("-") {
         return text(file, bytes_max);
@@ -56,12 +56,12 @@ pub fn line(file: &Path, bytes_max: usize) -> Result<String, PeopleError> {
     }
 }
 
-/// Writes a file that anybody may read.
+/// Writes a file with default permissions.
 pub fn write(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
     fs::write(file, bytes).map_err(|error| PeopleError::Unwritable { file: name(file), error })
 }
 
-/// Writes a file for its owner alone, over what was there under the name.
+/// Writes an owner-only file, overwriting any existing one.
 pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
     let written = || {
         let mut open = OpenOptions::new();
@@ -70,10 +70,10 @@ pub fn write_private(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
     written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
 }
 
-/// Replaces a file by one for its owner alone, at once or not at all.
+/// Atomically replaces a file with an owner-only one.
 ///
 /// # Errors
-/// The system's.
+/// Returns any I/O error.
 pub fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
     let mut unfinished = file.as_os_str().to_owned();
     unfinished.push(".tmp");
@@ -84,7 +84,7 @@ pub fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
     fs::rename(&unfinished, file)
 }
 
-/// Writes a new file for its owner alone: a secret is never written over another one.
+/// Creates an owner-only file. Fails if it exists, so that a secret is never overwritten.
 pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
     let written = || {
         let mut open = OpenOptions::new().write(true).create_new(true).mode(0o600).open(file)?;
@@ -94,27 +94,27 @@ pub fn write_secret(file: &Path, bytes: &[u8]) -> Result<(), PeopleError> {
     written().map_err(|error| PeopleError::Unwritable { file: name(file), error })
 }
 
-/// That a file is not what it is given as, in Spanish and in English.
+/// Returns an invalid-file error from a Spanish and an English message.
 pub fn wrong(file: &Path, problem: Texts<String>) -> PeopleError {
     ill(file, problem)
 }
 
-/// The same, of texts that name their languages.
+/// Returns an invalid-file error from a bilingual message.
 pub fn ill(file: &Path, problem: Texts<String>) -> PeopleError {
     PeopleError::Wrong { file: name(file), problem }
 }
 
-/// That a file cannot be read.
+/// Returns an unreadable-file error.
 pub fn unreadable(file: &Path, error: io::Error) -> PeopleError {
     PeopleError::Unreadable { file: name(file), error }
 }
 
 fn name(file: &Path) -> String {
-    // Whoever gives a CURP for the name of its file is not told it back.
+    // Do not echo a CURP that was passed in place of a file name.
     if file == Path::new("-") { "stdin".to_owned() } else { unrepeated(file.display().to_string()) }
 }
 
-/// A value as it may be repeated: what may be somebody's CURP is not, wherever it was written.
+/// Redacts a value for use in messages if any part of it looks like a CURP.
 #[must_use]
 pub fn unrepeated(value: String) -> String {
     let is_curp = |part: &str| {

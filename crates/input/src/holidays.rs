@@ -1,4 +1,4 @@
-//! An institution's own days of rest, in a table with one row a day.
+//! Parses an institution's own holidays from a table with one row per day.
 
 use crate::table::error::at;
 use crate::table::{self, Broken, Faults, TableError, Warnings};
@@ -64,11 +64,11 @@ impl table::Column for Column {
 
 type Row<'a> = table::Row<'a, Column>;
 
-/// The days of a table, at least one. A cell may hold a period or a list of days. In a table
-/// without a `source` column, the source is the table's title, or else `file_name`.
+/// Parses a table of at least one holiday. A cell may hold a period or a list of days. Without a
+/// `source` column, the source is the table's title, or else `file_name`.
 ///
 /// # Errors
-/// All lines that are wrong, or that it is no such table.
+/// Returns all invalid lines, or an error if the file is not such a table.
 pub fn read(
     bytes: &[u8],
     file_name: &str,
@@ -91,7 +91,7 @@ pub fn read(
     }
 }
 
-/// The dates of a row as one text.
+/// Returns the dates of a row as one text.
 fn dates(row: &Row<'_>) -> String {
     match row.of(Column::Last) {
         "" => row.of(Column::Date).to_owned(),
@@ -99,7 +99,7 @@ fn dates(row: &Row<'_>) -> String {
     }
 }
 
-/// The year that a title names, if it names exactly one.
+/// Returns the year in a title, if it contains exactly one.
 fn year(title: &str) -> Option<&str> {
     let numbers = title.split(|letter: char| !letter.is_ascii_digit());
     let mut years = numbers.filter(|number| number.len() == 4 && number.starts_with("20"));
@@ -144,10 +144,10 @@ fn add(
     Ok(())
 }
 
-/// A day from its date, name and source.
+/// Builds a holiday from its date, name and source.
 ///
 /// # Errors
-/// Which of the three is wrong, from 0, and why.
+/// Returns the zero-based index of the invalid value, and the problem.
 pub fn day([date, name, source]: [&str; 3]) -> Result<Holiday, (usize, ValueError)> {
     let date = Order::default().day(date).map_err(|error| (0, error))?.to_string();
     let holiday = Holiday { date, display_name: name.to_owned(), source: source.to_owned() };

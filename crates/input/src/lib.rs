@@ -1,10 +1,10 @@
-//! What people write, in commands and in files, as messages.
+//! Parses user input from commands and files into API messages.
 //!
-//! Enter at [`values`] and [`choices`] for single words, at [`table`] for whatever has rows, at
-//! [`import`] for the catalogue and the affiliations, at [`counts`] for beds, at [`policy`] and
-//! [`findings`] for these files.
+//! Start at [`values`] and [`choices`] for single values, at [`table`] for tabular files, at
+//! [`import`] for the catalogue and affiliations, at [`counts`] for beds, and at [`policy`] and
+//! [`findings`] for those files.
 //!
-//! Invariants: what cannot be read is refused with the place, the value and what would do.
+//! Invariants: invalid input is rejected with its location, its value and the expected format.
 
 pub mod counts;
 pub mod files;

@@ -5,8 +5,8 @@ use crate::values::Near;
 use crate::values::error::{ValueError, wrong};
 use i18n::t;
 
-/// A position in Mexico, `LAT,LON` in degrees; a comma may stand for the point where something else
-/// stands between them. One elsewhere is refused with what was probably meant.
+/// Parses a position in Mexico as `LAT,LON` in degrees. A decimal comma is accepted if another
+/// separator divides the two. The error for a position outside Mexico suggests a likely correction.
 pub fn near(text: &str) -> Result<Near, ValueError> {
     const WRONG: ValueError = wrong(t!("input-position-written-19-4326"));
     let apart = |part: char| part.is_whitespace() || matches!(part, ';' | '/');

@@ -1,9 +1,9 @@
-//! Words as they are compared.
+//! Text normalisation for comparisons.
 
 use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 
-/// Words without what people, keyboards and spreadsheets change about them: capitals, accents, and
-/// whatever stands between words. `Núm. de  camas` is `NUM DE CAMAS`.
+/// Normalises text for comparison: converts to upper case, strips accents, and collapses separators
+/// to one space. `Núm. de  camas` becomes `NUM DE CAMAS`.
 #[must_use]
 pub fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());

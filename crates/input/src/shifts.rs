@@ -1,4 +1,4 @@
-//! A clinic's hours as it writes them: in a command, a form, or a table with one row a shift.
+//! Parses a clinic's shifts from a command, a form, or a table with one shift per row.
 
 use crate::counts::service;
 use crate::plain::plain;
@@ -144,13 +144,13 @@ impl table::Column for Column {
     }
 }
 
-/// Which of a month's Mondays, Tuesdays and so on, from 1; 5 for the last.
+/// Occurrences of a weekday within a month, starting at 1; 5 means the last.
 pub type Weeks = Vec<u32>;
 
-/// Weeks of a month, like `1, 3` or `last`.
+/// Parses weeks of the month, such as `1, 3` or `last`.
 ///
 /// # Errors
-/// When one is none.
+/// Fails if any item is not a valid week.
 pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
     const NONE: ValueError = wrong(t!("input-weeks-month-1-2"));
     let week = |word: &str| match word {
@@ -161,11 +161,11 @@ pub fn weeks(text: &str) -> Result<Weeks, ValueError> {
     text.split_whitespace().filter(|word| !["Y", "AND"].contains(word)).map(week).collect()
 }
 
-/// The shifts of a table by their services, `facilities/{clues}/services/{code}`. It needs no
-/// column `clues` where all are of the facility that is given.
+/// Reads a table of shifts, grouped by service name (`facilities/{clues}/services/{code}`). The
+/// `clues` column is optional if `facility` is given.
 ///
 /// # Errors
-/// All lines that are wrong, or that it is no such table.
+/// Reports all invalid lines, or that the file is not a table of shifts.
 pub fn read_shifts(
     bytes: &[u8],
     facility: Option<Clues>,
@@ -201,22 +201,22 @@ fn one(row: &table::Row<'_, Column>, order: Order) -> Result<Shift, Texts<String
     Ok(shift)
 }
 
-/// What is written in each column of a row, or each field of a form.
+/// The text of each column of a row, or of each field of a form.
 pub struct Cells<'a> {
     of: &'a dyn Fn(Column) -> &'a str,
     order: Order,
 }
 
 impl<'a> Cells<'a> {
-    /// Those of a form.
+    /// Creates the cells from the fields of a form.
     pub fn new(of: &'a dyn Fn(Column) -> &'a str) -> Self {
         Self { of, order: Order::default() }
     }
 
-    /// The shift that they say.
+    /// Parses the cells as a shift.
     ///
     /// # Errors
-    /// The first that cannot be read, and why.
+    /// Returns the first invalid column and its error.
     pub fn shift(&self) -> Result<Shift, (Column, ValueError)> {
         let (weekdays, [from_minute, until_minute]) =
             (self.read(Column::Days, days)?, self.hours()?);
@@ -246,11 +246,11 @@ impl<'a> Cells<'a> {
         })
     }
 
-    /// The closure that they say, or with minutes the extra session. Without hours it lasts all
-    /// day.
+    /// Parses the cells as a closure or, if a slot length is given, an extra session. Without hours
+    /// it lasts all day.
     ///
     /// # Errors
-    /// The first that cannot be read, and why.
+    /// Returns the first invalid column and its error.
     pub fn exception(&self) -> Result<ScheduleException, (Column, ValueError)> {
         let hour = |text: &str| if text.is_empty() { Ok(0) } else { minute(text) };
         let [from_minute, until_minute] = match [Column::From, Column::To].map(self.of) {
@@ -277,7 +277,7 @@ impl<'a> Cells<'a> {
         }
         let [from, to] = ends.map(|column| self.read(column, hour));
         let span = span([from?, to?]).map_err(|(end, error)| (ends[end], error))?;
-        // Beside them, the column may hold a label such as "matutino".
+        // If both times have their own columns, this one may hold a label such as "matutino".
         if self.read(Column::Hours, range).is_ok_and(|other| other != span) {
             let differs = wrong(t!("input-differs-columns"));
             return Err((Column::Hours, differs));
@@ -303,10 +303,10 @@ impl<'a> Cells<'a> {
     }
 }
 
-/// A whole number; 0, as messages have it, where none is written.
+/// Parses a whole number. An empty text gives 0, the protobuf default.
 ///
 /// # Errors
-/// When it is none, or less than `MIN`.
+/// Fails if the text is not a whole number or is less than `MIN`.
 pub fn number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
     match units::count(text) {
         _ if text.is_empty() => Ok(0),

@@ -1,8 +1,8 @@
-//! `ledger.apply` alone at the size of the nation: 30,000 facilities, 10 million open slots, a
-//! million live bookings; and what an open slot and a live booking cost in memory.
+//! Benchmarks `ledger.apply` at national scale (30,000 facilities, 10 million open slots, a million
+//! live bookings), and measures the memory per open slot and live booking.
 //!
-//! `cargo bench -p ledger` — one core, no I/O. `CUPO_BENCH_SCALE=0.1` makes a tenth of the nation,
-//! to see how the cost grows.
+//! Run `cargo bench -p ledger`. It uses one core and no I/O. `CUPO_BENCH_SCALE=0.1` runs at a tenth
+//! of the size, to show how the cost grows.
 
 use criterion::{Criterion, Throughput};
 use ledger::model::*;
@@ -16,7 +16,7 @@ const SLOTS: u64 = 10_000_000;
 const BOOKINGS: u64 = 1_000_000;
 const GROUP: usize = 512;
 
-/// A nation of clinics by agenda, every eighth also with a ward.
+/// A synthetic country of clinics with agendas. Every eighth also has a ward.
 struct Nation {
     ledger: Ledger,
     agendas: u32,
@@ -71,7 +71,7 @@ impl Nation {
         report("live booking", resident_bytes() - before, self.ledger.live_count());
     }
 
-    /// Without request ids, whose memory is bounded and stated apart.
+    /// Applies operations without request IDs, whose memory is bounded and reported separately.
     fn apply(&mut self, acts: Vec<Act>) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
         for group in acts.chunks(GROUP) {
@@ -89,7 +89,7 @@ impl Nation {
         Moment::from_micros(self.millis * 1_000)
     }
 
-    /// xorshift64*: any spread will do, as long as it is the same in every run.
+    /// xorshift64*: any generator will do, as long as it is deterministic.
     const fn random(&mut self, below: u64) -> u64 {
         self.random ^= self.random >> 12;
         self.random ^= self.random << 25;
@@ -113,7 +113,7 @@ impl Nation {
         })
     }
 
-    /// A group of bookings with request ids, as the gateway sends them.
+    /// Returns a batch of bookings with request IDs, as the gateway sends them.
     fn bookings(&mut self) -> Vec<Command> {
         self.millis += 1;
         (0..GROUP)
@@ -129,7 +129,7 @@ impl Nation {
 }
 
 const fn service_of(facility: u32) -> u32 {
-    // One service by agenda each, and after every eighth a ward.
+    // Each facility has one appointment service, and every eighth also has a ward.
     facility + facility.div_ceil(8)
 }
 
@@ -147,15 +147,14 @@ fn report(what: &str, bytes: usize, count: u64) {
     println!("memory per {what}: {:.1} B ({count} of them)", bytes as f64 / count as f64);
 }
 
-/// What the process holds in memory, allocator's overhead included.
+/// Returns the process's resident memory, including allocator overhead.
 fn resident_bytes() -> usize {
     let statm = std::fs::read_to_string("/proc/self/statm").expect("Linux says what is resident");
     let pages = statm.split(' ').nth(1).and_then(|n| n.parse::<usize>().ok());
     pages.expect("the second number is the resident set") * 4_096
 }
 
-/// Books a group and takes the time of that alone; then cancels it, so that the nation stays as
-/// full as it was.
+/// Times one batch of bookings, then cancels them to keep the occupancy constant.
 fn book_a_group(nation: &mut Nation, views: bool) -> Duration {
     let commands = nation.bookings();
     let (moment, mut events) = (nation.moment(), Vec::new());
@@ -166,7 +165,7 @@ fn book_a_group(nation: &mut Nation, views: bool) -> Duration {
     drop(view);
     let granted = applied.iter().filter_map(|applied| applied.outcome.granted());
     let granted: Vec<_> = granted.collect();
-    // One slot in ten is taken, and so is about one booking in ten refused.
+    // One slot in ten is taken, so about one booking in ten is rejected.
     assert!(granted.len() > GROUP * 3 / 4, "most bookings find room: {:?}", applied[0]);
     let cancel = |commitment| Act::Cancel(Cancel { commitment });
     nation.apply(granted.into_iter().map(|granted| cancel(granted.first)).collect());

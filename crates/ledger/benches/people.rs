@@ -1,8 +1,8 @@
-//! The register of people at the size of a state or more, and what the question "by what right"
-//! costs a booking.
+//! Benchmarks the register of people at the scale of a state or larger, and the cost of the
+//! legal-basis check per booking.
 //!
-//! `cargo bench -p ledger --bench people` loads ten million people; `CUPO_BENCH_PEOPLE=1000000`
-//! another number. One core, no I/O.
+//! `cargo bench -p ledger --bench people` loads ten million people; set `CUPO_BENCH_PEOPLE=1000000`
+//! for another number. It uses one core and no I/O.
 
 use ledger::model::*;
 use ledger::operations::*;
@@ -54,7 +54,7 @@ impl Register {
         register
     }
 
-    /// Everybody comes with the feed of the IMSS.
+    /// Registers all people through the IMSS affiliation feed.
     fn load(&mut self) {
         let (before, started) = (resident_bytes(), Instant::now());
         for part in 0..self.people.div_ceil(LINES) {
@@ -81,7 +81,7 @@ impl Register {
         );
     }
 
-    /// Some permit everything everywhere.
+    /// Sets a policy and gives some people an unrestricted consent.
     fn permit(&mut self) {
         let rule = |basis, deeds| Rule {
             basis,
@@ -160,8 +160,7 @@ impl Register {
         self.random.wrapping_mul(0x2545_f491_4f6c_dd1d) % below
     }
 
-    /// Books a group and takes the time of that alone; then cancels it. Facilities with an even
-    /// number are the IMSS's own.
+    /// Times one batch of bookings, then cancels them. Even-numbered facilities belong to IMSS.
     fn book(&mut self, who: Who) -> Duration {
         self.millis += 1;
         let mut hold = || {
@@ -187,7 +186,8 @@ impl Register {
         };
         let commands: Vec<Command> = (0..GROUP).map(|_| hold()).collect();
         let (moment, mut events) = (self.moment(), Vec::with_capacity(GROUP));
-        // Readers look at what was published before: what is written is copied, and let go after.
+        // Hold a view, as readers do, so that the timing includes copy-on-write and dropping the
+        // old nodes.
         let published = self.ledger.clone();
         let started = Instant::now();
         let applied = self.ledger.apply(moment, &commands, &mut events);
@@ -202,12 +202,13 @@ impl Register {
     }
 }
 
-/// Asked for by somebody who answers for it: nobody else crosses on a person's right.
+/// Wraps an operation in a command by an operator, since cross-institution bookings need an
+/// identified caller.
 fn command(act: Act) -> Command {
     Command { author: Some(Author { principal: 1, role: Role::Operator }), ..Command::natural(act) }
 }
 
-/// For whom a group is booked.
+/// The kind of patient in a batch of bookings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Who {
     Nobody,
@@ -219,7 +220,7 @@ fn institution(code: &str) -> InstitutionCode {
     InstitutionCode::parse(code).expect("three letters")
 }
 
-/// Numbers that are spread as random ones are (SplitMix64, twice).
+/// Returns a pseudo-random 128-bit number (SplitMix64, twice).
 fn mixed(number: u64, stream: u64) -> u128 {
     let mix = |seed: u64| {
         let mut z = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(stream);
@@ -240,7 +241,7 @@ fn facility(number: u32) -> Act {
     Act::PutFacility(PutFacility::example(&format!("OC{code}{number:05}0"), vec![visits]))
 }
 
-/// What the process holds in memory, allocator's overhead included.
+/// Returns the process's resident memory, including allocator overhead.
 fn resident_bytes() -> usize {
     let statm = std::fs::read_to_string("/proc/self/statm").expect("Linux says what is resident");
     let pages = statm.split(' ').nth(1).and_then(|n| n.parse::<usize>().ok());
@@ -252,7 +253,7 @@ fn main() {
     let mut register = Register::new(people.unwrap_or(PEOPLE));
     register.load();
     register.permit();
-    // One group of each after the other, so that whatever the machine does meets all of them.
+    // Interleave the variants, so that machine noise affects them equally.
     let mut took = [(Who::Nobody, 0.0), (Who::Own, 0.0), (Who::ByConsent, 0.0)];
     for _ in 0..ROUNDS {
         for (who, seconds) in &mut took {

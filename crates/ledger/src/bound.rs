@@ -1,123 +1,123 @@
-//! The numbers that have bounds, by name, so that a refusal can say which was out of them.
+//! Names of the validated values, so that a rejection can identify the one that was out of range.
 
 use crate::model::numbered::numbered;
 
-/// Which number was out of its bounds.
+/// The value that was out of range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Bound {
-    /// How many institutions there are.
+    /// The number of institutions.
     Institutions = 1,
-    /// How many facilities there are.
+    /// The number of facilities.
     Facilities = 2,
-    /// How many services a facility has.
+    /// The number of services of a facility.
     Services = 3,
-    /// How many other codes a facility has.
+    /// The number of alias codes of a facility.
     Aliases = 4,
-    /// A position that is not on the globe.
+    /// A position's latitude or longitude.
     Position = 5,
     /// A municipality's code.
     Municipality = 6,
-    /// How many beds a service has.
+    /// The number of beds of a service.
     Beds = 7,
-    /// How many exceptions a report names, or one above its watermark.
+    /// The number of exceptions in a report, or an exception above its watermark.
     Exceptions = 8,
-    /// The physical and the usable count of a report differ.
+    /// A report's totals by physical state and by usability differ.
     BedTotals = 9,
-    /// More places available than free or open beds.
+    /// A report has more available beds than free or open ones.
     Available = 10,
-    /// How many slots an agenda has.
+    /// The number of slots of an agenda.
     Slots = 11,
-    /// How long a slot is: at least a second and at most a step.
+    /// A slot's duration: at least a second and at most the step between slots.
     SlotLength = 12,
-    /// How long a row is: rows must not overlap.
+    /// The interval between rows, which must not overlap.
     RowLength = 13,
-    /// When an agenda begins or ends.
+    /// An agenda's start or end time.
     AgendaTime = 14,
-    /// How many people a slot has room for.
+    /// The number of patients per slot.
     SlotCapacity = 15,
-    /// How many agendas a service has.
+    /// The number of agendas of a service.
     Agendas = 16,
-    /// How many legs a hold has, at least one.
+    /// The number of items in a hold, at least one.
     Legs = 17,
-    /// How many candidates a leg has, at least one.
+    /// The number of candidates of an item, at least one.
     Candidates = 18,
-    /// How long a hold is kept.
+    /// The duration of a hold.
     HoldSeconds = 19,
-    /// How long a bed waits for its patient.
+    /// The time allowed for a patient to arrive at a booked bed.
     ArrivalSeconds = 20,
-    /// How many commitments a ward has.
+    /// The number of live commitments of a ward.
     WardCommitments = 21,
-    /// How many people there are.
+    /// The number of people.
     People = 22,
-    /// How many affiliations a person has.
+    /// The number of affiliations of a person.
     Affiliations = 23,
-    /// How many links a person has.
+    /// The number of identifier tokens of a person.
     Links = 24,
-    /// How many were merged into one person.
+    /// The number of duplicates merged into one person.
     Merges = 25,
-    /// How many act for a person, or for how many one does.
+    /// The number of a person's representatives, or of the people that one person represents.
     Representatives = 70,
-    /// Until when one acts for another.
+    /// The end date of a representation.
     RepresentationDays = 71,
-    /// How many lines a command of a feed has, at least one.
+    /// The number of lines in a feed command, at least one.
     FeedLines = 26,
-    /// A first day after the last.
+    /// A date range starts after it ends.
     Days = 27,
-    /// How many consents a person has that stand.
+    /// The number of a person's active consents.
     Consents = 28,
-    /// What a permission is for: at least one thing, and nothing that does not exist.
+    /// A scope's purposes: at least one, and only known ones.
     Purposes = 29,
-    /// How many institutions a scope names.
+    /// The number of institutions in a scope.
     ScopeInstitutions = 30,
-    /// A beginning after the end, or an end that has passed.
+    /// A scope starts after it ends, or has already ended.
     ScopeTime = 31,
-    /// How many judicial orders there are, or are about one person.
+    /// The number of judicial orders, in total or for one person.
     Orders = 32,
-    /// How many consent requests wait, in all or for one person.
+    /// The number of pending consent requests, in total or for one person.
     ConsentRequests = 33,
-    /// How many live commitments rest on one right.
+    /// The number of live commitments that depend on one legal basis.
     PerBasis = 34,
-    /// How many versions the policy has.
+    /// The number of policy versions.
     Policies = 35,
-    /// How many rules a policy has, or one that names no deed, no purpose or a kind of right that
-    /// cannot be granted.
+    /// The number of rules in a policy, or a rule with no action, no purpose or a kind of basis
+    /// that cannot be granted.
     Rules = 36,
-    /// How many cohorts a policy has, or one whose years are the wrong way round.
+    /// The number of cohorts in a policy, or a cohort whose years are reversed.
     Cohorts = 37,
-    /// How many seconds a policy gives.
+    /// A time limit in a policy.
     PolicySeconds = 38,
-    /// How many days a credential is good.
+    /// A credential's validity period in days.
     CredentialDays = 39,
-    /// How many credentials a person has had.
+    /// The number of credentials issued to a person.
     Generations = 40,
-    /// How many envelopes there are, or the bytes of all of them.
+    /// The number of envelopes, or their total size.
     Envelopes = 41,
-    /// A weight of the ranking.
+    /// A ranking weight.
     Weights = 42,
-    /// A time of the policy's for referrals, or how many may be invited.
+    /// A referral time limit in the policy, or its number of invitations.
     ReferralTimes = 43,
-    /// A need from nowhere, or whose time is over before it begins.
+    /// A need has no valid origin, or an empty time window.
     Need = 44,
-    /// How many open referrals a person has.
+    /// The number of a person's open referrals.
     Referrals = 45,
-    /// How many candidates or reasons a decision has, or in which order.
+    /// The number or order of a decision's candidates or exclusion reasons.
     Decision = 46,
-    /// How many facilities are invited at once.
+    /// The number of facilities invited at once.
     Invitations = 47,
-    /// How many days the journal is kept.
+    /// The journal's retention period in days.
     JournalDays = 48,
-    /// The number of a ward's report.
+    /// The sequence number of a ward's report.
     ReportSequence = 49,
-    /// How many authors' tokens were ended within a day.
+    /// The number of callers whose tokens were revoked within a day.
     LoginsEnded = 50,
-    /// How many shifts, exceptions or slots the hours of a service have, or their order.
+    /// The number or order of a schedule's shifts, exceptions or slots.
     Schedule = 51,
-    /// How many people wait for one service.
+    /// The number of entries on a service's waiting list.
     Waiters = 52,
-    /// The time within which somebody waits for a slot.
+    /// The time window of a waiting-list entry.
     WaitingTime = 53,
-    /// How many visits a series has.
+    /// The number of visits in a series.
     Visits = 54,
 }
 

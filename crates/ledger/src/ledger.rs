@@ -1,4 +1,4 @@
-//! The ledger: commands and a moment in, outcomes and events out.
+//! The ledger's entry point: it turns commands and a timestamp into outcomes and events.
 
 use crate::digest::{Digest, stamp};
 use crate::events::{Event, Happening};
@@ -16,45 +16,46 @@ use crate::refusal::Refusal;
 use crate::state::{Journal, Meta, Receipt, RestoreError, Restorer, Seen, State, Step, Stream};
 use alloc::vec::Vec;
 
-/// Requests forgotten with each entry at least, so that old ones go even when little is asked.
+/// Minimum eviction budget for old request IDs per log entry, so that they are also evicted under
+/// light load.
 const REQUESTS_FORGOTTEN_MIN: usize = 64;
 
-/// The replicated state. A clone costs nothing, never changes and serves every reader: it *is* the
-/// view at its revision.
+/// The replicated state. A clone is cheap and unaffected by later writes, so it serves readers as
+/// the view at its revision.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     state: State,
 }
 
-/// An immutable picture of the ledger at a revision.
+/// An immutable snapshot of the ledger at a revision.
 pub type View = Ledger;
 
-/// What became of one command, and where in the log.
+/// A command's outcome and revision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// The revision at which it took effect: its own, or for a retry the first one's.
+    /// The revision at which it took effect; for a retry, that of the first attempt.
     pub revision: Revision,
-    /// What became of it.
+    /// The command's outcome.
     pub outcome: Outcome,
 }
 
 impl Ledger {
-    /// An empty ledger of a cluster's incarnation.
+    /// Creates an empty ledger for a cluster incarnation.
     #[must_use]
     pub fn new(incarnation: u64) -> Self {
         Self { state: State { incarnation, ..State::default() } }
     }
 
-    /// Applies one entry: the moment its leader stamped, and its commands in order.
+    /// Applies one log entry: the leader's timestamp and its commands, in order.
     ///
-    /// Total and deterministic: every command gets an outcome, refused ones change nothing (but
-    /// that a facility said yes is remembered), and whatever is due at the moment happens first.
-    /// Events are appended to `events`.
+    /// This is total and deterministic. Due timers fire first, and every command gets an outcome. A
+    /// rejected command changes nothing, except that a facility's acceptance of an offer is
+    /// recorded. Events are appended to `events`.
     ///
     /// # Panics
-    /// When the entry breaks what the log promises (moments that go back, an entry without
-    /// commands or with too many), or when an assertion after a write fails: the node must stop
-    /// rather than drift away from the others.
+    /// If the entry violates the log's guarantees (a decreasing timestamp, no commands or too
+    /// many), or an assertion after a write fails. The node must stop rather than diverge from the
+    /// others.
     pub fn apply(
         &mut self,
         moment: Moment,
@@ -80,7 +81,7 @@ impl Ledger {
                 presence: command.presence,
                 policy: None,
             };
-            // Every decision cites the policy in force, or, while there is none, the sender's.
+            // Every decision cites the policy in force or, if there is none, the sender's version.
             step.policy = step.state.permissions.version().or(command.policy);
             if index == 0 {
                 step.time_passes(commands.len());
@@ -91,38 +92,38 @@ impl Ledger {
         outcomes
     }
 
-    /// Takes the journal's new place, after the events of an entry were chained.
+    /// Records the journal's new head after an entry's events were appended to its hash chain.
     ///
     /// # Panics
-    /// When the journal became shorter.
+    /// If the journal became shorter.
     pub fn seal(&mut self, journal: Journal) {
         assert!(journal.events >= self.state.journal.events, "the journal only grows");
         self.state.journal = journal;
     }
 
-    /// As if there were so many referrals.
+    /// Overrides the referral count, to test its limit.
     #[cfg(test)]
     pub(crate) fn pretend_referrals(&mut self, count: u64) {
         self.state.referrals.records.pretend(count);
     }
 
-    /// As if this feature level were in force.
+    /// Overrides the feature level, for tests.
     #[cfg(test)]
     pub(crate) const fn pretend_level(&mut self, level: FeatureLevel) {
         self.state.level = level;
     }
 
-    /// What is read beside this file.
+    /// Returns the state, for the other modules of this crate.
     pub(crate) const fn state(&self) -> &State {
         &self.state
     }
 
-    /// The same, for the rooms that restore it.
+    /// Returns the mutable state, for the modules that restore it.
     pub(crate) const fn state_mut(&mut self) -> &mut State {
         &mut self.state
     }
 
-    /// The moment of the last entry.
+    /// The timestamp of the last log entry.
     #[must_use]
     pub const fn moment(&self) -> Moment {
         self.state.moment
@@ -134,7 +135,7 @@ impl Ledger {
         self.state.revision
     }
 
-    /// The cluster's incarnation: a restored cluster has another.
+    /// The cluster's incarnation, which changes on every restoration.
     #[must_use]
     pub const fn incarnation(&self) -> u64 {
         self.state.incarnation
@@ -146,7 +147,7 @@ impl Ledger {
         self.state.level
     }
 
-    /// Where the journal stands.
+    /// The journal's current head.
     #[must_use]
     pub const fn journal(&self) -> Journal {
         self.state.journal
@@ -158,32 +159,32 @@ impl Ledger {
         self.state.catalogue_revision
     }
 
-    /// When something falls due next; the leader proposes a [`Act::Tick`] then.
+    /// Returns the next deadline. The leader proposes an [`Act::Tick`] at that time.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
         self.state.next_due()
     }
 
-    /// The digest of the state: equal revision, equal digest.
+    /// Returns the digest of the state. Replicas at the same revision have the same digest.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.state.digest()
     }
 
-    /// The digest computed afresh from every record.
+    /// Recomputes the digest from all records.
     #[must_use]
     pub fn recomputed_digest(&self) -> Digest {
         self.state.recomputed_digest()
     }
 
-    /// The first of the ledger's own promises that does not hold, checked over every record.
-    /// Slow: for tests, simulations and a patrol beside the work.
+    /// Checks all records and returns the first violated invariant. It is slow, and meant for
+    /// tests, simulations and background scans.
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {
         invariants::first_violation(&self.state)
     }
 
-    /// The facility to which a code leads, be it current or former.
+    /// Returns the facility with this current or former code.
     #[must_use]
     pub fn resolve(&self, clues: &Clues) -> Option<FacilityId> {
         self.state.directory.get(clues).copied()
@@ -194,46 +195,46 @@ impl Ledger {
         self.state.institutions.iter().map(|(code, institution)| (*code, institution))
     }
 
-    /// A facility.
+    /// Returns the facility with this ID.
     #[must_use]
     pub fn facility(&self, id: FacilityId) -> Option<&Facility> {
         self.state.facilities.get(u64::from(id.0))
     }
 
-    /// Facilities from this number on, in order.
+    /// Iterates over facilities in ID order, starting at `id`.
     pub fn facilities_from(&self, id: FacilityId) -> impl Iterator<Item = (FacilityId, &Facility)> {
         numbered(self.state.facilities.iter_from(u64::from(id.0)), FacilityId)
     }
 
-    /// A service.
+    /// Returns the service with this ID.
     #[must_use]
     pub fn service(&self, id: ServiceId) -> Option<&Service> {
         self.state.services.get(u64::from(id.0))
     }
 
-    /// Services from this number on, in order.
+    /// Iterates over services in ID order, starting at `id`.
     pub fn services_from(&self, id: ServiceId) -> impl Iterator<Item = (ServiceId, &Service)> {
         numbered(self.state.services.iter_from(u64::from(id.0)), ServiceId)
     }
 
-    /// An agenda.
+    /// Returns the agenda with this ID.
     #[must_use]
     pub fn agenda(&self, id: AgendaId) -> Option<&Agenda> {
         self.state.agendas.get(u64::from(id.0))
     }
 
-    /// Agendas from this number on, in order.
+    /// Iterates over agendas in ID order, starting at `id`.
     pub fn agendas_from(&self, id: AgendaId) -> impl Iterator<Item = (AgendaId, &Agenda)> {
         numbered(self.state.agendas.iter_from(u64::from(id.0)), AgendaId)
     }
 
-    /// A commitment that is live, or ended not long ago.
+    /// Returns a live or recently ended commitment.
     #[must_use]
     pub fn commitment(&self, id: CommitmentId) -> Option<&Commitment> {
         self.state.commitments.get(id.0)
     }
 
-    /// Commitments from this number on, in order.
+    /// Iterates over commitments in ID order, starting at `id`.
     pub fn commitments_from(
         &self,
         id: CommitmentId,
@@ -246,7 +247,7 @@ impl Ledger {
         self.state.live_of(service)
     }
 
-    /// The number of commitments kept: live ones, and those that ended not long ago.
+    /// The number of retained commitments: live and recently ended ones.
     #[must_use]
     pub const fn commitment_count(&self) -> u64 {
         self.state.commitments.len()
@@ -270,13 +271,13 @@ impl Ledger {
         self.state.services.len()
     }
 
-    /// The number of agendas that are not over.
+    /// The number of agendas that have not been evicted.
     #[must_use]
     pub const fn agenda_count(&self) -> u64 {
         self.state.agendas.len()
     }
 
-    /// When a slot begins; [`Moment::ZERO`] for a bed.
+    /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
     #[must_use]
     pub fn start_of(&self, place: Place) -> Moment {
         self.state.start_of(place)
@@ -288,30 +289,30 @@ impl Ledger {
         self.state.service_of(place).ok()
     }
 
-    /// Whether a commitment could be granted here at this moment, and why not.
+    /// Checks whether a commitment could be granted at this place at `now`.
     ///
     /// # Errors
-    /// The refusal a hold of this place alone would meet.
+    /// The rejection that a hold of only this place would get.
     pub fn room(&self, place: Place, now: Moment) -> Result<(), Refusal> {
         self.state.room(place, now, 0, false)
     }
 
-    /// Whether a bed of this service could be granted at this moment, and why not; `beyond` leaves
-    /// aside whether there is room.
+    /// Checks whether a bed of this service could be granted at `now`. `beyond` skips the capacity
+    /// check.
     ///
     /// # Errors
-    /// As [`Ledger::room`].
+    /// As for [`Ledger::room`].
     pub fn bed_room(service: &Service, now: Moment, beyond: bool) -> Result<(), Refusal> {
         State::bed_room(service, now, beyond)
     }
 
-    /// What a request answered, as far as it is remembered.
+    /// Returns a request's cached outcome, if it is still retained.
     #[must_use]
     pub fn receipt(&self, request: &RequestId) -> Option<&Receipt> {
         self.state.requests.receipt(request)
     }
 
-    /// How many unique requests and how many bulk streams are remembered.
+    /// Returns the number of retained unique requests and bulk streams.
     #[must_use]
     pub fn request_counts(&self) -> (usize, usize) {
         self.state.requests.len()
@@ -327,19 +328,20 @@ impl Ledger {
         self.state.requests.streams()
     }
 
-    /// How many commitments have ever ended: the number in the order of ending that the next one
-    /// has.
+    /// Returns the total number of commitments that have ended, which is the next position in the
+    /// eviction queue.
     #[must_use]
     pub const fn ended_ever(&self) -> u64 {
         self.state.next_ended
     }
 
-    /// Ended commitments that are remembered, from this number in the order of ending on.
+    /// Iterates over the retained ended commitments in the order in which they ended, starting at
+    /// position `number`.
     pub fn ended_from(&self, number: u64) -> impl Iterator<Item = (u64, CommitmentId)> {
         self.state.ended.iter_from(number).map(|(number, id)| (number, *id))
     }
 
-    /// The numbers of a checkpoint that belong to no record.
+    /// Returns the counters and other checkpoint data that belong to no record.
     #[must_use]
     pub fn meta(&self) -> Meta {
         let (request_floor_millis, stream_floor_millis) = self.state.requests.floors();
@@ -365,10 +367,10 @@ impl Ledger {
         }
     }
 
-    /// The ledger of a checkpoint whose records are all in.
+    /// Builds the ledger after all records of a checkpoint have been loaded.
     ///
     /// # Errors
-    /// When the records' digest is not the checkpoint's.
+    /// Fails if the records' digest differs from the checkpoint's.
     pub fn restored(records: Restorer) -> Result<Self, RestoreError> {
         records.finish().map(|state| Self { state })
     }
@@ -382,7 +384,7 @@ fn numbered<'a, T: 'a, N>(
 }
 
 impl Step<'_> {
-    /// What fell due happens by itself: nobody asked for it.
+    /// Fires the due timers. Their events have no author.
     fn time_passes(&mut self, commands: usize) {
         let (author, policy) = (self.author.take(), self.policy);
         let presence = core::mem::take(&mut self.presence);
@@ -391,8 +393,8 @@ impl Step<'_> {
         (self.author, self.presence, self.policy) = (author, presence, policy);
     }
 
-    /// One command: a retry has the first one's answer, an expired one is refused, and only then
-    /// is the act asked.
+    /// Executes one command. A retry gets the cached outcome; otherwise the deadline, feature level
+    /// and role are checked before the operation is applied.
     fn carry_out(&mut self, command: &Command) -> Applied {
         let revision = self.revision;
         let fingerprint = match command.request {
@@ -431,7 +433,7 @@ impl Step<'_> {
         Applied { revision, outcome }
     }
 
-    /// Where the law refused, that somebody tried is remembered.
+    /// Records the attempt if the operation was rejected for lack of a legal basis.
     fn denied(&mut self, act: &Act, refusal: &Refusal) {
         if refusal.denial().is_none() {
             return;
@@ -461,7 +463,7 @@ impl Step<'_> {
         self.tried(person, deed, refusal);
     }
 
-    /// The law refused to have something done for somebody.
+    /// Emits a `Denied` event for the person if the rejection is a legal denial.
     pub(crate) fn tried(&mut self, person: Option<PersonId>, deed: Deed, refusal: &Refusal) {
         let Some(denial) = refusal.denial() else { return };
         let institution = match refusal {

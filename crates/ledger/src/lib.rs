@@ -1,14 +1,14 @@
-//! The replicated state: every rule about places, people, consent and referrals, as one pure
-//! function from a [`Command`] and a [`Moment`](words::Moment) to an [`Outcome`].
+//! The replicated state machine. All rules about places, people, consent and referrals form one
+//! pure function from a [`Command`] and a [`Moment`](words::Moment) to an [`Outcome`].
 //!
-//! Start at [`Ledger::apply`]. The types are in [`words`], the kinds of command in [`acts`].
+//! Start at [`Ledger::apply`]. The domain types are in [`words`], the operations in [`acts`].
 //!
-//! Invariants: every command has a numbered outcome, and a refused one changes nothing; equal
-//! commands give equal state, digest and events on every machine; no place is granted without room,
-//! except as declared overcapacity.
+//! Invariants: every command gets an outcome with a revision, and a rejected command changes
+//! nothing; the same commands produce the same state, digest and events on every machine; no place
+//! is granted without free capacity, unless it is declared as overcapacity.
 //!
-//! Must not use: clocks, random numbers, floats, hash order, threads, files, logging. The crate is
-//! `no_std`, so the compiler enforces it.
+//! This crate must not use clocks, random numbers, floats, hash iteration order, threads, files or
+//! logging. It is `no_std`, so the compiler enforces this.
 
 #![no_std]
 

@@ -1,4 +1,4 @@
-//! What became of a command. The numbers are published and never used again.
+//! Command outcomes. Their numbers are published and never reused.
 
 use crate::limits::LEGS_MAX;
 use crate::model::{
@@ -7,108 +7,108 @@ use crate::model::{
 };
 use crate::refusal::Refusal;
 
-/// What became of a command: done, or refused without changing anything.
+/// The outcome of a command: success, or a rejection that changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Outcome {
-    /// It was carried out.
+    /// The command succeeded.
     Done(Done),
-    /// It was refused, and nothing changed.
+    /// The command was rejected, and nothing changed.
     Refused(Refusal),
 }
 
-/// What a command that was carried out answers.
+/// The result of a successful command.
 ///
-/// A new answer comes last: the place of each in this list is part of stored digests.
+/// Add new variants at the end: their positions are part of stored digests.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Done {
-    /// Nothing more to say.
+    /// Success without further data.
     Plain,
-    /// A facility has this number.
+    /// The facility's ID.
     Facility(FacilityId),
-    /// An agenda has this number.
+    /// The agenda's ID.
     Agenda(AgendaId),
-    /// Places were taken.
+    /// Holds or bookings were granted.
     Granted(Granted),
     /// The report was not newer than the last one and changed nothing.
     Stale {
-        /// The newest report's number.
+        /// The sequence number of the newest report.
         sequence: u64,
     },
-    /// A first report: the number of beds it names waits for an operator's confirmation.
+    /// This was a first report. Its number of beds awaits an operator's confirmation.
     Proposed {
-        /// Beds it names.
+        /// The reported number of beds.
         beds: u32,
     },
-    /// The report claims more beds than are registered: the claim is shown to an operator, and as
-    /// many fewer places are offered than the report says are free.
+    /// The report claims more beds than are registered. The claim is shown to an operator, and the
+    /// excess is subtracted from the free beds.
     ClaimHeld {
         /// Beds registered.
         registered: u32,
     },
-    /// The report was believed, and leaves more commitments than room.
+    /// The report was accepted, and leaves more commitments than beds.
     Overcommitted {
-        /// Commitments without room.
+        /// The number of commitments without a bed.
         by: u32,
     },
-    /// A person has this number: the one that was given, or the one to whom the link led already.
+    /// The person's ID: the proposed one, or the existing one if the token was already linked.
     Person(PersonId),
-    /// A line or more of an institution's feed was taken.
+    /// A batch of an institution's affiliation feed was applied.
     Fed {
         /// Lines that changed something.
         changed: u32,
-        /// Lines about people who are not registered, and that bring no link.
+        /// Lines about unregistered people that carry no identifier token.
         unknown: u32,
     },
-    /// A permission has this number.
+    /// The consent's ID.
     Consent(ConsentId),
-    /// A permission was withdrawn.
+    /// A consent was revoked.
     Withdrawn {
-        /// Bookings that rested on it and stand, by another right or the person's word.
+        /// Dependent bookings that were kept, on another basis or by the patient's decision.
         kept: u32,
-        /// Holds and bookings that were given up.
+        /// Holds and bookings that were released.
         released: u32,
-        /// Bookings that wait for the person's word.
+        /// Bookings that await the patient's decision.
         undecided: u32,
     },
-    /// A judicial order has this number.
+    /// The judicial order's ID.
     Order(OrderId),
-    /// The policy has this version.
+    /// The new policy version.
     Policy(PolicyVersion),
-    /// How a referral stands now.
+    /// The referral's current state.
     Referral {
-        /// Which.
+        /// The referral's ID.
         referral: ReferralId,
         /// Its stage.
         stage: Stage,
-        /// Its round: what is proposed next names it.
+        /// Its round, which the next proposal must name.
         round: u32,
-        /// The hold or booking it lives from.
+        /// The hold or booking that it depends on.
         commitment: Option<CommitmentId>,
     },
     /// Visits of a series were booked.
     Series {
-        /// The first booking; the others follow without a gap.
+        /// The first booking's ID; the others are consecutive.
         first: CommitmentId,
-        /// A bit for each visit that was, the first one's lowest.
+        /// A bit mask of the visits that were booked, with the first visit as the lowest bit.
         booked: u64,
     },
 }
 
-/// Places that one command took.
+/// The commitments granted by one command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Granted {
-    /// The first leg's commitment; the others follow without a gap.
+    /// The first item's commitment; the others are consecutive.
     pub first: CommitmentId,
-    /// The fencing number of all of them.
+    /// The fencing token of all of them.
     pub fencing: Revision,
-    /// How many legs there were.
+    /// The number of items.
     pub legs: u8,
-    /// For each leg, which of its candidates was taken, from 0.
+    /// The zero-based index of the chosen candidate for each item.
     pub choices: [u8; LEGS_MAX],
 }
 
 impl Outcome {
-    /// A grant, where this is one.
+    /// Returns the granted commitments, if this outcome has any.
     #[must_use]
     pub const fn granted(&self) -> Option<&Granted> {
         match self {

@@ -1,4 +1,4 @@
-//! Records that commands are about to need, looked at all at once.
+//! Prefetches the records that commands are about to need into the CPU cache.
 
 use crate::ledger::Ledger;
 use crate::model::{FacilityId, PersonId, Place, ServiceId};
@@ -8,7 +8,7 @@ use crate::state::consent::papers::Paper;
 use core::hint::black_box;
 
 impl Ledger {
-    /// Looks at the services that a search is about to open, and at the facilities it will name.
+    /// Prefetches the services and facilities that a search is about to read.
     pub fn prefetch(&self, found: impl Iterator<Item = (ServiceId, FacilityId)> + Clone) {
         let intake = |id| self.service(id).map_or(0, |service| service.intake.reserved.into());
         let status = |id| self.facility(id).map_or(0, |facility| facility.status as u32);
@@ -18,10 +18,9 @@ impl Ledger {
 }
 
 impl State {
-    /// Looks at the records that bookings to come will need. Each lies somewhere else in memory,
-    /// and one after the other they would be waited for one after the other. Here nothing depends
-    /// on what is found but where to look next, so that a processor waits for many at a time: a
-    /// good quarter more bookings are applied (`cargo bench -p ledger --bench apply`).
+    /// Prefetches the records that a batch of bookings will need. These loads are independent, so
+    /// the CPU overlaps their cache misses instead of stalling on each in turn. This raises booking
+    /// throughput by over a quarter (`cargo bench -p ledger --bench apply`).
     pub fn prefetch(&self, commands: &[Command]) {
         if commands.len() > 1 {
             black_box(commands.iter().filter_map(place).fold(0, |sum, at| sum ^ self.taken(at)));
@@ -49,7 +48,7 @@ impl State {
     }
 }
 
-/// Where somebody is to be taken in, most likely.
+/// Returns the place that a command will most likely take.
 fn place(command: &Command) -> Option<Place> {
     match &command.act {
         Act::Hold(hold) => hold.legs.first()?.candidates.first().copied(),

@@ -1,4 +1,4 @@
-//! Why a command was refused. The numbers are published and never used again.
+//! The reasons for rejecting a command. Their numbers are published and never reused.
 
 use crate::bound::Bound;
 use crate::model::numbered::numbered;
@@ -9,34 +9,33 @@ use crate::model::{
 };
 use alloc::vec::Vec;
 
-/// Hands the list of refusals to a macro: `number Name { number mode field: Type, … }`, where a
-/// mode is `one`, `maybe` or `many`. Whoever stores or tells refusals derives it from this list.
-/// Each stands one to one for a reason in `proto/cupo/v1/reason.proto`, under its number.
+/// Passes the list of rejections to another macro, as `number Name { number mode field: Type, … }`,
+/// where the mode is `one`, `maybe` or `many`. The storage and API encodings are generated from
+/// this list. Each entry has a reason with the same number in `proto/cupo/v1/reason.proto`.
 #[macro_export]
 #[rustfmt::skip]
 macro_rules! refusals {
     ($make:ident) => { $make! {
 pub enum Refusal {
-    /// A check that ought to hold did not; the state is unchanged, and operators are told.
+    /// An internal check failed. The state is unchanged, and operators are notified.
     1 Internal,
 
-    // Identity and time.
-    /// The request is older than the ledger remembers, so it may have been carried out before.
+    // Request IDs and deadlines.
+    /// The request ID is older than the deduplication window, so it may already have been applied.
     10 RequestTooOld,
-    /// The request's own clock is too far ahead.
+    /// The request ID's timestamp is too far in the future.
     11 RequestFromFuture,
-    /// The request's id is no UUIDv7, or its sequence in a stream is beyond any that could be
-    /// real.
+    /// The request ID is not a UUIDv7, or its stream sequence number is out of range.
     12 RequestMalformed,
-    /// The same id came with another body.
+    /// The request ID was already used for a different command.
     13 RequestReused,
-    /// The command waited past its sender's deadline.
+    /// The command's deadline passed before it was applied.
     14 TooLate,
-    /// As many bulk streams as are remembered were used in the last minutes.
+    /// The maximum number of bulk streams were all active in the last few minutes.
     15 TooManyStreams,
-    /// What is asked for belongs to a feature level that is not in force yet.
+    /// The command needs a feature level that is not enabled yet.
     16 UpgradeUnfinished {
-        /// The level.
+        /// The required level.
         1 one level: FeatureLevel,
     },
 
@@ -53,44 +52,44 @@ pub enum Refusal {
     24 ServiceClosed,
     /// The codes given belong to different facilities; merge them first.
     25 CodesDisagree {
-        /// One of them.
+        /// One of the codes.
         1 one one: Clues,
-        /// Another.
+        /// A code of a different facility.
         2 one other: Clues,
     },
-    /// It has live commitments, which would be stranded.
+    /// The facility, service or agenda has live commitments, which would be stranded.
     26 HasCommitments {
-        /// How many.
+        /// The number of commitments.
         1 one count: u32,
-        /// The first of them.
+        /// The first few commitments.
         2 many named: CommitmentId,
     },
-    /// A service cannot change from beds to slots or to another kind of either.
+    /// The kind of an existing service cannot change.
     27 KindFixed,
-    /// A bound of the catalogue is met.
+    /// A size limit of the catalogue was reached.
     28 CatalogueFull {
-        /// What there is too much of.
+        /// The limit that was reached.
         1 one bound: Bound,
     },
-    /// A number in the command is out of its bounds.
+    /// A value in the command is out of range.
     29 OutOfBounds {
-        /// Which.
+        /// The invalid value.
         1 one bound: Bound,
     },
     /// A facility cannot be merged into itself.
     30 SameFacility,
 
     // Reports.
-    /// The service has no beds to report, or no agenda to publish.
+    /// The operation does not apply to this kind of service (beds or appointments).
     40 WrongKind,
-    /// The report speaks of another incarnation of the cluster.
+    /// The report refers to another incarnation of the cluster.
     41 OtherIncarnation {
-        /// This one.
+        /// The current incarnation.
         1 one incarnation: u64,
     },
-    /// The report accounts for less than the last one did.
+    /// The report's watermark is lower than the previous report's.
     42 WatermarkWentBack {
-        /// The last one's.
+        /// The previous watermark.
         1 one accounted_through: u64,
     },
     /// The report accounts for commitments that were never granted.
@@ -100,22 +99,21 @@ pub enum Refusal {
     },
     /// The numbers of the report contradict each other.
     44 Inconsistent {
-        /// Which.
+        /// The check that failed.
         1 one bound: Bound,
     },
-    /// Nobody has confirmed how many beds the service has.
+    /// No operator has confirmed the service's number of beds.
     46 CapacityUnconfirmed,
-    /// The acknowledgement speaks of a place that the last word already gives as free, or that
-    /// was
-    /// never accounted for.
+    /// The acknowledged bed is already free according to the last report, or was never included in
+    /// a report.
     47 NothingToReturn,
-    /// The facility has said nothing yet.
+    /// The facility has not sent a report yet.
     48 NeverReported,
-    /// The beds were counted at a moment that has not come, or before they were counted last.
+    /// The time of the bed count is in the future, or before the previous count.
     49 CountedOutside {
-        /// When they were counted last.
+        /// The time of the previous count.
         1 one from: Moment,
-        /// The present moment.
+        /// The current time.
         2 one until: Moment,
     },
 
@@ -128,38 +126,38 @@ pub enum Refusal {
     62 SlotBegun,
     /// The slot or bed is blocked.
     63 Blocked,
-    /// The facility has not been heard of for too long.
+    /// The facility has not reported for too long.
     64 StaleFacility,
-    /// Somebody else has it: no candidate has room.
+    /// No candidate has free capacity.
     65 Taken,
     /// The slots overlap slots that the service already has.
     66 AgendaOverlaps {
-        /// With this agenda.
+        /// The overlapping agenda.
         1 one agenda: AgendaId,
     },
-    /// The hours of the service have changed since they were read.
+    /// The service's schedule has changed since it was read.
     67 ScheduleMoved,
-    /// People are booked at times that the new hours do not have.
+    /// Patients are booked at times that the new schedule does not include.
     68 WouldStrand {
-        /// How many holds and bookings.
+        /// The number of affected holds and bookings.
         1 one count: u32,
-        /// The first of them.
+        /// The first few of them.
         2 many named: CommitmentId,
     },
-    /// The service has not said its hours.
+    /// The service has no schedule.
     69 NoSchedule,
-    /// The person is not on the waiting list, or does not wait for this.
+    /// The person is not on the waiting list, or their entry does not match.
     70 NotWaiting,
-    /// A visit of a series cannot be booked, and none was.
+    /// One visit of the series could not be booked, so none was.
     71 SeriesBroken {
-        /// When it would begin.
+        /// The start time of that visit.
         1 one starts: Moment,
     },
-    /// The slot is kept for another channel or kind of visit.
+    /// The slot is reserved for another channel or kind of visit.
     72 OtherQuota,
     /// The appointments are at different services, or at the same time.
     73 NotExchangeable,
-    /// The booking is no teleconsultation.
+    /// The booking is not a teleconsultation.
     74 NotRemote,
     /// The slot's practitioner has a patient in another service at that time.
     75 PractitionerBusy,
@@ -174,68 +172,66 @@ pub enum Refusal {
     // Commitments.
     /// No such commitment was ever granted.
     80 UnknownCommitment,
-    /// It ended long ago; its history has the rest.
+    /// The record ended long ago and was evicted. Its history is in the journal.
     81 Forgotten,
-    /// It was granted to another author.
+    /// The commitment belongs to another caller.
     82 NotYours,
-    /// The fencing number is not the commitment's.
+    /// The fencing token does not match the commitment's.
     83 FencingMismatch {
-        /// The commitment's.
+        /// The current fencing token.
         1 one fencing: Revision,
     },
     /// The hold's deadline has passed.
     84 Expired,
-    /// The hold was given back.
+    /// The hold was already released.
     85 AlreadyReleased,
-    /// It is a booking already.
+    /// The hold was already confirmed.
     86 AlreadyBooked,
-    /// It was cancelled.
+    /// The booking was already cancelled.
     87 AlreadyCancelled,
     /// The patient has arrived already.
     88 AlreadyArrived,
-    /// It ended in another way.
+    /// The commitment has already ended in another way.
     89 AlreadyEnded,
-    /// It is a hold; confirm it first.
+    /// The commitment is still a hold and must be confirmed first.
     90 NotBooked,
     /// The patient has not arrived.
     91 NotArrived,
     /// The slot has not begun.
     92 SlotNotBegun,
-    /// The ledger has as many commitments as it may.
+    /// The ledger's limit on commitments was reached.
     93 TooManyCommitments,
     /// Overcapacity needs an author and a reason.
     94 ReasonMissing,
-    /// It was granted with others that stand: a move would part them, and whoever cancels one
-    /// later
-    /// would leave the other.
+    /// The commitment belongs to a group with other live members, and moving it alone would split
+    /// the group.
     95 GrantedTogether,
-    /// The person has a hold of a place of this kind already: one at a time is kept from
-    /// others.
+    /// The person already holds a place of this kind. Only one such hold is allowed at a time.
     96 HoldsAnother {
         /// The oldest such hold; none when the same command takes another bed of this kind.
         1 maybe hold: CommitmentId,
     },
-    /// The appointment is too far ahead to have taken place, or its patient to be there.
+    /// The appointment is too far in the future for an arrival or a completed visit.
     97 TooEarly {
-        /// When it begins.
+        /// The appointment's start time.
         1 one starts: Moment,
     },
     /// The person has a place in this slot already.
     98 SlotTwice {
-        /// Which; none where the same command takes it.
+        /// The existing commitment; empty if the same command takes the slot twice.
         1 many booking: CommitmentId,
     },
-    /// Its place was given to somebody else after it ended.
+    /// The place was given to another patient after the commitment ended.
     99 GivenAway,
-    /// The person is booked already where they cannot be at both: in a bed of the same kind, or at
-    /// a visit at the same time. Another is taken only on purpose.
+    /// The person has a conflicting booking: a bed of the same kind, or an overlapping visit. A
+    /// second one must be requested explicitly.
     100 HasAnother {
-        /// Which; none where the same command takes it.
+        /// The conflicting bookings; empty if the conflict is within the same command.
         1 many booking: CommitmentId,
     },
-    /// Both lie in the same ward, which gives out its own beds.
+    /// Both patients are in the same ward, which assigns its own beds.
     101 SameWard,
-    /// What is said to be a mistake is not recorded of the booking, or no longer.
+    /// The booking does not have the status that the correction would undo.
     102 NotRecorded,
     /// Another slot that was booked with this one has no free slot at the new time.
     103 SideCannotFollow,
@@ -243,105 +239,106 @@ pub enum Refusal {
     // People.
     /// No such person.
     110 UnknownPerson,
-    /// The number or the link belongs to another person; where they are the same, merge them.
+    /// The ID or identifier token belongs to another person. If both are the same individual, merge
+    /// them.
     111 PersonTaken,
     /// They are the same person already.
     112 SamePerson,
-    /// The person is known for the time being only; merge them into a registered one first.
+    /// The person has only a temporary record. Merge it into a registered one first.
     113 PersonTemporary,
-    /// Nothing leads to the person any more.
+    /// The person was erased.
     114 PersonErased,
-    /// Policy asks for whom the place is.
+    /// The policy requires the patient to be named.
     115 PersonMissing,
-    /// Lines of the feed are missing before these.
+    /// Earlier batches of the feed are missing.
     116 FeedGap {
-        /// The number that comes next.
+        /// The next expected sequence number.
         1 one expected: u64,
     },
-    /// The person has no credential, or one that this cannot be done to.
+    /// The person has no credential, or its status does not allow this change.
     117 CredentialIs {
-        /// How it is; none when there is none.
+        /// The credential's status; `None` if there is no credential.
         1 maybe status: CredentialStatus,
     },
-    /// Those of that age may not enrol yet.
+    /// Enrolment is not open yet for this year of birth.
     118 CohortClosed {
-        /// From when they may; [`Moment::MAX`] when no date is set.
+        /// The time at which it opens; [`Moment::MAX`] if no date is set.
         1 one opens: Moment,
     },
     /// The person has died.
     119 PersonDied,
-    /// The one does not act for the other, or no longer.
+    /// The caller is not a current representative of the person.
     120 NotRepresented,
-    /// A representative asks for what the person alone decides.
+    /// A representative requested something that only the person can decide.
     121 OnlyThePerson,
 
-    // Permission.
-    /// The facility is of another institution than the person's, and nothing permits it: ask
-    /// them.
+    // Legal bases.
+    /// The facility belongs to another institution, and there is no legal basis. Request the
+    /// person's consent.
     130 NeedsPermission {
         /// The facility's institution.
         1 one institution: InstitutionCode,
-        /// What for.
+        /// The purpose that needs consent.
         2 one purpose: Purpose,
     },
-    /// What permits it ends before the visit.
+    /// The legal basis ends before the visit.
     131 PermissionTooShort {
-        /// When it ends.
+        /// The time at which it ends.
         1 one until: Moment,
     },
-    /// What would permit it counts only from a later day.
+    /// The applicable legal basis takes effect only at a later date.
     132 NotYetLawful {
-        /// From when.
+        /// The time at which it takes effect.
         1 one from: Moment,
     },
     /// The order has not been countersigned.
     133 NotCountersigned {
-        /// Which.
+        /// The order.
         1 one order: OrderId,
     },
-    /// The person has been asked and has not answered.
+    /// The person has not answered the consent request yet.
     134 AwaitingAnswer {
-        /// In which request.
+        /// The pending request.
         1 one request: ConsentRequestId,
     },
     /// No such consent.
     135 UnknownConsent,
-    /// The consent was withdrawn, or has run out.
+    /// The consent was revoked or has expired.
     136 ConsentOver,
     /// No such judicial order.
     137 UnknownOrder,
-    /// The order was ended, or has run out.
+    /// The order was ended or has expired.
     138 OrderOver,
     /// The second signature must be another officer's.
     139 SameOfficer,
-    /// No such consent request, or its time is over.
+    /// The consent request does not exist or has expired.
     140 UnknownConsentRequest,
-    /// Nothing about this booking waits for its person's word.
+    /// The booking is not awaiting the patient's decision.
     141 NothingToDecide,
-    /// No such justification is owed.
+    /// No such justification is pending.
     142 UnknownJustification,
-    /// The policy has changed since.
+    /// The policy has changed since it was read.
     143 PolicyMoved {
         /// The version in force.
         1 one current: PolicyVersion,
     },
-    /// It must be said who does this, in a role that may.
+    /// The operation needs an identified caller with a permitted role.
     144 RoleMissing,
-    /// What is not done with the person's own credential needs a witness.
+    /// A consent given without the person's own credential needs a witness.
     145 WitnessMissing,
-    /// Nothing is attached to the booking.
+    /// The booking has no envelope.
     146 NoEnvelope,
-    /// The envelope is sealed to a key that is none of the facility's.
+    /// The envelope is encrypted with a key that is not one of the facility's.
     147 WrongEnvelopeKey,
-    /// It is about another person than the one in whose name it is asked, or that was not said.
+    /// The command is made on behalf of a different person than the record's, or names no person.
     148 OtherPerson,
-    /// What permitted the booking is gone, and its person has yet to say whether it stands.
+    /// The booking lost its legal basis, and the patient has not yet decided whether to keep it.
     149 AwaitingDecision {
         /// The booking.
         1 one booking: CommitmentId,
         /// The facility's institution.
         2 one institution: InstitutionCode,
-        /// Until when they may say so.
+        /// The deadline for the decision.
         3 one until: Moment,
     },
 
@@ -350,48 +347,48 @@ pub enum Refusal {
     160 UnknownReferral,
     /// The referral is closed.
     161 ReferralClosed {
-        /// Why.
+        /// The reason why it was closed.
         1 one reason: CloseReason,
     },
-    /// The referral has changed since; look again.
+    /// The referral has changed since it was read. Read it again.
     162 ReferralMoved {
-        /// Its round now.
+        /// Its current round.
         1 one round: u32,
     },
-    /// Not at this stage of the referral.
+    /// The operation is not allowed at the referral's current stage.
     163 WrongStage {
         /// Its stage.
         1 one stage: Stage,
     },
-    /// No such offer, or one that is over and was forgotten.
+    /// The offer does not exist, or has ended and was evicted.
     164 UnknownOffer,
-    /// The offer is over.
+    /// The offer is no longer open.
     165 OfferOver {
-        /// What became of it.
+        /// The offer's outcome.
         1 one answer: OfferAnswer,
     },
-    /// The service was passed over in this search; widen it first.
+    /// The service already declined or did not answer in this search. Widen the search first.
     166 PassedOver {
-        /// Which.
+        /// The service.
         1 one service: ServiceId,
     },
     /// The person holds a place of this kind already, by another referral.
     167 AlreadyHeld {
-        /// Which.
+        /// The other referral.
         1 one referral: ReferralId,
     },
-    /// Facilities are told instead of asked in an emergency only.
+    /// Booking without the facility's answer is allowed only in an emergency.
     168 NotAnEmergency,
-    /// The ward's last places are kept for its own institution's people.
+    /// The ward's last beds are reserved for its own institution's affiliates.
     169 Reserved,
     /// The hold belongs to a referral: answer its offer, or close it.
     170 OfReferral {
-        /// Which.
+        /// The referral.
         1 one referral: ReferralId,
     },
-    /// There are as many referrals as there may be.
+    /// The ledger's limit on referrals was reached.
     171 TooManyReferrals,
-    /// The place of a return is at the origin.
+    /// A return visit must be at the referring facility.
     172 NotTheOrigin,
 }
     } };
@@ -408,8 +405,8 @@ macro_rules! define {
     (pub enum Refusal { $($(#[$about:meta])* $number:literal $name:ident
         $({ $($(#[$which:meta])* $_key:literal $mode:ident $field:ident: $type:ty,)* })?,
     )* }) => {
-        /// Why a command was refused. One list for all commands: the same refusal means the same
-        /// everywhere. Each act's file names the refusals it gives, in order of precedence.
+        /// The reason why a command was rejected. All operations share this list, and a variant
+        /// means the same in each. Every operation documents its rejections in order of precedence.
         #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
         #[repr(u16)]
         pub enum Refusal {
@@ -428,8 +425,8 @@ macro_rules! define {
 refusals!(define);
 
 impl Refusal {
-    /// What the law had against it, if it was the law. Such a refusal is remembered as an event:
-    /// somebody tried.
+    /// Returns the legal denial, if the rejection is for lack of a legal basis. Such attempts are
+    /// recorded as events.
     #[must_use]
     pub const fn denial(&self) -> Option<Denial> {
         Some(match self {
@@ -443,15 +440,15 @@ impl Refusal {
     }
 }
 
-/// What the law had against a deed across institutions.
+/// The legal reason why a cross-institution action was denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Denial {
-    /// Nothing permits it.
+    /// There is no legal basis.
     NoPermission = 1,
-    /// What permits it ends too early.
+    /// The legal basis ends too early.
     TooShort = 2,
-    /// What would permit it counts only from a later day.
+    /// The legal basis takes effect only at a later date.
     NotYetLawful = 3,
     /// The order has not been countersigned.
     NotCountersigned = 4,

@@ -1,4 +1,4 @@
-//! A node's directory: whose it is, that nobody else uses it, and what is opened in it.
+//! A node's data directory: its identity, its exclusive lock and the stores in it.
 
 use super::error::StartError;
 use super::key;
@@ -9,30 +9,30 @@ use std::sync::Arc;
 use store::disk::{Disk, RealDisk};
 use store::identity::{DirectoryLock, Identity, adopt_fingerprint, claim_identity};
 
-/// Where in the directory its identity lies.
+/// The subdirectory that holds the node's identity.
 pub(super) const IDENTITY: &str = "node";
-/// Where in the directory the index lies: it can be removed, and is made anew.
+/// The subdirectory that holds the index. It can be deleted and is then rebuilt.
 const INDEX: &str = "index";
 
-/// A node's directory, in use by this process alone.
+/// A node's data directory, locked by this process.
 pub(super) struct Data {
     /// Log, journal and checkpoints.
     pub disk: Arc<dyn Disk>,
-    /// The history by person, facility and day.
+    /// The journal index by person, facility and day.
     pub index: Box<dyn IndexRoom>,
-    /// The number of this very set of data.
+    /// The random id of this data store.
     pub store: u128,
-    /// What it signs with.
+    /// The node's signing key.
     pub signer: Signer,
     /// Held until the process ends.
     pub lock: DirectoryLock,
 }
 
 impl Data {
-    /// Opens the directory, or begins it where it is empty.
+    /// Opens the directory, initializing it if it is empty.
     ///
     /// # Errors
-    /// It is another node's, in use, damaged, or the disk refuses.
+    /// If it belongs to another node, is locked or corrupt, or an I/O operation fails.
     pub fn open(read: &Configuration) -> Result<Self, StartError> {
         let directory = &read.node.data;
         std::fs::create_dir_all(directory).map_err(|error| StartError::Directory {
@@ -50,22 +50,22 @@ impl Data {
     }
 }
 
-/// Who a configuration says that its data belong to.
+/// Returns the identity that the data must have according to the configuration.
 pub(super) fn identity(read: &Configuration) -> Identity {
     Identity {
         cluster: read.cluster.id(),
         node: read.node.node,
-        // Never 0, which stands for data that nobody knows.
+        // Never 0, which means an unknown store.
         incarnation: rand::random::<u128>().max(1),
         fingerprint: read.cluster.fingerprint(),
     }
 }
 
-/// Has a stopped node's data go on under a cluster.toml that was changed. False when it has none,
-/// or none that were begun under another.
+/// Makes a stopped node's data accept a changed cluster.toml. Returns false if there is no data or
+/// its fingerprint already matches.
 ///
 /// # Errors
-/// They are another node's, in use, damaged, or the disk refuses.
+/// If the data belongs to another node, is locked or corrupt, or an I/O operation fails.
 pub fn adopt(read: &Configuration) -> Result<bool, StartError> {
     let directory = &read.node.data;
     if !directory.join(IDENTITY).is_dir() {

@@ -1,10 +1,10 @@
-//! How many descriptors the system gives this process, and how many of them callers may have.
+//! The process's file descriptor limit, and the share of it available for client connections.
 
 use crate::limits::{CONNECTIONS_MAX, DESCRIPTORS_KEPT};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-/// Takes as many descriptors as the system allows without asking anybody, and answers how many
-/// connections of callers may be open: what is left beside the files and the peers of this node.
+/// Raises the soft descriptor limit to the hard limit. Returns the maximum number of client
+/// connections, after reserving descriptors for files and peers.
 pub(super) fn connections_max() -> usize {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).is_ok();
@@ -14,8 +14,8 @@ pub(super) fn connections_max() -> usize {
     connections
 }
 
-/// The part of the descriptors that callers may have; `None` is without a bound. Where there are
-/// hardly more than are kept back, callers still get a quarter.
+/// Returns the number of descriptors available to clients; `None` means unlimited. Clients get at
+/// least a quarter, even if the limit barely exceeds the reserve.
 fn share(allowed: Option<u64>) -> usize {
     let allowed = allowed.and_then(|allowed| usize::try_from(allowed).ok()).unwrap_or(usize::MAX);
     allowed.saturating_sub(DESCRIPTORS_KEPT).max(allowed / 4).min(CONNECTIONS_MAX)

@@ -1,4 +1,4 @@
-//! How a server ends: asked to, or because it must not go on.
+//! Server shutdown, on a signal or after a fatal error.
 
 use errors::Exit;
 use errors::Explanation;
@@ -8,17 +8,17 @@ use replica::Fatal;
 use std::io;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-/// Waits for somebody to ask the server to stop.
+/// Listens for shutdown signals.
 pub(super) struct Asked {
     terminate: Signal,
     interrupt: Signal,
 }
 
 impl Asked {
-    /// Listens for `SIGTERM` and Ctrl-C from now on.
+    /// Installs handlers for `SIGTERM` and Ctrl-C.
     ///
     /// # Errors
-    /// The system's.
+    /// If a handler cannot be installed.
     pub fn new() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
@@ -26,7 +26,7 @@ impl Asked {
         })
     }
 
-    /// Waits until somebody asks.
+    /// Waits for a shutdown signal.
     pub async fn wait(&mut self) {
         tokio::select! {
             _ = self.terminate.recv() => {}
@@ -35,24 +35,24 @@ impl Asked {
     }
 }
 
-/// Says why this node must not go on, and ends the process at once: a node that lives on without
-/// agreement would be a zombie. Whoever supervises it starts it again.
+/// Prints the fatal error and exits immediately, because a node that keeps running without
+/// consensus is useless. The process supervisor restarts it.
 pub(super) fn fatal(reason: &Fatal) {
-    // A closed stderr is nobody who could be told.
+    // If stderr is closed, there is nowhere to report the error.
     let _ = explain(reason).print(io::stderr(), process::spoken());
     std::process::exit(Exit::Other.number().into());
 }
 
-/// What to do with a node whose data are not to be relied upon, and tell why.
+/// The hint for a node whose data cannot be trusted and should be examined.
 const EXAMINE_AND_REPLACE: Message = t!("node-keep-data-examination");
 
-/// What to do with a node that lost its disk.
+/// The hint for a node that lost its disk.
 const REPLACE: Message = t!("node-replace-node");
 
-/// What to do with a node whose identity keys differ from the majority's.
+/// The hint for a node whose identity keys differ from the majority's.
 const COPY_KEYS: Message = t!("node-copy-identity-keys-file");
 
-/// What to do after a fault in the program itself.
+/// The hint for a bug in the program.
 const RESTART_AND_REPORT: Message = t!("node-start-again-report-fault");
 
 fn explain(reason: &Fatal) -> Explanation {
@@ -60,7 +60,7 @@ fn explain(reason: &Fatal) -> Explanation {
     Explanation::new(Exit::Other, code, what, Texts::same(reason), remedy)
 }
 
-/// The code of an end, what happened and what to do, each in Spanish and English.
+/// Returns the error code, summary and hint of a fatal error; the texts are in Spanish and English.
 const fn told(reason: &Fatal) -> (&'static str, Message, Message) {
     match reason {
         Fatal::Disk { .. } => {

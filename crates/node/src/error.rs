@@ -1,4 +1,4 @@
-//! Why a server does not start, and what to do about each.
+//! Startup errors and their hints.
 
 use crate::key_mismatch::KeyMismatch;
 use auth::FileError;
@@ -10,48 +10,48 @@ use std::io;
 use store::StoreError;
 use store::identity::IdentityError;
 
-/// Why a server does not start.
+/// An error that prevents the server from starting.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// Its port is not to be had.
+    /// The listen address cannot be bound.
     #[error("cannot listen on {address}: {error}")]
     Bind {
-        /// Where.
+        /// The listen address.
         address: String,
-        /// What the system says.
+        /// The operating system error.
         error: io::Error,
     },
-    /// The directory of its data is not to be had.
+    /// The data directory cannot be used.
     #[error("cannot use {directory}: {error}")]
     Directory {
-        /// Which.
+        /// The directory's path.
         directory: String,
-        /// What the system says.
+        /// The operating system error.
         error: io::Error,
     },
-    /// The signing key is not to be had.
+    /// The signing key cannot be loaded.
     #[error("cannot use the signing key in {file}: {reason}")]
     SigningKey {
-        /// Where it is.
+        /// The key file's path.
         file: String,
-        /// What stands against it.
+        /// The cause.
         reason: String,
     },
-    /// The data are not this node's.
+    /// The data does not belong to this node.
     #[error(transparent)]
     Identity(#[from] IdentityError),
-    /// The disk refuses, or what is on it is damaged.
+    /// A disk operation failed, or stored data is corrupt.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// Agreement does not begin.
+    /// The replica failed to start.
     #[error(transparent)]
     Replica(#[from] replica::StartError),
-    /// The keys of identifiers are not to be had.
+    /// The identity keys cannot be loaded.
     #[error("identity_keys {file}: {}", problem.en)]
     IdentityKeys {
-        /// Their file.
+        /// The key file's path.
         file: String,
-        /// What is wrong with it.
+        /// The cause, in Spanish and English.
         problem: Texts<String>,
     },
     /// The identity keys are not those that the node's data were written with.
@@ -62,30 +62,30 @@ pub enum StartError {
         /// The file that records the previous keys' fingerprints.
         record: String,
     },
-    /// Whose tokens are taken is not to be had.
+    /// The configuration of trusted token issuers cannot be loaded.
     #[error("callers {file}: {}", problem.en)]
     Callers {
-        /// The file that says so.
+        /// The path of the `callers` file.
         file: String,
-        /// What is wrong with it, or with a file that it names.
+        /// The problem with that file, or with a file that it refers to.
         problem: Texts<String>,
     },
-    /// The measured ways are not to be had.
+    /// The measured travel times cannot be loaded.
     #[error("measured_ways {file}: {problem}")]
     MeasuredWays {
-        /// Their file.
+        /// The file's path.
         file: String,
-        /// What is wrong with it, and where.
+        /// The problem and its position in the file.
         #[source]
         problem: TableError,
     },
-    /// The settings of the pages are wrong.
+    /// The web UI settings are invalid.
     #[error(transparent)]
     Pages(#[from] web::SettingsError),
-    /// The files of TLS are wrong.
+    /// The TLS files are invalid.
     #[error(transparent)]
     Tls(#[from] FileError),
-    /// Threads are not to be had.
+    /// Threads cannot be started.
     #[error("cannot start threads: {0}")]
     Threads(io::Error),
 }

@@ -1,4 +1,4 @@
-//! A node's signing key: made with its data, or brought in a file.
+//! A node's signing key, generated in its data directory or supplied in a file.
 
 use super::error::StartError;
 use audit::{Signer, from_hexadecimal, hexadecimal};
@@ -7,16 +7,16 @@ use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
-/// Where in the directory of its data a node keeps the key that it made.
+/// The name of the generated key file in the data directory.
 const FILE: &str = "signing-key";
-/// Bytes of a key's file that are read: the digits, and what an editor leaves behind them.
+/// The maximum bytes read from a key file: the digits plus trailing whitespace.
 const FILE_BYTES_MAX: u64 = 80;
 
-/// The key in this file, which must be there; or, unsaid, the one in the directory of the node's
-/// data, which is made where there is none.
+/// Loads the configured key file, which must exist. If none is configured, loads the key in the
+/// data directory, generating it if necessary.
 ///
 /// # Errors
-/// When the file cannot be read or made, or holds no key.
+/// If the file cannot be read or created, or contains no key.
 pub(super) fn open(directory: &Path, said: &Path) -> Result<Signer, StartError> {
     let is_own = said.as_os_str().is_empty();
     let file = if is_own { directory.join(FILE) } else { said.to_path_buf() };
@@ -39,7 +39,7 @@ fn read(file: &Path) -> io::Result<Option<[u8; 32]>> {
     Ok(from_hexadecimal(text.trim_end()))
 }
 
-/// Makes a key that nobody else may read; it has its name only once it is on the disk.
+/// Generates a key readable only by its owner. The file is renamed into place after it is synced.
 fn make(directory: &Path, file: &Path) -> io::Result<[u8; 32]> {
     let seed: [u8; 32] = rand::random();
     let unfinished = file.with_extension("tmp");

@@ -1,4 +1,4 @@
-//! The keys that turn identifiers of people into tokens, and whose tokens callers may bring.
+//! Loads the keys that pseudonymize personal identifiers, and the trusted token issuers.
 
 use super::error::StartError;
 use auth::{Logins, secret_text};
@@ -8,10 +8,10 @@ use identity::{Keys, Spanish};
 use std::path::Path;
 use std::sync::Arc;
 
-/// The keys of a node; none when no file is named.
+/// Loads a node's identity keys; `None` if no file is configured.
 ///
 /// # Errors
-/// When the file cannot be read, holds no keys, or other users may read it.
+/// If the file cannot be read, contains no keys, or is readable by other users.
 pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
     if file.as_os_str().is_empty() {
         return Ok(None);
@@ -23,10 +23,10 @@ pub(super) fn read(file: &Path) -> Result<Option<Arc<Keys>>, StartError> {
     Ok(Some(Arc::new(keys)))
 }
 
-/// Whose tokens a node takes; none when no file says so.
+/// Loads the trusted token issuers; `None` if no `callers` file is configured.
 ///
 /// # Errors
-/// When the file, or one of keys that it names, cannot be read or is wrong.
+/// If that file, or a key file that it refers to, is unreadable or invalid.
 pub(super) fn logins(read: &Configuration) -> Result<Option<Arc<Logins>>, StartError> {
     let file = &read.node.callers;
     if file.as_os_str().is_empty() {

@@ -1,6 +1,6 @@
-//! A node: its data, its replica, its edge, its peer server, and the way all of them end.
+//! The server process: its data directory, replica, gateway, peer server and shutdown.
 //!
-//! Enter at [`run`]; where a cluster lost its disks, at [`restore::look`].
+//! Start at [`run`]; for disaster recovery, at [`restore::look`].
 
 mod check;
 mod data;
@@ -29,10 +29,10 @@ pub use error::StartError;
 use configuration::Configuration;
 use errors::Exit;
 
-/// Serves until asked to stop.
+/// Runs the server until it receives a stop signal.
 ///
 /// # Errors
-/// Why the server did not start.
+/// If the server cannot start.
 pub fn run(read: &Configuration) -> Result<Exit, StartError> {
     logging::init(&read.node.log);
     let threads = usize::try_from(read.node.worker_threads).unwrap_or(1);
@@ -43,7 +43,7 @@ pub fn run(read: &Configuration) -> Result<Exit, StartError> {
         .build()
         .map_err(StartError::Threads)?;
     let exit = runtime.block_on(node::live(read))?;
-    // Whatever still runs has had its time.
+    // Do not wait for remaining tasks: the shutdown grace period is over.
     runtime.shutdown_background();
     Ok(exit)
 }

@@ -1,32 +1,33 @@
-//! Bounds of a node: its peers' conversations, its descriptors.
+//! A node's limits on peer streams and file descriptors.
 
 use std::time::Duration;
 
-/// Bytes of a message between peers: the largest body and what names it.
+/// The maximum size of a peer message in bytes: the largest body plus its header.
 pub const PEER_MESSAGE_BYTES_MAX: usize = replica::limits::PEER_BODY_BYTES_MAX + 4_096;
 
-/// Bytes that may be under way to a peer before it has said that it read them: a few groups of
-/// commands, so that a connection is never the bound.
+/// The flow-control window to a peer, in bytes. It holds several command batches, so that the
+/// connection is never the bottleneck.
 pub const PEER_WINDOW_BYTES: u32 = 8 << 20;
 
-/// Bytes of entries that may travel in front of a heartbeat: a slow line takes a heartbeat's time
-/// for them.
+/// The maximum bytes of entries that may be queued ahead of a heartbeat. A slow link needs one
+/// heartbeat interval to send them.
 pub const PEER_HEARTBEAT_BYTES_MAX: usize = 256 << 10;
 
-/// Peers whose connections are kept. More than a cluster has members.
+/// The maximum number of peers with cached connections; more than a cluster has members.
 pub const PEERS_MAX: usize = 64;
 
-/// Calls of agreement under way to one peer: appends are few, pulses and read indices small. No
-/// conversation has more of any kind.
+/// The maximum consensus calls in flight to one peer. Appends are few; gossip and read-index calls
+/// are small. No stream of any kind allows more.
 pub const PEER_AGREEMENT_CALLS_MAX: usize = 64;
 
-/// Forwarded groups under way to one peer; the replica has fewer of its own accord.
+/// The maximum forwarded batches in flight to one peer. The replica's own limit is lower.
 pub const PEER_FORWARDING_CALLS_MAX: usize = 32;
 
-/// Chunks and pages under way to one peer: enough to fill a disk, few enough to spare memory.
+/// The maximum checkpoint chunks and journal pages in flight to one peer: enough to saturate a
+/// disk, with little memory.
 pub const PEER_BULK_CALLS_MAX: usize = 4;
 
-/// Conversations a peer may have open on one connection: one, and those that are just ending.
+/// The maximum streams per peer connection: the active one, plus any that are closing.
 pub const PEER_CONVERSATIONS_MAX: u32 = 8;
 
 const _: () = {
@@ -37,15 +38,16 @@ const _: () = {
     assert!(configuration::limits::MEMBERS_MAX <= replica::limits::MEMBERS_MAX);
 };
 
-/// Connections of peers: three lanes each way with every member, and those that are being replaced.
+/// The maximum peer connections: three channels in each direction per member, plus those being
+/// replaced.
 pub const PEER_CONNECTIONS_MAX: usize = 256;
 
-/// Descriptors that callers do not get: the peers' connections, the segments of log and journal, a
-/// checkpoint that is written and one that is read, the index.
+/// Descriptors reserved for peer connections, log and journal segments, one checkpoint being
+/// written and one being read, and the index.
 pub const DESCRIPTORS_KEPT: usize = 512;
 
-/// Connections of callers, however many descriptors there are: an idle one takes 34 KiB of memory
-/// (`tests/idle.rs` measures it), so that all of them take about a gigabyte.
+/// The maximum client connections, regardless of the descriptor limit. An idle one takes 34 KiB
+/// (measured by `tests/idle.rs`), so the total is about a gigabyte.
 pub const CONNECTIONS_MAX: usize = 32_768;
 
 const _: () = {
@@ -53,9 +55,9 @@ const _: () = {
     assert!(PEER_CONNECTIONS_MAX < DESCRIPTORS_KEPT);
 };
 
-/// How often a starting server looks whether somebody leads.
+/// How often a starting server checks for a leader.
 pub const READY_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Measured ways that a node reads. Mexico has 2,478 municipalities and so six million pairs; a
-/// million are those of each to its four hundred nearest, in some 32 MiB.
+/// The maximum measured travel times that a node loads. Mexico's 2,478 municipalities form six
+/// million pairs; a million covers the 400 nearest to each, in about 32 MiB.
 pub const MEASURED_WAYS_MAX: usize = 1_000_000;

@@ -1,4 +1,4 @@
-//! One node's life: start, serve, stop.
+//! A node's lifecycle: start, serve, stop.
 
 use super::data::Data;
 use super::descriptors;
@@ -24,10 +24,10 @@ use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-/// Lives until asked to stop, or until the node must not go on.
+/// Runs the node until a stop signal or a fatal error.
 ///
 /// # Errors
-/// Why it did not start.
+/// If the node cannot start.
 pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     let language = process::spoken();
     let mut asked = Asked::new().map_err(StartError::Threads)?;
@@ -52,7 +52,8 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     key_record.check(&replica, &read.node.data)?;
 
     let (no_peers, no_callers) = (CancellationToken::new(), CancellationToken::new());
-    // A cluster that spans machines has no plain peers; one on a single machine may be moving.
+    // A multi-machine cluster never accepts plaintext peers; a single-machine one may be migrating
+    // to TLS.
     let on_one_machine = address.ip().is_loopback();
     let peer_acceptor = tls.as_ref().map(|tls| tls.for_peers(on_one_machine));
     let peer_server = PeerServer::new(passport, replica.clone(), no_peers.clone());
@@ -87,7 +88,7 @@ pub(super) async fn live(read: &Configuration) -> Result<Exit, StartError> {
     Ok(Exit::Done)
 }
 
-/// Waits for a planned stop until its timeout or a second signal.
+/// Waits for graceful shutdown, until its timeout or a second signal.
 async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Future<Output = ()>) {
     let (node, seconds, language) = (read.node.node, read.node.stop_seconds, process::spoken());
     Notice::Stopping { node, seconds }.tell(language);
@@ -101,8 +102,8 @@ async fn stop_in_time(read: &Configuration, asked: &mut Asked, stopped: impl Fut
     Notice::Stopped { node }.tell(language);
 }
 
-/// First another one leads, so that whoever is still asking here is forwarded, not refused; then
-/// callers are sent elsewhere; then what is left is carried out.
+/// Transfers leadership first, so that remaining requests are forwarded instead of rejected. Then
+/// drains the clients, and finally applies the pending commands.
 async fn stop(replica: &Replica, edge: Server, peer_server: Server) {
     let another_leads = replica.step_down().await;
     tracing::debug!(another_leads, "leadership is given away");
@@ -113,7 +114,7 @@ async fn stop(replica: &Replica, edge: Server, peer_server: Server) {
     peer_server.stop().await;
 }
 
-/// The files of a node's TLS, and whom they must name; nothing where it has none.
+/// Returns the node's TLS files and the identity that they must certify; `None` without TLS.
 pub(super) fn tls(read: &Configuration) -> Option<(TlsFiles, Certified)> {
     let configuration::Tls { certificate, key, authorities, revoked, .. } = read.node.tls.clone();
     let node = Certified::Node { cluster: read.cluster.name.clone(), node: read.node.node };

@@ -1,46 +1,46 @@
-//! What a server says on stderr of its own life.
+//! Lifecycle messages that the server prints to stderr.
 
 use i18n::Language;
 use i18n::t;
 use output::tell;
 
-/// Something an operator may want to know.
+/// A lifecycle message for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// The server listens.
+    /// The server is listening.
     Listening {
-        /// Its number.
+        /// The node id.
         node: u64,
-        /// Where callers reach it.
+        /// The client address.
         address: String,
-        /// Where peers do.
+        /// The peer address.
         peers: String,
     },
-    /// Callers on the server's own machine need no login.
+    /// Requests from localhost are not authenticated.
     Trusting,
-    /// The server knows a leader and serves.
+    /// The server knows a leader and is serving.
     Ready {
-        /// Its number.
+        /// The node id.
         node: u64,
-        /// Who leads.
+        /// The leader's node id.
         leader: u64,
     },
-    /// The server was asked to stop.
+    /// The server received a stop signal.
     Stopping {
-        /// Its number.
+        /// The node id.
         node: u64,
-        /// How long it may take.
+        /// The shutdown timeout in seconds.
         seconds: u64,
     },
     /// The server has stopped.
     Stopped {
-        /// Its number.
+        /// The node id.
         node: u64,
     },
 }
 
 impl Notice {
-    /// Prints it to stderr in this language.
+    /// Prints the notice to stderr in the given language.
     pub fn tell(self, language: Language) {
         let texts = match self {
             Self::Listening { node, address, peers } => {

@@ -1,7 +1,7 @@
-//! Founding another incarnation of a lost cluster in a node's empty directory.
+//! Bootstraps a new incarnation of a lost cluster in a node's empty directory.
 //!
-//! Everything that is left is looked at first and stays as it is. The new data take their place in
-//! one step once they are whole, so whatever goes wrong before leaves nothing behind.
+//! All surviving data is inspected first and never modified. The new data is moved into place
+//! atomically once complete, so an earlier failure leaves nothing behind.
 
 use super::data::{IDENTITY, identity};
 use super::error::StartError;
@@ -24,58 +24,58 @@ use store::identity::{DirectoryLock, Identity, claim_identity, read_identity};
 pub use crate::key_mismatch::KeyMismatch;
 pub use key_check::{KeyOptions, KeyWarning};
 
-/// Where in a directory a copy of the state lies: no node has its own there, so that a node's
-/// directory named by mistake stays as it is.
+/// The subdirectory that holds a backup. No node stores its own data there, so a node directory
+/// given by mistake is not overwritten.
 pub const COPY: &str = "copy";
-/// How many incarnations back data may be.
+/// The maximum age of surviving data, in incarnations.
 const INCARNATIONS_BACK: usize = 10_000;
 
-/// What a restoration comes to, or would.
+/// The actual or predicted result of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restored {
-    /// What it is made of, and what is known to be missing.
+    /// The recovered data, and what is known to be missing.
     pub found: Found,
-    /// The first number that the new incarnation gives.
+    /// The first number (revision or id) that the new incarnation assigns.
     pub first_number: u64,
     /// What the operator should know about the identity keys.
     pub key_warning: Option<KeyWarning>,
 }
 
-/// Why nothing is restored.
+/// An error that prevents a restore.
 #[derive(Debug, thiserror::Error)]
 pub enum RestoreError {
-    /// The node's directory has data.
+    /// The node's directory already contains data.
     #[error("{directory} is not empty")]
     NotEmpty {
-        /// Which.
+        /// The directory's path.
         directory: String,
     },
-    /// A directory has neither a copy nor a node's data.
+    /// A directory contains neither a backup nor node data.
     #[error("{directory} has neither a copy nor a node's data")]
     NothingThere {
-        /// Which.
+        /// The directory's path.
         directory: String,
     },
-    /// Data are another cluster's.
+    /// The data belongs to another cluster.
     #[error("{directory} belongs to another cluster than {name}")]
     OtherCluster {
-        /// Which.
+        /// The directory's path.
         directory: String,
         /// The cluster's name.
         name: String,
     },
-    /// The configuration still names an incarnation that was.
+    /// The configured incarnation is not newer than the lost one.
     #[error("cluster.toml says incarnation {given}, and the lost data are of {found}")]
     SameIncarnation {
-        /// What it says.
+        /// The configured incarnation.
         given: u64,
-        /// The newest that was lost.
+        /// The newest incarnation in the recovered data.
         found: u64,
     },
     /// The node's identity keys are not those of the lost cluster.
     #[error(transparent)]
     OtherIdentityKeys(#[from] KeyMismatch),
-    /// What is left does not make a state.
+    /// No state can be recovered from the surviving data.
     #[error(transparent)]
     Recovery(#[from] RecoveryError),
     /// The directories cannot be used.
@@ -83,23 +83,23 @@ pub enum RestoreError {
     Data(#[from] StartError),
 }
 
-/// What is left of a lost cluster, put together, and not written yet.
+/// A state recovered from a lost cluster but not yet written.
 pub struct Restoration {
     recovery: Recovery,
     incarnation: u64,
     /// The fingerprints of the node's identity keys.
     identity_keys: Fingerprints,
     key_warning: Option<KeyWarning>,
-    /// What is read stays as it is until this is over.
+    /// Keep the source directories unchanged until the restore ends.
     _locks: Vec<DirectoryLock>,
 }
 
-/// Puts together what these directories hold of a lost cluster: copies, nodes' data, and folders
-/// with some of them.
+/// Recovers a lost cluster's state from these directories: backups, node data, or folders that
+/// contain them.
 ///
 /// # Errors
-/// The node has data already; or something is in use, damaged, another cluster's or of a newer
-/// program; or there is no state in it; or it was written with other identity keys.
+/// If the node already has data; a source is locked, corrupt, from another cluster or from a newer
+/// version; there is no complete state; or the identity keys differ.
 pub fn look(
     read: &Configuration,
     from: &[PathBuf],
@@ -133,7 +133,7 @@ pub fn look(
 }
 
 impl Restoration {
-    /// What it comes to.
+    /// Returns the result that the restore would have.
     #[must_use]
     pub fn outcome(&self) -> Restored {
         let first_number =
@@ -145,10 +145,10 @@ impl Restoration {
         }
     }
 
-    /// Writes the data with which the node starts, as the only one.
+    /// Writes the data from which the node starts as the only member.
     ///
     /// # Errors
-    /// The disk's; then there are none.
+    /// If a disk operation fails; no data is then left behind.
     pub fn carry_out(self, read: &Configuration) -> Result<Restored, RestoreError> {
         let target = &read.node.data;
         let unfinished = target.with_extension("restoring");
@@ -157,7 +157,7 @@ impl Restoration {
             RestoreError::Data(StartError::Directory { directory, error })
         };
         if unfinished.exists() {
-            // An earlier attempt was cut short.
+            // An earlier attempt was interrupted.
             fs::remove_dir_all(&unfinished).map_err(|error| fails(&unfinished, error))?;
         }
         let found = self.recovery.found_in().clone();
@@ -174,13 +174,13 @@ impl Restoration {
             Ok(Restored { found, first_number, key_warning: self.key_warning })
         });
         placed.inspect_err(|_| {
-            // What was written so far is of no use, and the next attempt would remove it as well.
+            // Best effort: the partial data is useless, and the next attempt removes it anyway.
             let _ = fs::remove_dir_all(&unfinished);
         })
     }
 }
 
-/// Writes everything into a directory that is not the node's yet.
+/// Writes the restored data into a staging directory.
 fn write(
     recovery: Recovery,
     identity_keys: &Fingerprints,
@@ -201,7 +201,8 @@ fn write(
     Ok(recovery.found(&disk, &founding).map_err(StartError::from)?.first)
 }
 
-/// A directory with a copy or a node's data; or those in it that have one.
+/// Returns the directory if it holds a backup or node data, and otherwise its subdirectories that
+/// do.
 fn parts(directory: &Path) -> Result<Vec<PathBuf>, RestoreError> {
     let has_some = |path: &Path| path.join(COPY).is_dir() || path.join(IDENTITY).is_dir();
     if has_some(directory) {
@@ -231,7 +232,7 @@ fn remains_in(read: &Configuration, directory: &Path) -> Result<Vec<Remains>, Re
     Ok(remains)
 }
 
-/// Of which incarnation a node's data are: only its hash stands in them.
+/// Finds the incarnation of a node's data by trial, because the data stores only a hash of it.
 fn incarnation_of(
     cluster: &Cluster,
     known: &Identity,

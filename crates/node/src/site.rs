@@ -1,4 +1,5 @@
-//! Puts the pages on the gateway's port. Neither crate knows the other, so they build side by side.
+//! Serves the web UI on the gateway's port. Neither crate depends on the other, so they build in
+//! parallel.
 
 use crate::error::StartError;
 use auth::PublicCertificate;
@@ -13,7 +14,7 @@ use tonic::codegen::http::{Request, Response};
 use tonic::service::Routes;
 use web::{Pages, Settings};
 
-/// What a node's file says of its pages.
+/// Loads the web UI settings that the node's configuration refers to.
 pub(super) fn settings(read: &Configuration) -> Result<Settings, StartError> {
     let file = &read.node.pages;
     Ok(if file.as_os_str().is_empty() { Settings::default() } else { Settings::read(file)? })
@@ -33,7 +34,7 @@ pub(super) fn public_certificate(
     Ok(public_files(read).map(open).transpose()?)
 }
 
-/// The pages of a node.
+/// Creates the node's web UI.
 pub(super) fn new(settings: Settings, clock: Arc<dyn Clock>, changes: Changes) -> impl Site {
     Served(Pages::new(settings, move || clock.now(), move |name| changes.of(name)))
 }

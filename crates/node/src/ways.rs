@@ -1,4 +1,4 @@
-//! Measured ways between municipalities.
+//! Loads measured travel times between municipalities.
 
 use super::error::StartError;
 use crate::limits::MEASURED_WAYS_MAX;
@@ -29,16 +29,16 @@ impl table::Column for Column {
     const NEEDED: &'static [&'static [Self]] = &[&[Self::From], &[Self::To], &[Self::Seconds]];
 }
 
-/// INEGI's codes of municipalities: the state × 1,000 and its own number.
+/// The range of INEGI municipality codes: state × 1,000 + municipality number.
 const MUNICIPALITIES: RangeInclusive<u32> = 1_001..=32_999;
 
-/// The longest way that is believed: three days by day and night.
+/// The longest plausible travel time: three full days.
 const SECONDS_MAX: u32 = 3 * 86_400;
 
-/// The measured ways of a node; none when no file is named.
+/// Loads the measured travel times; empty if no file is configured.
 ///
 /// # Errors
-/// When the file cannot be read, or lines do not say what they should, or say it twice.
+/// If the file cannot be read, or has invalid or duplicate rows.
 pub(super) fn read(file: &Path) -> Result<Arc<MeasuredWays>, StartError> {
     if file.as_os_str().is_empty() {
         return Ok(Arc::default());
@@ -71,7 +71,7 @@ fn parse(bytes: &[u8]) -> Result<MeasuredWays, TableError> {
     Ok(faults.unless(ways)?.into_iter().collect())
 }
 
-/// From where to where, and in how many seconds.
+/// Parses a row into its (origin, destination) pair and seconds.
 fn way(row: &Row<'_, Column>) -> Result<((u16, u16), u32), Texts<String>> {
     let number = |column: Column, within: RangeInclusive<u32>| {
         let text = row.of(column);

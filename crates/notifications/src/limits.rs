@@ -2,20 +2,22 @@
 
 use std::time::Duration;
 
-/// Appointments of one outbox: it is written whole, so a nation has several.
+/// Maximum number of appointments in one outbox. It is written whole, so a national deployment
+/// needs several.
 pub const OUTBOX_APPOINTMENTS_MAX: usize = 1_000_000;
 
-/// Bytes of its file.
+/// Maximum size of an outbox file, in bytes.
 pub const OUTBOX_BYTES_MAX: usize = OUTBOX_APPOINTMENTS_MAX * 768;
 
-/// Reminders that are sent before the outbox is written: so many may come twice after a crash.
+/// Maximum number of reminders sent between saves of the outbox, and so of duplicates after a
+/// crash.
 pub const REMINDERS_UNSAVED_MAX: usize = 256;
 
-/// Hours before an appointment at which somebody may be reminded: thirty days.
+/// Maximum lead time of a reminder, in hours: thirty days.
 pub const REMINDER_HOURS_MAX: i64 = 720;
 
-/// How long it is worth telling somebody that their appointment was moved or cancelled, in seconds.
-/// A new outbox reads years of journal.
+/// Maximum age, in seconds, of a move or cancellation that is still announced. Without it, a new
+/// outbox would announce years of journal.
 pub const NEWS_SECONDS: u64 = 7 * 86_400;
 
 /// A patient's bookings that start within this many seconds of each other are examined together.
@@ -33,14 +35,14 @@ pub const RETRY_AFTER_SECONDS_MAX: u64 = 86_400;
 /// Deferred messages in a row after which the whole channel backs off.
 pub const DEFERRALS_IN_A_ROW_MAX: usize = 5;
 
-/// Bytes of the secret of a webhook, as Standard Webhooks bounds them.
+/// The allowed size of a webhook secret in bytes, as specified by Standard Webhooks.
 pub const WEBHOOK_SECRET_BYTES: std::ops::RangeInclusive<usize> = 24..=64;
 
-/// How long a mail server may stay silent.
+/// The timeout for a mail server's reply.
 pub const MAIL_PATIENCE: Duration = Duration::from_secs(30);
 
 /// Timeout of a webhook request. Standard Webhooks recommends 15 to 30 seconds.
 pub const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Characters of a mail server's reply that an error repeats.
+/// The maximum characters of a mail server's reply included in an error.
 pub const MAIL_REPLY_CHARS_MAX: usize = 300;

@@ -1,5 +1,5 @@
-//! Compares what is true of a patient's visits with what the patient knows, and decides which
-//! messages to send. It does not depend on how a visit came to its state.
+//! Compares the current state of a patient's visits with what the patient was last notified of, and
+//! decides which messages to send. The decision does not depend on how a visit reached its state.
 
 use crate::outbox::Outbox;
 use crate::outbox::appointment::{Appointment, Attempt, Facts, State};
@@ -12,7 +12,7 @@ use wire::v1::CommitmentStatus;
 /// After this many seconds an event that has not appeared is taken as lost, as after a restore.
 const JOURNAL_LAG_SECONDS: u64 = 300;
 
-/// The options that decide when a reminder is due and what it says.
+/// The options that determine when a reminder is due and its content.
 #[derive(Clone, Copy, Debug)]
 pub struct Options<'a> {
     /// Hours before the start.
@@ -26,13 +26,13 @@ pub struct Options<'a> {
 /// A message to send, with what to record about it.
 #[derive(Debug)]
 pub struct Message {
-    /// What the receiver gets.
+    /// The payload for the receiver.
     pub reminder: Reminder,
     /// The bookings of its visit.
     pub ids: Vec<u64>,
     /// The time zone of the patient's facility.
     pub zone: String,
-    /// What it states.
+    /// The facts that it states.
     pub facts: Facts,
     /// The reminder that it is, or replaces, by its hours before the start.
     hours: Option<u16>,
@@ -40,11 +40,12 @@ pub struct Message {
     version: u64,
 }
 
-/// What [`Outbox::begin`] replaced in each booking: the attempt and the announced version.
+/// The previous attempt and announced version of each booking, saved by [`Outbox::begin`].
 pub type Replaced = Vec<(Option<Attempt>, u64)>;
 
 impl Outbox {
-    /// The messages for a group of related bookings. Visits that need none are settled.
+    /// Returns the messages for a group of related bookings, and clears the pending flags of visits
+    /// that need none.
     pub fn plan(&mut self, group: Vec<Reading>, options: Options<'_>, now: Moment) -> Vec<Message> {
         let parts = group.into_iter().filter_map(|reading| self.part(reading, now));
         let (ended, live): (Vec<_>, Vec<_>) =
@@ -139,13 +140,14 @@ impl Outbox {
         })
     }
 
-    /// Updates the stored bookings from their visit. Returns what the patient knows if they need
-    /// news.
+    /// Updates the stored bookings from their visit. If the patient needs a change notice, returns
+    /// the facts they know.
     fn align(&mut self, visit: &Visit) -> Option<Facts> {
         let (facts, mut outdated) = (&visit.facts, Vec::new());
         for reading in &visit.readings {
             let own = &self.stored.facility;
-            // Another facility's outbox sends news of the same visit, unknown to this one.
+            // Another facility's outbox also sends notices about this visit, without this one
+            // knowing.
             let is_shared = !own.is_empty() && reading.has_side_outside(own);
             let one = self.stored.appointments.get_mut(&reading.id)?;
             one.news |= one.has_other_time();
@@ -163,8 +165,8 @@ impl Outbox {
         outdated.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, known)| known)
     }
 
-    /// A version that no other message about this visit has. A retry gets the same version, and
-    /// usually so does the same news from another outbox.
+    /// Returns a version that no other message about this visit has. A retry gets the same version,
+    /// and usually so does the same notice from another outbox.
     fn version(&mut self, id: &str, visit: &Visit) -> u64 {
         let ids = visit.ids();
         let all = || ids.iter().map(|id| &self.stored.appointments[id]);
@@ -206,8 +208,8 @@ impl Outbox {
         });
     }
 
-    /// Records that the receiver will never accept a message. The next change or reminder is sent,
-    /// and includes this news.
+    /// Records that the receiver permanently rejected a message. The next change or reminder is
+    /// still sent, and covers this change.
     pub fn rejected(&mut self, message: &Message) {
         self.update(&message.ids, |one| {
             (one.dirty, one.rejected, one.sent) = (false, true, message.hours.or(one.sent));
@@ -221,7 +223,7 @@ fn complete(one: &mut Appointment, reading: &Reading, facts: &Facts) {
     if !one.known.mode.is_unread() {
         return;
     }
-    // After news, the number and start are those that the message stated.
+    // After a change notice, the number and start are those that it stated.
     if one.known.number == reading.id && !(one.notified && one.announced > 0) {
         one.known.number = facts.number;
         if one.known.start == one.local_start() {

@@ -46,7 +46,7 @@ pub trait Environment {
     fn warn(&self, warning: Texts<String>);
 }
 
-/// What a round did.
+/// The counters of one round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Messages that were delivered.

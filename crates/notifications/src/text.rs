@@ -55,8 +55,8 @@ impl From<Text> for Message {
 }
 
 impl Text {
-    /// The message that takes a patient from what they know to what is true. `is_released` marks a
-    /// hold that was given up, which the patient knows only as an offer.
+    /// Selects the message that updates a patient from the known facts to the current ones.
+    /// `is_released` marks a released hold, which the patient knows only as an offer.
     pub fn news(known: &Facts, current: &Facts, is_released: bool) -> Option<Self> {
         let other_start = !known.start.is_empty() && known.start != current.start;
         let other_number = known.number != current.number;
@@ -97,7 +97,7 @@ impl Text {
 /// One message for one person, as the receiver gets it.
 #[derive(Clone, Debug, Serialize)]
 pub struct Reminder {
-    /// The same when it is sent again, and different for any other message.
+    /// The idempotency key: the same on a resend, and different for any other message.
     pub id: String,
     /// The name of the visit's first booking.
     pub booking: String,
@@ -109,9 +109,9 @@ pub struct Reminder {
     pub start_time: String,
     /// Whether its slot is closed.
     pub stranded: bool,
-    /// What to show, in Spanish.
+    /// The text in Spanish.
     pub text_es: String,
-    /// The same in English.
+    /// The text in English.
     pub text_en: String,
     /// The kind of message, such as `reminder`, `offer` or `cancelled`.
     pub kind: &'static str,
@@ -122,11 +122,11 @@ pub struct Reminder {
     pub from_home: bool,
 }
 
-/// What a message is written from.
+/// The inputs for composing a message.
 pub struct Wording<'a> {
     /// The visit.
     pub visit: &'a Visit,
-    /// What the patient knows of it.
+    /// The facts that the patient already knows.
     pub known: &'a Facts,
     /// The cost of a missed appointment, in pesos.
     pub cost: Option<u32>,
@@ -164,7 +164,7 @@ impl Wording<'_> {
             Mode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
             Mode::Telephone => t!(language, "reminder-telephone-call"),
             Mode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
-            // The visit that the news replaces may have been remote.
+            // The visit that this notice replaces may have been remote.
             _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
                 t!(language, "reminder-person")
             }

@@ -1,4 +1,4 @@
-//! When a reminder is due, by the clocks of its facility.
+//! Decides when a reminder is due, in its facility's local time.
 
 use calendar::Zone;
 use i18n::t;
@@ -9,7 +9,7 @@ use ledger::model::Moment;
 const HOUR: u32 = 3_600;
 const DAY: u32 = 24 * HOUR;
 
-/// The part of each day in which nobody is disturbed.
+/// The daily quiet hours, in which no message is sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Quiet {
     from_second: u32,
@@ -17,7 +17,7 @@ pub struct Quiet {
 }
 
 impl Quiet {
-    /// `21:00-8:00`, or `none`.
+    /// Parses `21:00-8:00` or `none`.
     pub fn parse(text: &str) -> Result<Self, ValueError> {
         const WRONG: ValueError = wrong(t!("cli-written-21-00-8"));
         if text == "none" {
@@ -30,23 +30,24 @@ impl Quiet {
         (60..=DAY - HOUR).contains(&seconds).then_some(Self { from_second, seconds }).ok_or(WRONG)
     }
 
-    /// Whether it is quiet there at this moment.
+    /// Returns whether this time falls in the quiet hours of the zone.
     pub fn covers(self, zone: Zone, moment: Moment) -> bool {
         self.since(zone, moment).is_some()
     }
 
-    /// For how many seconds it has been quiet.
+    /// Returns the seconds since the quiet hours began, or `None` outside them.
     fn since(self, zone: Zone, moment: Moment) -> Option<u32> {
         let since = (DAY + zone.local(moment).time.second_of_day() - self.from_second) % DAY;
         (since < self.seconds).then_some(since)
     }
 
-    /// The last of these reminders whose time has come, by its hours before the start. One that
-    /// would fall into the quiet comes an hour before that: afterwards it may be too late to go.
+    /// Returns the latest reminder that is due, as hours before the start. One that would fall in
+    /// the quiet hours is due an hour before they begin, since afterwards it may be too late to
+    /// travel.
     pub fn due(self, before: &[u16], zone: Zone, start: Moment, now: Moment) -> Option<u16> {
         let has_come = |hours: &u16| {
             let mut at = start.seconds().saturating_sub(u64::from(*hours) * u64::from(HOUR));
-            // Twice, for the night that is an hour longer than its clocks say.
+            // Adjust twice, because the night when daylight saving ends is an hour longer.
             for _ in 0..2 {
                 let since = self.since(zone, Moment::from_seconds(at));
                 at = at.saturating_sub(since.map_or(0, |since| since + HOUR).into());
@@ -62,7 +63,7 @@ impl Quiet {
     }
 }
 
-/// A facility's zone by its name.
+/// Parses a facility's time zone, defaulting to Mexico City.
 pub fn zone(name: &str) -> Zone {
     Zone::parse(name).unwrap_or(Zone::CAPITAL)
 }
@@ -84,10 +85,10 @@ mod tests {
             ("Mexico_City", "10T12:00:00-06", "10T08:00:00-06", Some(48)),
             ("Mexico_City", "10T12:00:00-06", "10T09:00:00-06", Some(3)),
             ("Mexico_City", "10T12:00:00-06", "10T12:00:00-06", None),
-            // An early appointment is recalled the evening before.
+            // The reminder of an early appointment is sent the evening before.
             ("Cancun", "10T07:30:00-05", "09T19:59:59-05", Some(48)),
             ("Cancun", "10T07:30:00-05", "09T20:00:00-05", Some(3)),
-            // Clocks go forward in the night to the 14th.
+            // Daylight saving starts in the early hours of the 14th.
             ("Tijuana", "14T08:00:00-07", "13T20:00:00-08", Some(3)),
             ("Tijuana", "14T11:00:00-07", "14T07:59:59-07", None),
             ("Tijuana", "14T11:00:00-07", "14T08:00:00-07", Some(3)),

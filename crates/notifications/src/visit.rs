@@ -1,5 +1,5 @@
-//! Groups a patient's bookings into visits: the sides of a teleconsultation are one visit, and so
-//! are adjacent slots of one service.
+//! Groups a patient's bookings into visits. The participants' bookings of a teleconsultation are
+//! one visit, and so are adjacent slots of one service.
 
 use crate::outbox::appointment::{Appointment, Facts, Mode, State};
 use crate::timing::zone;
@@ -12,16 +12,16 @@ use wire::v1::{
     Teleconsultation,
 };
 
-/// A booking as the cluster has it now.
+/// The current state of a booking, as read from the cluster.
 #[derive(Debug)]
 pub struct Reading {
-    /// Its number.
+    /// The booking ID.
     pub id: u64,
     /// The booking.
     pub booking: Commitment,
-    /// The teleconsultation that it is a side of; without sides if there is none.
+    /// The teleconsultation that it belongs to; without participants if there is none.
     pub remote: Teleconsultation,
-    /// Where the patient goes.
+    /// The facility that the patient goes to.
     pub at: Facility,
     /// The revision at which it was read.
     pub revision: u64,
@@ -32,7 +32,7 @@ pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Optio
     let booking = response.commitment.as_ref()?;
     let remote = response.teleconsultation.as_ref();
     let side = remote.and_then(|remote| schedules::patients_side(booking, remote));
-    // The history of an ended booking does not show its sides.
+    // The history of an ended booking does not list its participants.
     let is_stored = side.is_none() && stored.ended && !stored.facility.is_empty();
     let place =
         side.map_or(if is_stored { &stored.facility } else { &booking.place }, |it| &it.name);
@@ -40,12 +40,12 @@ pub fn facility_of(response: &GetBookingResponse, stored: &Appointment) -> Optio
 }
 
 impl Reading {
-    /// Whether one of its sides is at this facility.
+    /// Returns whether one of its participants is at this facility.
     pub fn has_side_at(&self, facility: &str) -> bool {
         self.remote.sides.iter().any(|side| side.name.split('/').nth(1) == Some(code(facility)))
     }
 
-    /// Whether it has a side at another facility than this one.
+    /// Returns whether it has a participant at any other facility.
     pub fn has_side_outside(&self, facility: &str) -> bool {
         self.remote.sides.iter().any(|side| side.name.split('/').nth(1) != Some(code(facility)))
     }
@@ -98,14 +98,14 @@ impl Reading {
     }
 }
 
-/// What the patient experiences as one appointment.
+/// One appointment from the patient's point of view.
 #[derive(Debug)]
 pub struct Visit {
     /// Its bookings, earliest first; at least one.
     pub readings: Vec<Reading>,
-    /// When it starts.
+    /// The start time.
     pub start: Moment,
-    /// What is true of it.
+    /// The current facts.
     pub facts: Facts,
     /// The number that each of its bookings has on its own.
     numbers: Vec<u64>,
@@ -134,7 +134,7 @@ impl Visit {
         Some(Self { readings: vec![reading], start, facts, numbers: vec![number] })
     }
 
-    /// Merges those of a patient's visits that are one. The result is ordered by start.
+    /// Merges the parts that form a single visit. The result is ordered by start.
     pub fn merge(mut parts: Vec<Self>) -> Vec<Self> {
         parts.sort_by_key(|part| (part.start, part.facts.number));
         let mut visits: Vec<Self> = Vec::new();

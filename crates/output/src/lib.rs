@@ -18,7 +18,7 @@ pub use formats::{
 
 use std::fmt::Display;
 
-/// Prints to stderr. A closed stderr is nobody who could be told.
+/// Prints a line to stderr. Errors are ignored, since there is nowhere left to report them.
 pub fn tell(text: &dyn Display) {
     use std::io::Write;
     let _ = writeln!(std::io::stderr(), "{text}");

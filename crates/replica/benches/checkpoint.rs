@@ -1,8 +1,8 @@
-//! A checkpoint of the nation: how long it takes to write and to restore, how large it is, and how
-//! much of the next one is new.
+//! Benchmarks a country-sized checkpoint: write time, restore time, size, and how much of the next
+//! one differs.
 //!
-//! `cargo bench -p replica --bench checkpoint --profile dev`; `CUPO_BENCH_SCALE=0.1` makes a tenth
-//! of the nation.
+//! `cargo bench -p replica --bench checkpoint --profile dev`; `CUPO_BENCH_SCALE=0.1` uses a tenth
+//! of the data.
 
 use criterion::Criterion;
 use replica::checkpoint::{Restoration, write};

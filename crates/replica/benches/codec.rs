@@ -1,4 +1,4 @@
-//! What a booking costs on its way through the log, and its event on its way to the journal.
+//! Benchmarks the encoding of a booking for the log, and of its event for the journal.
 //!
 //! `cargo bench -p replica --bench codec --profile dev`
 

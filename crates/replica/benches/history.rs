@@ -1,4 +1,4 @@
-//! How fast the history follows, how large it becomes, and what a page costs, in a real directory.
+//! Benchmarks the journal index on a real disk: indexing rate, size, and the cost of a result page.
 //!
 //! `cargo bench -p replica --bench history --profile dev`
 

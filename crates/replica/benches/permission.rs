@@ -1,9 +1,9 @@
-//! What the question "by what right" costs through agreement. Two clusters with the same people and
-//! the same permissions make the same bookings in turns: one has a policy and asks, the other has
-//! none and does not. So the two differ in the question and its answer alone; a booking for nobody
-//! would also save what it takes to write, and to index, whom a booking is for.
+//! Benchmarks the legal-basis check through consensus. Two clusters with the same people and
+//! consents take turns making the same bookings; only one has a policy, and so performs the check.
+//! That isolates its cost: comparing with anonymous bookings would also remove the cost of storing
+//! and indexing the patient.
 //!
-//! `cargo bench -p replica --bench permission`; the directory can be chosen with `CUPO_BENCH_DIR`.
+//! `cargo bench -p replica --bench permission`; set `CUPO_BENCH_DIR` to choose the directory.
 
 use ledger::model::{
     Added, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Deeds, Disposal,
@@ -29,7 +29,7 @@ const SLOTS: u64 = 360;
 const PEOPLE: u64 = 50_000;
 const CALLERS: usize = 8;
 const BATCH: usize = 64;
-/// Rounds that count; one before them warms up.
+/// Measured rounds, after one warm-up round.
 const ROUNDS: usize = 4;
 const ROUND: Duration = Duration::from_secs(1);
 
@@ -43,7 +43,7 @@ fn main() {
         for whose in [Whose::Own, Whose::ByConsent] {
             let mut sums = [Cost::default(); 2];
             for round in 0..=ROUNDS {
-                // Who goes first takes turns as well.
+                // Alternate which cluster goes first.
                 for at in [round % 2, (round + 1) % 2] {
                     let cost = booked(&clusters[at], whose).await;
                     if round > 0 {
@@ -66,21 +66,21 @@ fn main() {
     });
 }
 
-/// At whose facilities is booked.
+/// The facilities at which the bookings are made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Whose {
-    /// Those of the people's own institution.
+    /// Those of the patients' own institution.
     Own,
-    /// Another's, where their consent is needed.
+    /// Those of another institution, which requires consent.
     ByConsent,
 }
 
-/// What bookings took.
+/// The measured cost of a number of bookings.
 #[derive(Clone, Copy, Debug, Default)]
 struct Cost {
     bookings: u64,
     time: Duration,
-    /// Of all threads: it tells the same on a machine that has other work as well.
+    /// CPU time of all threads, which is unaffected by other load on the machine.
     processor: Duration,
 }
 
@@ -102,7 +102,7 @@ impl Cost {
     }
 }
 
-/// Books during one round.
+/// Makes bookings for one round and returns their cost.
 async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
     settle(replicas).await;
     let (done, begun, before) = (Arc::new(AtomicU64::new(0)), Instant::now(), processor());
@@ -125,7 +125,7 @@ async fn booked(replicas: &[Replica], whose: Whose) -> Cost {
     }
     let (time, bookings) = (begun.elapsed(), done.load(Ordering::Relaxed));
     let cost = Cost { bookings, time, processor: processor() - before };
-    // What is left to do for these bookings is not to be done while others are measured.
+    // Finish this round's background work before the next measurement.
     settle(replicas).await;
     cost
 }
@@ -138,7 +138,7 @@ async fn settle(replicas: &[Replica]) {
     }
 }
 
-/// What this process has used of the machine's processors.
+/// Returns the CPU time that this process has used.
 fn processor() -> Duration {
     let stat = std::fs::read_to_string("/proc/self/stat").expect("Linux says what was used");
     let behind_name = stat.rsplit(')').next().expect("the name stands in parentheses");
@@ -147,7 +147,7 @@ fn processor() -> Duration {
     Duration::from_millis(ticks * 10)
 }
 
-/// Numbers spread as random ones are (SplitMix64).
+/// Returns a pseudo-random number (SplitMix64).
 fn random() -> u64 {
     static STATE: AtomicU64 = AtomicU64::new(7);
     let mut z = STATE.fetch_add(0x9e37_79b9_7f4a_7c15, Ordering::Relaxed);
@@ -156,7 +156,7 @@ fn random() -> u64 {
     z ^ (z >> 31)
 }
 
-/// Facilities with an even number are of the people's own institution.
+/// Even-numbered facilities belong to the patients' own institution.
 fn booking(whose: Whose) -> Act {
     let half = random() % u64::from(FACILITIES / 2);
     let facility = 2 * half as u32 + u32::from(whose == Whose::ByConsent);
@@ -213,7 +213,7 @@ async fn found(node: &Replica) {
         Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines })
     };
     ask(node, (0..PEOPLE / 250).map(feed).collect()).await;
-    // Several each, so that none carries more bookings than one permission may.
+    // Spread over many people, so that no consent exceeds its limit of bookings.
     let until = now().plus_seconds(365 * 86_400);
     let grant = |number| {
         let institutions = Vec::new();

@@ -1,7 +1,7 @@
-//! Three replicas of one process on real disks: commands per second through agreement alone, with
-//! every group synced on a quorum.
+//! Benchmarks consensus throughput in commands per second: three replicas in one process on real
+//! disks, with every batch synced on a quorum.
 //!
-//! `cargo bench -p replica --bench propose`; the directory can be chosen with `CUPO_BENCH_DIR`.
+//! `cargo bench -p replica --bench propose`; set `CUPO_BENCH_DIR` to choose the directory.
 
 use ledger::model::{Institution, InstitutionCode, RequestId, Text};
 use ledger::operations::PutInstitution;
@@ -66,7 +66,7 @@ async fn row(at: &str, node: &Replica, callers: usize, batch: usize) {
     );
 }
 
-/// A command that is carried out whenever it comes.
+/// Returns a command that succeeds in any state.
 fn command() -> Command {
     static REQUESTS: AtomicU64 = AtomicU64::new(0);
     let since = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");

@@ -1,4 +1,4 @@
-//! A checkpoint of this node that is given away.
+//! Exports one of this node's checkpoints as a backup.
 
 use crate::checkpoint;
 use crate::checkpoint::identity_keys::Fingerprints;
@@ -11,8 +11,8 @@ use std::sync::Arc;
 use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader};
 
-/// A checkpoint as it lies on this node's disk. While it is held its chunks stay, also when newer
-/// ones take its place.
+/// A checkpoint on this node's disk, held for a backup. Its chunks are retained while it is held,
+/// even after newer checkpoints replace it.
 pub struct CheckpointCopy {
     reader: CheckpointReader,
     checkpoint: Arc<Checkpoint>,
@@ -22,10 +22,10 @@ pub struct CheckpointCopy {
 }
 
 impl CheckpointCopy {
-    /// The newest there is.
+    /// Returns the newest checkpoint, if any.
     ///
     /// # Errors
-    /// What it says of itself cannot be read.
+    /// Fails if its metadata cannot be decoded.
     pub(crate) fn newest(reader: &CheckpointReader) -> Result<Option<Self>, String> {
         let Some(checkpoint) = reader.latest() else { return Ok(None) };
         let about = AboutWord::of(&checkpoint)?;
@@ -35,8 +35,8 @@ impl CheckpointCopy {
         Ok(Some(Self { reader, checkpoint, revision, digest, meta }))
     }
 
-    /// Adds what a backup needs away from its node: the cluster's id, the note for a journal that
-    /// begins after it, and the fingerprints of the identity keys.
+    /// Adds what a backup needs on another node: the cluster ID, the note for a journal that starts
+    /// after it, and the fingerprints of the identity keys.
     pub(crate) fn signed(
         self,
         cluster: u128,
@@ -50,34 +50,34 @@ impl CheckpointCopy {
         Ok(Self { meta: about.encode_to_vec(), ..self })
     }
 
-    /// The revision it is of.
+    /// Returns the checkpoint's revision.
     #[must_use]
     pub const fn revision(&self) -> Revision {
         self.revision
     }
 
-    /// The digest of the state.
+    /// Returns the digest of the checkpoint's state.
     #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
 
-    /// What it says of itself.
+    /// Returns the encoded metadata.
     #[must_use]
     pub fn meta(&self) -> &[u8] {
         &self.meta
     }
 
-    /// How many chunks it has.
+    /// Returns the number of chunks.
     #[must_use]
     pub fn chunk_count(&self) -> usize {
         self.checkpoint.chunks.len()
     }
 
-    /// A chunk with its name, read from the disk; none behind the last.
+    /// Reads a chunk and its name from disk. Returns `None` if the index is out of range.
     ///
     /// # Errors
-    /// Its bytes are not what was written, or cannot be read.
+    /// Fails if the chunk is corrupt or cannot be read.
     pub fn chunk(&self, at: usize) -> Option<Result<(&str, Vec<u8>), StoreError>> {
         let chunk = self.checkpoint.chunks.get(at)?;
         Some(self.reader.chunk(&chunk.hash).map(|bytes| (chunk.name.as_str(), bytes)))

@@ -1,4 +1,4 @@
-//! What nearly every part of a replica works with.
+//! The state shared by most components of a replica.
 
 use crate::gate::Gate;
 use crate::member::{NodeId, Pact, Residence};
@@ -17,47 +17,47 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 
-/// The parts that others share.
+/// Handles to a replica's shared components.
 #[derive(Clone)]
 pub(crate) struct Core {
-    /// This node.
+    /// This node's ID.
     pub node: NodeId,
-    /// What its peers must have in common with it.
+    /// The cluster ID and configuration fingerprint, which all peers must share.
     pub pact: Pact,
-    /// Its data: another number once they were lost.
+    /// The ID of this node's store. It changes if the data is lost.
     pub store: u128,
-    /// The highest feature level that it knows.
+    /// The highest feature level that this binary supports.
     pub level: FeatureLevel,
-    /// Where it is, and where members may be.
+    /// This node's jurisdiction, and those allowed for members.
     pub residence: Residence,
-    /// Fingerprints of its identity keys, by version.
+    /// The fingerprints of this node's identity keys, by version.
     pub identity_keys: Arc<BTreeMap<u32, u64>>,
-    /// Agreement.
+    /// The raft instance.
     pub raft: Raft,
-    /// What agreement says of itself.
+    /// The raft metrics.
     pub metrics: watch::Receiver<Metrics>,
-    /// The way to other nodes.
+    /// The client for calls to other nodes.
     pub peers: Peers,
     /// The members' clocks.
     pub clocks: Arc<Clocks>,
-    /// What this node shows.
+    /// The state that this node publishes to readers.
     pub published: Arc<Published>,
-    /// Whether it takes commands.
+    /// The flags that decide whether this node accepts commands.
     pub gate: Arc<Gate>,
-    /// Runs its background tasks.
+    /// The supervisor of this node's background tasks.
     pub tasks: Supervisor,
-    /// Ends this node.
+    /// The callback that stops this node on a fatal error.
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 impl Core {
-    /// Whether this node leads, as far as it knows.
+    /// Returns whether this node believes that it is the leader.
     pub fn leads(&self) -> bool {
         self.metrics.borrow().current_leader == Some(self.node.0)
     }
 }
 
-/// The cluster's time: what most members' clocks show, or this node's where too few are known.
+/// The cluster's time: the quorum time, or this node's if there are too few samples.
 pub(crate) struct AgreedClock {
     pub clocks: Arc<Clocks>,
     pub metrics: watch::Receiver<Metrics>,

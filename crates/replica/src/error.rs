@@ -1,4 +1,4 @@
-//! What can go wrong, one list per operation, each saying what the caller may do.
+//! The replica's errors, one type per operation. Each message tells the caller what to do.
 
 use crate::member::{Member, NodeId};
 use crate::member::{MemberLevel, told};
@@ -6,172 +6,173 @@ use ledger::Refusal;
 use ledger::model::{FeatureLevel, Revision};
 use std::time::Duration;
 
-/// Why a replica did not start.
+/// The reason why a replica failed to start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// Something on disk cannot be used.
+    /// The data on disk cannot be used.
     #[error(transparent)]
     Store(#[from] store::StoreError),
-    /// The newest checkpoint does not give back a ledger.
+    /// The ledger cannot be restored from the newest checkpoint.
     #[error("checkpoint {number} cannot be restored: {reason}")]
     Checkpoint {
-        /// Its number among this node's.
+        /// The checkpoint's local number.
         number: u64,
-        /// What is wrong with it.
+        /// The reason why it cannot be restored.
         reason: String,
     },
-    /// What is on disk needs a newer program. Nothing was changed.
+    /// The data on disk needs a newer version. Nothing was modified.
     #[error("{place} was written by a newer version of cupo, which must be started here: {reason}")]
     Newer {
-        /// Where it says so.
+        /// The file or record that the newer version wrote.
         place: String,
-        /// What is not known here.
+        /// The format or feature that this version does not support.
         reason: String,
     },
-    /// The settings contradict themselves.
+    /// The settings are inconsistent.
     #[error("the settings contradict themselves: {reason}")]
     Settings {
-        /// How.
+        /// A description of the inconsistency.
         reason: String,
     },
-    /// Agreement could not begin from what is on disk.
+    /// Raft could not start from the data on disk.
     #[error("agreement cannot begin from what is on disk: {reason}")]
     Agreement {
-        /// What it said.
+        /// The error that raft reported.
         reason: String,
     },
 }
 
-/// Why the feature level was not raised.
+/// The reason why the feature level was not raised.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RaiseError {
-    /// Not every member knows the level.
+    /// Some members do not support the level.
     #[error(
         "feature level {level} needs every member, and {}: upgrade and start them, \
          or remove those that are gone",
         told(behind)
     )]
     Behind {
-        /// The highest level that a member knows.
+        /// The highest level that any member supports.
         level: FeatureLevel,
-        /// Those that do not know it, or say nothing.
+        /// The members that do not support it or did not respond.
         behind: Vec<MemberLevel>,
     },
-    /// The ledger refused.
+    /// The ledger rejected the change.
     #[error("the level stays as it is: {0:?}")]
     Refused(Refusal),
-    /// Nothing is known of the outcome, or nothing was carried out.
+    /// The proposal failed, or its outcome is unknown.
     #[error(transparent)]
     Propose(#[from] ProposeError),
 }
 
-/// Why commands have no outcome that could be told.
+/// The reason why a proposal returned no outcome.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// No leader with a quorum could be reached. Nothing was carried out.
+    /// No leader with a quorum could be reached. Nothing was applied.
     #[error("there is no quorum; try again in {retry_after:?}")]
     NoQuorum {
-        /// When to try again.
+        /// The time to wait before retrying.
         retry_after: Duration,
     },
-    /// This node has not begun, or belongs to no cluster yet. Nothing was carried out.
+    /// This node has not started, or is not in a cluster yet. Nothing was applied.
     #[error("this node is in no cluster yet: initialize it or let it join")]
     NotReady,
-    /// The deadline passed while the commands were under way: they may or may not be carried out.
+    /// The deadline passed while the commands were in flight. They may or may not be applied.
     #[error("the outcome was not known in time: ask what became of the request by its id")]
     OutcomeUnknown,
-    /// The cluster's feature level is too low for one of the commands. Nothing was carried out.
+    /// The cluster's feature level is too low for one of the commands. Nothing was applied.
     #[error("this needs feature level {level}: upgrade every node, then `cupo cluster upgrade`")]
     Level {
-        /// The level it needs.
+        /// The required feature level.
         level: FeatureLevel,
     },
-    /// More is waiting than this node takes. Nothing was carried out.
+    /// This node's queue is full. Nothing was applied.
     #[error("too much is waiting; try again in {retry_after:?}")]
     Overloaded {
-        /// When to try again.
+        /// The time to wait before retrying.
         retry_after: Duration,
     },
-    /// The disk is nearly full. Nothing was carried out.
+    /// The disk is nearly full. Nothing was applied.
     #[error("the disk of the leader or of this node is nearly full: free space on it")]
     Full,
-    /// The call has no commands, or more than it may.
+    /// The call has no commands, or exceeds the limits.
     #[error("{given} commands of {bytes} bytes in one call; 1 to {bound} and {bytes_bound}: split")]
     Size {
-        /// Commands given.
+        /// The number of commands in the call.
         given: usize,
-        /// The most there may be.
+        /// The maximum number of commands.
         bound: usize,
-        /// Their bytes.
+        /// The total size of the commands, in bytes.
         bytes: usize,
-        /// The most there may be.
+        /// The maximum total size, in bytes.
         bytes_bound: usize,
     },
-    /// Nodes disagree and no majority is known: nothing is taken until operators have looked.
+    /// Nodes have diverged and no majority is known. No commands are accepted until an operator
+    /// intervenes.
     #[error("nodes disagree about the state and there is no majority: ask the operators")]
     Diverged,
-    /// This node is stopping. Nothing was carried out.
+    /// This node is stopping. Nothing was applied.
     #[error("this node is stopping: ask another one")]
     Stopping,
 }
 
-/// Why there is no view as it was asked for.
+/// The reason why no view with the requested consistency is available.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    /// No leader could confirm that it still leads.
+    /// No leader could confirm its leadership.
     #[error("there is no quorum; try again in {retry_after:?}, or read at bounded staleness")]
     NoQuorum {
-        /// When to try again.
+        /// The time to wait before retrying.
         retry_after: Duration,
     },
-    /// The revision had not come here in time.
+    /// This node did not reach the revision in time.
     #[error("revision {wanted} has not come here in time; {newest} is the newest")]
     NotYet {
-        /// The revision asked for.
+        /// The requested revision.
         wanted: Revision,
-        /// The newest one here.
+        /// This node's latest revision.
         newest: Revision,
     },
-    /// The revision was lost with a former incarnation of the cluster.
+    /// The revision was lost when the cluster was restored as a new incarnation.
     #[error("revision {wanted} was lost when the cluster was restored, which goes on at {first}")]
     Lost {
-        /// The revision asked for.
+        /// The requested revision.
         wanted: Revision,
-        /// The first one of the present incarnation.
+        /// The first revision of the current incarnation.
         first: Revision,
     },
-    /// What is here may be older than was allowed.
+    /// This node's view may be staler than allowed.
     #[error("what is here may be {age:?} old, more than {age_max:?}")]
     TooOld {
-        /// How old; the longest there is when no leader was ever heard.
+        /// The view's possible age. The maximum duration if no leader has ever been in contact.
         age: Duration,
-        /// How old it may be.
+        /// The maximum allowed age.
         age_max: Duration,
     },
 }
 
-/// Why a watch does not begin or does not go on.
+/// The reason why a watch cannot start or continue.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WatchError {
-    /// What happened after the revision is no longer here.
+    /// The events after the requested revision are no longer retained.
     #[error("events are kept from revision {first} on: read the state, then watch from there")]
     Compacted {
-        /// The first revision whose events are here.
+        /// The first revision whose events are retained.
         first: Revision,
     },
-    /// The revision has not come here yet.
+    /// This node has not reached the requested revision.
     #[error("revision {newest} is the newest here: ask another node or wait")]
     Ahead {
-        /// The newest one here.
+        /// This node's latest revision.
         newest: Revision,
     },
-    /// The reader was too slow; it may resume after this revision.
+    /// The consumer was too slow. It can resume the watch.
     #[error("the reader was too slow: resume after revision {resume}")]
     Slow {
-        /// Where to resume.
+        /// The revision after which to resume.
         resume: Revision,
     },
-    /// There are as many watchers as this node takes.
+    /// This node has reached its limit of watchers.
     #[error("there are too many watchers here: ask another node")]
     TooMany,
     /// This node is stopping.
@@ -179,104 +180,104 @@ pub enum WatchError {
     Stopping,
 }
 
-/// Why the membership stays as it is.
+/// The reason why a membership change failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum MembershipError {
-    /// This cluster has begun already.
+    /// The cluster is already initialised.
     #[error("this cluster has begun already: let the node join instead")]
     Initialized,
     /// No leader with a quorum could be reached.
     #[error("there is no quorum; try again in {retry_after:?}")]
     NoQuorum {
-        /// When to try again.
+        /// The time to wait before retrying.
         retry_after: Duration,
     },
     /// Another node has this id or this address.
     #[error("node {} at {} is a member already", existing.id, existing.address)]
     Duplicate {
-        /// The member that has it.
+        /// The existing member.
         existing: Member,
     },
-    /// No such member.
+    /// The node is not a member.
     #[error("node {id} is no member")]
     Unknown {
-        /// The id asked for.
+        /// The requested node ID.
         id: NodeId,
     },
-    /// The node did not answer.
+    /// The node did not respond.
     #[error("node {id} does not answer: {reason}")]
     Unreachable {
-        /// Which node.
+        /// The unreachable node.
         id: NodeId,
-        /// What the network said.
+        /// The network error.
         reason: String,
     },
-    /// The node at this address says it is another one.
+    /// The node at this address has a different ID.
     #[error("the node at this address is {found}, not {expected}")]
     OtherNode {
-        /// The id asked for.
+        /// The requested node ID.
         expected: NodeId,
-        /// The id it has.
+        /// The ID that the node reported.
         found: NodeId,
     },
     /// The node belongs to another cluster.
     #[error("node {id} belongs to another cluster: give it an empty directory and a new id")]
     OtherCluster {
-        /// Which node.
+        /// The rejected node.
         id: NodeId,
     },
-    /// The node has another configuration.
+    /// The node has a different cluster configuration.
     #[error("node {id} has another cluster configuration: make the files equal")]
     OtherFingerprint {
-        /// Which node.
+        /// The rejected node.
         id: NodeId,
     },
-    /// The node is where the cluster's data must not be.
+    /// The node is in a jurisdiction where the cluster's data must not be stored.
     #[error(
         "node {id} is in {found}, and this cluster's data may only be in {allowed}: \
          let one in that is there"
     )]
     OutsideJurisdiction {
-        /// Which node.
+        /// The rejected node.
         id: NodeId,
-        /// Where it says it is.
+        /// The jurisdiction that the node reported.
         found: String,
-        /// Where it may be.
+        /// The allowed jurisdictions.
         allowed: String,
     },
-    /// The node's program does not know the feature level that is in force.
+    /// The node's binary does not support the cluster's feature level.
     #[error(
         "node {id} knows feature level {known}, and {in_force} is in force: upgrade its program"
     )]
     TooOld {
-        /// Which node.
+        /// The rejected node.
         id: NodeId,
-        /// The highest level that it knows.
+        /// The highest level that the node supports.
         known: FeatureLevel,
-        /// The cluster's.
+        /// The cluster's feature level.
         in_force: FeatureLevel,
     },
-    /// The node's identity keys are not the members'.
+    /// The node's identity keys differ from the members'.
     #[error(
         "node {id} has another identity key {version}: one CURP would become two people; \
          give all nodes the same identity_keys file"
     )]
     OtherIdentityKeys {
-        /// Which node.
+        /// The rejected node.
         id: NodeId,
         /// The key's version.
         version: u32,
     },
-    /// A list of members that cannot be: none, too many, or without this node.
+    /// The list of members is invalid: empty, too long, or without this node.
     #[error("these members cannot begin a cluster: {reason}")]
     Members {
-        /// What is wrong.
+        /// The problem with the list.
         reason: String,
     },
-    /// Another change is under way, or this one did not end in time. It may be asked again.
+    /// Another change is in progress, or this one timed out. It can be retried.
     #[error("the change is not complete ({reason}): ask again, it resumes where it is")]
     Incomplete {
-        /// How far it came.
+        /// The step at which it stopped.
         reason: String,
     },
     /// This node is stopping.
@@ -284,38 +285,38 @@ pub enum MembershipError {
     Stopping,
 }
 
-/// Why an incoming peer call has no answer.
+/// The reason why an incoming peer call failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PeerError {
     /// The caller belongs to another cluster.
     #[error("the caller belongs to another cluster")]
     OtherCluster,
-    /// The caller has another configuration.
+    /// The caller has a different cluster configuration.
     #[error("the caller has another cluster configuration")]
     OtherFingerprint,
-    /// The call is meant for data that this node does not have.
+    /// The call is addressed to a store that this node does not have.
     #[error("this node does not have the data that it is known by")]
     OtherStore,
-    /// The caller's program does not know the feature level that is in force.
+    /// The caller's binary does not support the cluster's feature level.
     #[error(
         "the caller knows feature level {known}, and {in_force} is in force: upgrade its program"
     )]
     TooOld {
-        /// The highest level that it knows.
+        /// The highest level that the caller supports.
         known: FeatureLevel,
-        /// The cluster's.
+        /// The cluster's feature level.
         in_force: FeatureLevel,
     },
-    /// The bytes are no such call.
+    /// The request is malformed.
     #[error("the call cannot be read: {reason}")]
     Malformed {
-        /// What is wrong with them.
+        /// The problem with the request.
         reason: String,
     },
-    /// This node cannot take it now.
+    /// This node cannot handle the call right now.
     #[error("not now: {reason}")]
     Unavailable {
-        /// Why.
+        /// The reason why the node is unavailable.
         reason: String,
     },
     /// This node is stopping.
@@ -323,13 +324,13 @@ pub enum PeerError {
     Stopping,
 }
 
-/// Why there is no new checkpoint.
+/// The reason why no new checkpoint was created.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CheckpointError {
-    /// Agreement has stopped.
+    /// Raft has stopped.
     #[error("this node is stopping")]
     Stopping,
-    /// It did not end in time.
+    /// The checkpoint did not finish in time.
     #[error("the checkpoint was not complete in time; it goes on")]
     Late,
 }

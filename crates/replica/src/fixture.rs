@@ -1,4 +1,5 @@
-//! A small nation for tests and benches: facilities with a ward and an agenda each, and bookings.
+//! A small synthetic country for tests and benchmarks: facilities with one ward and one agenda
+//! each, and bookings.
 
 use ledger::model::{
     Added, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
@@ -11,14 +12,14 @@ use ledger::operations::{
 use ledger::{Act, Applied, Command, Event, Ledger};
 use std::num::NonZeroU128;
 
-/// Commands of one entry.
+/// The number of commands per entry.
 const GROUP: usize = 512;
-/// Who asks for everything.
+/// The author of all commands.
 const DESK: Author = Author { principal: 17, role: Role::Desk };
-/// Slots of each agenda.
+/// The number of slots in each agenda.
 pub const SLOTS: u16 = 360;
 
-/// A ledger, and what happened in it since the events were last taken.
+/// A ledger, and the events that it has emitted since they were last taken.
 pub struct Nation {
     pub ledger: Ledger,
     pub events: Vec<Event>,
@@ -29,7 +30,8 @@ pub struct Nation {
 }
 
 impl Nation {
-    /// Facilities, each with a ward of 100 free beds and an agenda of [`SLOTS`] slots for two.
+    /// Creates facilities, each with a ward of 100 free beds and an agenda of [`SLOTS`] slots for
+    /// two patients.
     pub fn new(facilities: u32) -> Self {
         let mut nation = Self {
             ledger: Ledger::new(1),
@@ -49,14 +51,14 @@ impl Nation {
         nation
     }
 
-    /// Applies commands whose own numbers identify them.
+    /// Applies operations without idempotency keys.
     pub fn ask(&mut self, acts: impl IntoIterator<Item = Act>) -> Vec<Applied> {
         let asked = |act| Command { author: Some(DESK), ..Command::natural(act) };
         let commands: Vec<_> = acts.into_iter().map(asked).collect();
         self.apply(&commands)
     }
 
-    /// Applies commands in groups, one second after the other.
+    /// Applies commands in groups, then advances the time by one second.
     pub fn apply(&mut self, commands: &[Command]) -> Vec<Applied> {
         let mut applied = Vec::new();
         for group in commands.chunks(GROUP) {
@@ -67,7 +69,7 @@ impl Nation {
         applied
     }
 
-    /// This many bookings, a third in beds, under ids of every kind in turn.
+    /// Makes `count` bookings, a third of them for beds, cycling through every kind of request ID.
     pub fn book(&mut self, count: usize) -> Vec<Applied> {
         let commands: Vec<_> = (0..count).map(|_| self.booking()).collect();
         self.apply(&commands)
@@ -79,7 +81,7 @@ impl Nation {
         self.ask(commitments.into_iter().map(cancel))
     }
 
-    /// A booking of one place for a person.
+    /// Returns a command that books one place for a person.
     pub fn booking(&mut self) -> Command {
         let facility = self.random(u64::from(self.facilities)) as u32;
         let place = if self.random(3) == 0 {
@@ -117,7 +119,7 @@ impl Nation {
         }
     }
 
-    /// xorshift64*: any spread will do, as long as it is the same in every run.
+    /// xorshift64*. The distribution does not matter, as long as every run is the same.
     const fn random(&mut self, below: u64) -> u64 {
         self.random ^= self.random >> 12;
         self.random ^= self.random << 25;
@@ -126,7 +128,7 @@ impl Nation {
     }
 }
 
-/// A UUIDv7 of this many milliseconds since 1970.
+/// Returns a UUIDv7 with this Unix time in milliseconds.
 const fn uuid(millis: u128, random: u128) -> u128 {
     (millis << 80) | (0x7 << 76) | (0b10 << 62) | random
 }

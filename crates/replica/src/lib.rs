@@ -1,15 +1,20 @@
-//! Agreement by raft: stamps time, groups commands, replicates them with openraft and publishes
+//! Raft consensus: timestamps and batches commands, replicates them with openraft, and publishes
 //! views.
 //!
-//! Start at [`Replica`]: [`Replica::start`] with [`Settings`] (data) and [`Parts`] (clock, disk,
-//! network, threads), then [`Replica::propose`], [`Replica::read`], [`Replica::watch`].
+//! Start at [`Replica`]: call [`Replica::start`] with [`Settings`] (configuration) and [`Parts`]
+//! (clock, disk, network, threads), then use [`Replica::propose`], [`Replica::read`] and
+//! [`Replica::watch`].
 //!
-//! Invariants: a group is acknowledged only after a majority has synced it (`raft::writer`); a
-//! command with an id is carried out once, however often it is repeated (`submission`,
-//! `raft::waiting`, the ledger); time never goes back or ahead of a majority's clocks (`stamp`);
-//! the log is purged only below a checkpoint on disk (`raft::log`); at equal revisions nodes have
-//! equal digests, or the minority stops (`digests`); all queues are bounded (`limits`).
-//! Must not use: sled, tonic, time zones; no openraft type is public.
+//! Invariants:
+//! - A group of commands is acknowledged only after a majority has synced it (`raft::writer`).
+//! - A command with an ID is applied once, however often it is retried (`submission`,
+//!   `raft::waiting`, the ledger).
+//! - Time never goes backwards or ahead of a majority's clocks (`stamp`).
+//! - The log is purged only below a durable checkpoint (`raft::log`).
+//! - Nodes have equal digests at equal revisions, or the minority stops (`digests`).
+//! - All queues are bounded (`limits`).
+//!
+//! Must not use: sled, tonic, time zones. No openraft type is public.
 
 pub mod checkpoint;
 pub mod codec;

@@ -1,153 +1,160 @@
-//! Every bound of agreement, with its reason. A bound met is a clear refusal, never a crash.
+//! The limits of consensus, each with its rationale. Reaching a limit gives a clear rejection,
+//! never a crash.
 
 use std::time::Duration;
 
-/// Commands of one call. The largest bulk request anybody measures us by has 8,189.
+/// The maximum number of commands per call. The largest bulk request in any benchmark has 8,189.
 pub const CALL_COMMANDS_MAX: usize = 8_192;
 
-/// Encoded bytes of one call: the largest call at a generous 512 bytes per command.
+/// The maximum encoded size of a call: the largest call at a generous 512 bytes per command.
 pub const CALL_BYTES_MAX: usize = 4 << 20;
 
-/// Commands of one group, unless a single call is larger: a group is applied without a pause, at
-/// about a microsecond per command, and nobody else should wait longer than a few milliseconds.
+/// The maximum number of commands per group, unless a single call is larger. A group is applied
+/// without yielding, at about a microsecond per command, and other work should wait only a few
+/// milliseconds.
 pub const GROUP_COMMANDS_MAX: usize = 8_192;
 
-/// Encoded bytes of one group, unless a single call is larger.
+/// The maximum encoded size of a group, unless a single call is larger.
 pub const GROUP_BYTES_MAX: usize = 2 << 20;
 
-/// Groups of the leader whose outcome is awaited. While the first is replicated the second is
-/// synced at home; a third keeps the pipeline full when answers are late.
+/// The maximum number of groups that the leader has in flight. While the first is replicated, the
+/// second is synced locally. A third keeps the pipeline full when responses are late.
 pub const GROUPS_IN_FLIGHT_MAX: usize = 3;
 
-/// Commands of a group that leaves while others are under way. openraft 0.9 has one append under
-/// way to each follower, so that a smaller group would only wait there, at the price of a sync.
+/// The minimum number of commands in a group that is sent while others are in flight. openraft 0.9
+/// has one append in flight per follower, so a smaller group would only wait there, and cost a
+/// sync.
 pub const GROUP_BESIDE_COMMANDS_MIN: usize = 512;
 
-/// Turns given to those who are ready before a first group leaves; it ends with the first turn
-/// that brings nothing.
+/// The maximum number of times that the proposer yields to ready tasks before it sends a first
+/// group. It stops as soon as a yield brings no new commands.
 pub const GATHER_TURNS_MAX: usize = 16;
 
-/// Forwarded groups whose answer is awaited: the leader has its own grouping behind them.
+/// The maximum number of forwarded groups in flight. The leader groups them again.
 pub const FORWARDS_IN_FLIGHT_MAX: usize = 8;
 
-/// Commands waiting on one node: two seconds of full load. Beyond it callers are told to wait.
+/// The maximum number of commands queued on a node: two seconds at full load. Further callers are
+/// asked to retry later.
 pub const QUEUE_COMMANDS_MAX: usize = 262_144;
 
-/// Bytes waiting on one node.
+/// The maximum number of bytes queued on a node.
 pub const QUEUE_BYTES_MAX: usize = 64 << 20;
 
-/// Bytes of entries in one append to a follower.
+/// The maximum size of the entries in one append to a follower.
 pub const APPEND_BYTES_MAX: u64 = 4 << 20;
 
-/// How many bytes of entries a follower is expected to take in within a second at least: an append
-/// is not given up before that time has passed. A choice, not a measurement.
+/// The minimum rate at which a follower is expected to accept entries, in bytes per second. It sets
+/// the timeout of an append. The value is chosen, not measured.
 pub const APPEND_BYTES_PER_SECOND_MIN: u64 = 2 << 20;
 
-/// Entries in one append to a follower.
+/// The maximum number of entries in one append to a follower.
 pub const APPEND_ENTRIES_MAX: u64 = 64;
 
-/// Bytes of a peer call or its answer: the largest entry, chunk or page of the journal, and what
-/// wraps it.
+/// The maximum size of a peer request or response: the largest entry, chunk or journal page, plus
+/// framing.
 pub const PEER_BODY_BYTES_MAX: usize = 24 << 20;
 
-/// Bytes of one page of the journal sent to a joining node, unless one batch is larger.
+/// The size of a journal page sent to a joining node, unless one batch is larger.
 pub const JOURNAL_PAGE_BYTES: usize = 1 << 20;
 
-/// Bytes of one entry's events beyond which they are parted into several batches of the journal:
-/// one must fit its record, and a message to a joining node.
+/// The size above which an entry's events are split into several journal batches. A batch must fit
+/// in one record, and in one message to a joining node.
 pub const JOURNAL_BATCH_BYTES: usize = 16 << 20;
 
-/// Batches of events on their way to the journal's file. Beyond it applying waits for the disk.
+/// The capacity of the journal writer's queue, in batches. When it is full, applying waits for the
+/// disk.
 pub const JOURNAL_QUEUE_MAX: usize = 4_096;
 
-/// Those who watch from long ago and wait for the journal to be read for them. Others wait in line.
+/// The capacity of the queue of watchers that are catching up from the journal. Further watchers
+/// wait to enter it.
 pub const RECALL_QUEUE_MAX: usize = 64;
 
-/// Entries of the journal that are read for one of them before it is the next one's turn.
+/// The maximum number of journal entries read for one such watcher before the next is served.
 pub const RECALLED_ENTRIES: usize = 256;
 
-/// Bytes of events after which it is the next one's turn as well.
+/// The maximum bytes of events read for one such watcher before the next is served.
 pub const RECALLED_BYTES: usize = 1 << 20;
 
-/// Orders on their way to the log's file. openraft has few of them open at a time.
+/// The capacity of the log writer's queue. openraft has few requests open at a time.
 pub const LOG_QUEUE_MAX: usize = 4_096;
 
-/// Revisions between two digests that are compared among nodes.
+/// The number of revisions between the digests that nodes compare.
 pub const DIGEST_INTERVAL: u64 = 256;
 
-/// Digests that are remembered: some seconds of full load, so that a node that is a little behind
-/// still finds what the others said.
+/// The number of retained digests: several seconds at full load, so that a slightly lagging node
+/// can still compare with its peers.
 pub const DIGESTS_MAX: usize = 1_024;
 
-/// Digests sent with one pulse, the newest.
+/// The number of newest digests sent in one gossip message.
 pub const DIGESTS_PER_PULSE_MAX: usize = 64;
 
-/// How far a stamp may run ahead of elapsed time and of a quorum's clocks.
+/// How far an entry's timestamp may run ahead of the elapsed time and of the quorum time.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(1);
 
-/// A node whose clock is further than this from the middle of all clocks refuses to lead.
+/// The maximum distance of a node's clock from the median. A node with a larger skew refuses to
+/// lead.
 pub const CLOCK_OFF_MAX: Duration = Duration::from_millis(500);
 
-/// How long the latest showing of another's clock stands against words that say it is earlier:
-/// they may only have been late. After that they are believed, for a clock can be set back.
+/// How long a peer's best clock sample overrides samples with an earlier time, which may only have
+/// been delayed. After that they are accepted, because a clock can be set back.
 pub const CLOCK_SAMPLE_BEST: Duration = Duration::from_secs(2);
 
-/// What one node knows of another's clock is not used after this time.
+/// The age after which a peer's clock sample is ignored.
 pub const CLOCK_SAMPLE_AGE_MAX: Duration = Duration::from_secs(10);
 
-/// The shortest time between two empty passings of time, so that an entry in flight is not
-/// followed by a second one for the same deadline.
+/// The minimum interval between two ticks, so that a tick in flight is not followed by another for
+/// the same deadline.
 pub const TICK_INTERVAL_MIN: Duration = Duration::from_millis(20);
 
-/// How long a node waits before it asks a leader again that did not take a group.
+/// The delay before a group is resent to a leader that did not accept it.
 pub const RETRY_PAUSE: Duration = Duration::from_millis(20);
 
-/// How long callers are told to wait when there is no quorum: an election's time.
+/// The retry delay suggested to callers when there is no quorum: the duration of an election.
 pub const NO_QUORUM_RETRY: Duration = Duration::from_secs(1);
 
-/// How long callers are told to wait when the queue is full: the time to empty it.
+/// The retry delay suggested to callers when the queue is full: the time to drain it.
 pub const OVERLOADED_RETRY: Duration = Duration::from_millis(500);
 
-/// Free bytes on the disk below which nothing more is taken: the log's segment in use, a
-/// checkpoint's pack and the journal still fit, and so does the last segment of each when a node
-/// starts and writes it once more.
+/// The free disk space below which no more commands are accepted. It leaves space for the active
+/// log segment, a checkpoint's pack and the journal, and for rewriting the last segment of each at
+/// startup.
 pub const FREE_BYTES_MIN: u64 = 128 << 20;
 
-/// How often the disk's free space is looked at.
+/// The interval between checks of the free disk space.
 pub const FREE_BYTES_INTERVAL: Duration = Duration::from_millis(500);
 
-/// How often a history that has caught up looks whether the journal's oldest segment has had its
-/// time. A segment is days of events, so an hour would do; a minute costs nothing either.
+/// The interval at which an up-to-date history checks whether the journal's oldest segment has
+/// expired. A segment holds days of events, so an hour would do, but a minute costs nothing either.
 pub const RETENTION_INTERVAL: Duration = Duration::from_secs(60);
 
-/// How often the journal is synced. Nothing depends on it but readers of old revisions: a restart
-/// writes it anew from checkpoint and log.
+/// The interval between journal syncs. Only readers of old revisions depend on it, because a
+/// restart rewrites the journal from the checkpoint and the log.
 pub const JOURNAL_SYNC_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Members of a cluster, voters and learners.
+/// The maximum number of cluster members, voters and learners together.
 pub const MEMBERS_MAX: usize = 32;
 
-/// Bytes of a member's address.
+/// The maximum length of a member's address, in bytes.
 pub const ADDRESS_BYTES_MAX: usize = 256;
 
-/// Entries by which a learner may be behind and still become a voter.
+/// The maximum number of entries by which a learner may lag and still be promoted to voter.
 pub const CAUGHT_UP_ENTRIES: u64 = 64;
 
-/// Watchers of one node.
+/// The maximum number of watchers per node.
 pub const WATCHERS_MAX: usize = 4_096;
 
-/// The instant from which a restored cluster counts its first number in microseconds, in seconds
-/// since 1970: 2026-01-01. Changing it would let two restores give out the same numbers.
+/// The epoch for a restored cluster's first number, which counts microseconds from it: 2026-01-01,
+/// in Unix seconds. Changing it would let two restores issue the same numbers.
 pub const RESTORED_NUMBERS_EPOCH_SECONDS: u64 = 1_767_225_600;
 
 /// How far the clocks of two restores may differ, in seconds, if the later one has a higher
 /// incarnation.
 pub const RESTORED_CLOCK_MARGIN_SECONDS: u64 = 600;
 
-/// How long a failed background task is listed in status after its last failure.
+/// How long a failed background task is listed in the status after its last failure.
 pub const TASK_FAILURE_SHOWN: Duration = Duration::from_secs(15 * 60);
 
-/// Failed tasks that are accepted from one peer: more than a node has.
+/// The maximum number of failed tasks accepted from one peer, which is more than a node has.
 pub const TASK_FAILURES_MAX: usize = 32;
 
 const _: () = {
@@ -157,7 +164,7 @@ const _: () = {
     assert!(GROUP_COMMANDS_MAX + CALL_COMMANDS_MAX <= ledger::limits::COMMANDS_PER_ENTRY_MAX);
     assert!(GROUP_COMMANDS_MAX <= QUEUE_COMMANDS_MAX);
     assert!(CALL_BYTES_MAX <= QUEUE_BYTES_MAX);
-    // A single large call travels as one entry, wrapped a few times.
+    // A single large call is sent as one entry, with several layers of framing.
     assert!(CALL_BYTES_MAX + GROUP_BYTES_MAX + (1 << 20) <= PEER_BODY_BYTES_MAX);
     assert!(JOURNAL_PAGE_BYTES < PEER_BODY_BYTES_MAX);
     assert!(APPEND_BYTES_MAX as usize + CALL_BYTES_MAX < PEER_BODY_BYTES_MAX);

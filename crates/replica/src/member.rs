@@ -1,4 +1,4 @@
-//! Who takes part in a cluster.
+//! Cluster members and their identity.
 
 use audit::Jurisdiction;
 use ledger::model::FeatureLevel;
@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::fmt::Write;
 
-/// A node's number. A node that lost its disk comes back under another one.
+/// A node's ID. A node that has lost its disk rejoins under a new one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u64);
 
@@ -16,42 +16,43 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// A node and where its peers reach it.
+/// A node and its peer address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its number.
+    /// The node's ID.
     pub id: NodeId,
-    /// Where its peers reach it; only the network knows what it means.
+    /// The address at which peers reach the node. Only the network layer interprets it.
     pub address: String,
 }
 
-/// What must be equal on all nodes before one talks to another.
+/// The identity of a cluster. Nodes communicate only if theirs are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pact {
-    /// The cluster: 128 random bits given when it was founded.
+    /// The cluster ID: 128 random bits generated at bootstrap.
     pub cluster: u128,
-    /// SHA-256 of the configuration that is equal on all nodes.
+    /// The SHA-256 of the configuration that must be equal on all nodes.
     pub fingerprint: [u8; 32],
 }
 
-/// Where a node is, and where the nodes of its cluster may be.
+/// Data residency: a node's jurisdiction, and those allowed in its cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Residence {
-    /// Where this node is.
+    /// This node's jurisdiction.
     pub here: Jurisdiction,
-    /// Where members may be; equal on all nodes, and so part of the fingerprint.
+    /// The jurisdictions allowed for members. The set is equal on all nodes, and is part of the
+    /// fingerprint.
     pub allowed: BTreeSet<Jurisdiction>,
 }
 
 impl Default for Residence {
-    /// In Mexico, with everybody else.
+    /// Places this node and all members in Mexico.
     fn default() -> Self {
         Self { here: Jurisdiction::MEXICO, allowed: [Jurisdiction::MEXICO].into() }
     }
 }
 
 impl Residence {
-    /// Where members may be, as people read it.
+    /// Returns the allowed jurisdictions as a comma-separated list.
     #[must_use]
     pub fn allowed_text(&self) -> String {
         let names: Vec<&str> = self.allowed.iter().map(Jurisdiction::as_str).collect();
@@ -59,16 +60,16 @@ impl Residence {
     }
 }
 
-/// What a member's program knows.
+/// The feature level that a member supports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberLevel {
-    /// Who.
+    /// The member that was queried.
     pub member: Member,
-    /// The highest feature level that its program knows, or why nothing is known of it.
+    /// The highest feature level that the member supports, or the reason why it is unknown.
     pub known: Result<FeatureLevel, String>,
 }
 
-/// Who is behind, in words.
+/// Describes the members that are behind.
 pub(crate) fn told(behind: &[MemberLevel]) -> String {
     let mut text = String::new();
     for MemberLevel { member, known } in behind {

@@ -1,4 +1,5 @@
-//! Reading what was asked for: the truth, at least a revision, or not older than so much.
+//! Reads at a requested consistency: linearizable, at least a given revision, or with bounded
+//! staleness.
 
 use crate::core::Core;
 use crate::error::ReadError;
@@ -13,35 +14,35 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 
-/// What a reader asks for.
+/// The consistency that a read requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// Nothing acknowledged anywhere before the read began is missing.
+    /// The view includes everything acknowledged anywhere before the read started.
     Linearizable,
-    /// At least this revision: a writer reads its own write.
+    /// The view includes at least this revision, so that a writer reads its own write.
     AtLeast(Revision),
-    /// Whatever is here, if it is not older than that.
+    /// The local view, if it is no older than `age_max`.
     Stale {
-        /// How old it may be.
+        /// The maximum staleness.
         age_max: Duration,
     },
 }
 
-/// Up to where one must have applied to read the truth, as it is asked for.
+/// A request for the read index: the entry that a node must have applied for a linearizable read.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AskIndexWord {}
 
-/// Up to where one must have applied to read the truth.
+/// The leader's response with the read index.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct IndexWord {
-    /// False when the node asked does not lead, or has no quorum.
+    /// False if the responding node is not the leader, or has no quorum.
     #[prost(bool, tag = "1")]
     pub confirmed: bool,
     #[prost(uint64, tag = "2")]
     pub index: u64,
 }
 
-/// Reads views.
+/// Serves reads at a requested consistency.
 #[derive(Clone)]
 pub(crate) struct Reader {
     core: Core,
@@ -49,17 +50,17 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
-    /// A reader, and the rounds that confirm a leader for it.
+    /// Creates a reader, and the task that confirms leadership for it.
     pub fn new(core: Core, heartbeat: Duration) -> (Self, Rounds) {
         let (rounds, waiting) = mpsc::unbounded_channel();
         let reader = Self { core: core.clone(), rounds };
         (reader, Rounds { core, heartbeat, waiting })
     }
 
-    /// The view as it was asked for.
+    /// Returns a view with the requested consistency.
     ///
     /// # Errors
-    /// When there is none in time.
+    /// Fails if none is available before the deadline.
     pub async fn read(&self, want: Consistency, until: Instant) -> Result<Arc<View>, ReadError> {
         match want {
             Consistency::Linearizable => self.truth(until).await,
@@ -68,7 +69,7 @@ impl Reader {
                 if self.age() <= age_max {
                     return Ok(self.core.published.view());
                 }
-                // A leader may have been elected just now: a moment tells.
+                // A leader may just have been elected, so briefly try a linearizable read.
                 match self.truth(until.min(Instant::now() + FRESHEN)).await {
                     Ok(view) => Ok(view),
                     Err(_) => Err(ReadError::TooOld { age: self.age(), age_max }),
@@ -92,7 +93,8 @@ impl Reader {
         };
         let mut positions = self.core.published.positions();
         let applied = positions.wait_for(|position| position.index >= index);
-        // The position is let go of before the state is asked for: who applies needs both.
+        // Release the position's lock before taking the state's, because the state machine needs
+        // both.
         let applied = tokio::time::timeout_at(until, applied).await.is_ok_and(|come| come.is_ok());
         if applied { Ok(self.core.published.view()) } else { Err(no_quorum) }
     }
@@ -102,7 +104,7 @@ impl Reader {
         let come = positions.wait_for(|position| position.revision >= wanted);
         if tokio::time::timeout_at(until, come).await.is_ok_and(|come| come.is_ok()) {
             let view = self.core.published.view();
-            // What its reader saw there never happened here.
+            // The revision that the caller saw was lost in a restore.
             let lost = view.lost_in(wanted).map(|lost| Revision(lost.first));
             return lost.map_or(Ok(view), |first| Err(ReadError::Lost { wanted, first }));
         }
@@ -110,13 +112,14 @@ impl Reader {
     }
 }
 
-/// How often it is confirmed that somebody leads when nobody asks: how fresh a view is known to be.
+/// The interval at which leadership is confirmed when there are no readers. It bounds how fresh a
+/// view is known to be.
 const FRESHEN: Duration = Duration::from_millis(250);
 
-/// Confirms again and again that somebody leads, for all who ask meanwhile: one round serves
-/// everybody who was waiting when it began, and says how fresh the view of this node is.
+/// Repeatedly confirms leadership for waiting readers. One round serves all readers that were
+/// waiting when it started, and establishes the freshness of this node's view.
 ///
-/// That a leader was heard would say less: its word may have been long on its way, and another may
+/// A message from the leader would not be enough: it may have been delayed, and another node may
 /// lead by then.
 pub(crate) struct Rounds {
     core: Core,
@@ -125,7 +128,7 @@ pub(crate) struct Rounds {
 }
 
 impl Rounds {
-    /// Serves until nobody can ask any more.
+    /// Runs until every reader handle is dropped.
     pub async fn run(mut self) {
         let mut pause = Duration::ZERO;
         loop {
@@ -152,17 +155,17 @@ impl Rounds {
             }
             if let Some(index) = self.round().await {
                 for one in asking.drain(..) {
-                    // Whoever has gone meanwhile needs no answer.
+                    // The reader may have given up meanwhile.
                     let _ = one.send(index);
                 }
             } else {
-                // An election may be under way; those who no longer wait drop out above.
+                // An election may be in progress. Readers that time out are dropped above.
                 tokio::time::sleep(self.heartbeat / 4).await;
             }
         }
     }
 
-    /// Up to where one must have applied to read what was the truth when the round began.
+    /// Runs one round, and returns the read index as of its start.
     async fn round(&self) -> Option<u64> {
         let began = Instant::now();
         let index = self.ask().await?;
@@ -189,9 +192,9 @@ impl Rounds {
     }
 }
 
-/// Up to where one must have applied to read the truth, if this node leads and a quorum says so.
-/// Not while it hands over: to ask the others is to say that it leads, which would keep them from
-/// electing another for as long as anybody reads.
+/// Returns the read index, if this node leads and a quorum confirms it. Returns `None` during a
+/// leadership transfer, because confirming sends heartbeats, which would prevent an election for as
+/// long as there are reads.
 pub(crate) async fn confirm(core: &Core) -> Option<u64> {
     if core.gate.is_handing_over() {
         return None;

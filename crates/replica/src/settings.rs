@@ -1,4 +1,4 @@
-//! What a replica may be told to do differently: data only. Components are [`crate::Parts`].
+//! A replica's configuration, as plain data. Injected components are in [`crate::Parts`].
 
 use crate::member::{NodeId, Pact, Residence};
 use ledger::model::FeatureLevel;
@@ -8,75 +8,80 @@ use std::time::Duration;
 /// A replica's settings.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// This node.
+    /// This node's ID.
     pub node: NodeId,
-    /// This very set of data: a random number, never 0, that lies with them and so is another one
-    /// once they were lost. Members know each other by it.
+    /// The store ID: a random non-zero number that is saved with the data, so it changes if the
+    /// data is lost. Members use it to identify each other's data.
     pub store: u128,
-    /// What is equal on all nodes.
+    /// The cluster ID and configuration fingerprint, equal on all nodes.
     pub pact: Pact,
-    /// Where this node is, and where members may be.
+    /// This node's jurisdiction, and those allowed for members.
     pub residence: Residence,
-    /// The incarnation an empty ledger begins with; equal on all nodes.
+    /// The incarnation of an empty ledger, equal on all nodes.
     pub incarnation: u64,
-    /// The highest feature level that this node knows: its program's, or a lower one to have it be
-    /// as an older program is.
+    /// The highest feature level that this node supports: the binary's, or a lower one to emulate
+    /// an older version.
     pub level: FeatureLevel,
-    /// Fingerprints of the keys that turn identifiers of people into tokens, by version: members
-    /// whose keys of one version differ would make two people of one. Empty where there are none.
+    /// The fingerprints of the keys that turn people's identifiers into tokens, by version. Members
+    /// with different keys for a version would map one person to two. Empty if there are no keys.
     pub identity_keys: BTreeMap<u32, u64>,
-    /// When leaders are doubted and replaced.
+    /// The heartbeat interval and election timeouts.
     pub election: Election,
-    /// When a checkpoint is taken.
+    /// The conditions that trigger a checkpoint.
     pub checkpoint: CheckpointPolicy,
-    /// How much of the recent past watchers find in memory.
+    /// The size of the in-memory buffer of recent events for watchers.
     pub ring: RingBounds,
-    /// How often nodes tell each other their clocks, digests and revisions.
+    /// The interval at which nodes gossip their time, digests and revisions.
     pub pulse_interval: Duration,
-    /// The size at which a segment of the log or the journal is followed by another, in bytes.
+    /// The size at which the log or the journal rolls to a new segment, in bytes.
     pub segment_bytes: u64,
-    /// Free bytes on the disk below which nothing more is taken.
+    /// The free disk space below which no more commands are accepted, in bytes.
     pub free_bytes_min: u64,
-    /// Events per second that the history takes in at most, so that it starves nobody.
+    /// The maximum number of events indexed per second, so that the history does not starve other
+    /// work.
     pub history_events_per_second: u32,
 }
 
-/// When leaders are doubted and replaced. A leader is not replaced before `lease` has passed since
-/// its last word, then one follower stands for election within `spread`.
+/// The timing of heartbeats and elections. A leader is not replaced until its lease (`wait_max`)
+/// has passed since its last message. A follower then starts an election after a further `wait_min`
+/// to `wait_max`.
 #[derive(Clone, Copy, Debug)]
 pub struct Election {
-    /// How often a leader says that it is there; also how long one append may take.
+    /// The interval between a leader's heartbeats, which is also the timeout of an append.
     pub heartbeat: Duration,
-    /// The shortest time a follower waits after the lease.
+    /// The minimum time that a follower waits after the lease expires.
     pub wait_min: Duration,
-    /// The longest one, which is also the lease.
+    /// The maximum time that a follower waits after the lease expires. It is also the length of the
+    /// lease.
     pub wait_max: Duration,
 }
 
-/// When a checkpoint is taken: whichever comes first.
+/// The conditions for a checkpoint. Whichever threshold is reached first triggers one.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckpointPolicy {
-    /// After this many bytes of log.
+    /// The log growth that triggers a checkpoint, in bytes.
     pub log_bytes: u64,
-    /// After this many entries of log.
+    /// The log growth that triggers a checkpoint, in entries.
     pub log_entries: u64,
-    /// But not sooner than this after the last one.
+    /// The minimum time between checkpoints.
     pub interval_min: Duration,
-    /// Entries that stay in the log after a checkpoint, for followers that are a little behind.
+    /// The number of entries retained in the log after a checkpoint, for slightly lagging
+    /// followers.
     pub entries_kept: u64,
 }
 
-/// How much of the recent past is kept in memory.
+/// The limits of the in-memory buffer of recent events.
 #[derive(Clone, Copy, Debug)]
 pub struct RingBounds {
-    /// Events.
+    /// The maximum number of events.
     pub events: usize,
-    /// Bytes of them as they are encoded in the journal.
+    /// The maximum size of the events as encoded in the journal, in bytes.
     pub bytes: usize,
 }
 
 impl Settings {
-    /// Settings that suit a node of a small machine; the caller names what has no default.
+    /// Returns default settings for a small machine. The arguments are the settings without a
+    /// default.
     #[must_use]
     pub fn new(node: NodeId, pact: Pact, incarnation: u64, store: u128) -> Self {
         Self {
@@ -99,11 +104,11 @@ impl Settings {
 }
 
 impl Default for Election {
-    /// A lost leader is healed in about 0.85 s: the lease of 400 ms, 300 ms to 400 ms until the
-    /// first of the others stands, and openraft's clock, which ticks every 150 ms. Chosen by the
-    /// curve that `simulations failover` prints: waits of 100 ms to 150 ms elect thousands of times
-    /// an hour once one sync in a hundred stalls for 400 ms, and a lease of one second doubles the
-    /// time in which nobody is booked.
+    /// Failover takes about 0.85 s: the 400 ms lease, 300 to 400 ms until the first follower
+    /// campaigns, and openraft's timer, which ticks every 150 ms. The values come from the curve
+    /// that `simulations failover` prints. Waits of 100 to 150 ms cause thousands of elections per
+    /// hour once one sync in a hundred stalls for 400 ms, and a one-second lease doubles the time
+    /// during which no booking succeeds.
     fn default() -> Self {
         Self {
             heartbeat: Duration::from_millis(100),

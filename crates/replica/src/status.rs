@@ -1,4 +1,4 @@
-//! How this node sees itself and its cluster.
+//! This node's view of itself and its cluster.
 
 use crate::member::{Member, NodeId};
 use ledger::Digest;
@@ -6,38 +6,38 @@ use ledger::model::{FeatureLevel, Moment, Revision};
 use std::fmt;
 use std::time::Duration;
 
-/// A node's standing at one instant.
+/// A node's status at one point in time.
 #[derive(Clone, Debug)]
 pub struct Status {
-    /// This node.
+    /// This node's id.
     pub node: NodeId,
-    /// What it is.
+    /// This node's raft role.
     pub role: Role,
-    /// Who leads, as far as this node knows: a leader that no majority has answered lately knows of
-    /// none.
+    /// The leader as known to this node. A leader that has lost contact with a majority reports
+    /// `None`.
     pub leader: Option<Member>,
-    /// The term of leadership.
+    /// The current raft term.
     pub term: u64,
     /// All members.
     pub members: Vec<MemberStatus>,
     /// The last command applied here.
     pub revision: Revision,
-    /// The moment of the last entry applied here.
+    /// The timestamp of the last entry applied on this node.
     pub moment: Moment,
     /// The state's digest at that revision.
     pub digest: Digest,
-    /// The feature level in force there.
+    /// The feature level in force at that revision.
     pub level: FeatureLevel,
-    /// The log.
+    /// The state of the raft log.
     pub log: LogStatus,
-    /// Up to where the history has taken in what happened; none while it is not open.
+    /// The last revision that the journal index covers; `None` while the index is not open.
     pub history: Option<Revision>,
-    /// How long ago a quorum confirmed this leader, or a leader was heard whose word this node has
-    /// caught up with; none when that never was.
+    /// Time since a quorum last confirmed this leader, or since the last leader message that this
+    /// node has caught up with; `None` if neither has happened.
     pub age: Option<Duration>,
-    /// Commands waiting here.
+    /// The number of commands queued on this node.
     pub waiting: usize,
-    /// Whether the disk has too little room to take commands.
+    /// Whether the disk has too little free space to accept commands.
     pub full: bool,
     /// Whether this node's clock is too far from the others' to lead.
     pub clock_off: bool,
@@ -45,18 +45,18 @@ pub struct Status {
     pub diverged: bool,
 }
 
-/// What a node is in its cluster.
+/// A node's raft role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It leads.
+    /// The current leader.
     Leader,
-    /// It votes and follows.
+    /// A voting follower.
     Follower,
-    /// It stands for election.
+    /// A candidate in an election.
     Candidate,
-    /// It follows and does not vote.
+    /// A non-voting follower.
     Learner,
-    /// It has stopped.
+    /// A node that has stopped.
     Stopped,
 }
 
@@ -72,22 +72,22 @@ impl fmt::Display for Role {
     }
 }
 
-/// A member, as this node knows of it.
+/// A member's status as known to this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberStatus {
-    /// Who it is.
+    /// The member's id and address.
     pub member: Member,
-    /// Whether it votes.
+    /// Whether the member is a voter.
     pub votes: bool,
-    /// The last command it said it had applied; none when it has said nothing yet.
+    /// The last applied revision that the member reported; `None` before its first report.
     pub revision: Option<Revision>,
-    /// The highest feature level that its program knows; none when it has said nothing yet.
+    /// The highest feature level that the member's binary supports; `None` before its first report.
     pub level: Option<FeatureLevel>,
-    /// Whether this node has not heard from it lately.
+    /// Whether this node has received no recent message from the member.
     pub silent: bool,
 }
 
-/// The log's figures. Numbers are entries' indices.
+/// Positions in the raft log, as entry indices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LogStatus {
     /// The last entry.
@@ -96,6 +96,6 @@ pub struct LogStatus {
     pub applied: u64,
     /// The last entry that the newest checkpoint covers; 0 before the first.
     pub covered: u64,
-    /// The last entry that has left the log; 0 before the first.
+    /// The last entry purged from the log; 0 before the first purge.
     pub purged: u64,
 }

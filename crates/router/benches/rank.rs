@@ -1,10 +1,10 @@
-//! Ranking over a nation while it books and reports: what a search costs in thread CPU time, for
-//! a common bed, a rare one, and an appointment among 30 million open slots where the next ten
-//! working days are full.
+//! Measures the thread CPU time of a nationwide search, with and without concurrent bookings and
+//! reports. The cases are a common bed, a rare bed, and an appointment among 30 million open slots
+//! with the next ten working days full.
 //!
-//! `cargo bench -p router --bench rank`; `FACILITIES`, `SEARCHES` and `COMMANDS_PER_SECOND` change
-//! its size. A half of what a cluster agrees on in a second (`cargo bench -p replica --bench
-//! permission`) is the default.
+//! Run `cargo bench -p router --bench rank`. `FACILITIES`, `SEARCHES` and `COMMANDS_PER_SECOND` set
+//! the size. The default rate is half of what a cluster commits per second (`cargo bench -p replica
+//! --bench permission`).
 
 use ledger::model::{
     Added, AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel,
@@ -25,7 +25,8 @@ use std::time::{Duration, Instant};
 const SERVICES: u32 = 8;
 const GROUP: usize = 64;
 const CANDIDATES: usize = 8;
-/// Slots of a clinic's day, its weeks of five days, and the first of them that are full.
+/// A clinic's slots per day, its number of five-day weeks, and how many of the first weeks are
+/// full.
 const DAY: u16 = 15;
 const WEEKS: u16 = 15;
 const FULL_WEEKS: u16 = 2;
@@ -72,10 +73,10 @@ fn figures(beside: &str, atlas: &Atlas, view: &Mutex<Arc<Ledger>>, searches: u64
     }
 }
 
-/// Times so many searches from anywhere, each in the newest view.
+/// Times `searches` searches from random positions, each on the newest view.
 fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u64) -> String {
     let mut random = Random(7);
-    // To ask the clock is itself measured: what it takes at least is no part of a search.
+    // Reading the clock has a cost of its own. Subtract its minimum from each sample.
     let clock = (0..1_000).map(|_| {
         let before = thread_time();
         thread_time() - before
@@ -102,7 +103,7 @@ fn search(atlas: &Atlas, view: &Mutex<Arc<Ledger>>, need: NeedKind, searches: u6
     )
 }
 
-/// The first choice, against looking at everything.
+/// Compares the first choice with that of a much wider search.
 fn exhaustive(atlas: &Atlas, view: &Mutex<Arc<Ledger>>) {
     let view = Arc::clone(&view.lock().expect("nobody panics"));
     let (mut random, mut same) = (Random(11), 0);
@@ -111,7 +112,7 @@ fn exhaustive(atlas: &Atlas, view: &Mutex<Arc<Ledger>>) {
         let area = if number % 2 == 0 { BedArea::General } else { BedArea::NeonatalIntensive };
         let query = query(bed(area), random.position());
         let first = rank(atlas, &view, &query, view.moment()).candidates.first().copied();
-        // With room for every service nothing ends the search before the nation does.
+        // With the maximum limit, the search continues for as long as possible.
         let all = Query { limit: router::limits::CANDIDATES_MAX, ..query.clone() };
         let best = rank(atlas, &view, &all, view.moment()).candidates.first().copied();
         same += u32::from(first.map(|found| found.service) == best.map(|found| found.service));
@@ -173,7 +174,7 @@ impl Nation {
         nation
     }
 
-    /// A clinic behind all hospitals, with its hours.
+    /// Registers a clinic with a schedule. Clinics are numbered after all hospitals.
     fn clinic(&mut self, number: u32) {
         let kind = ServiceKind::Outpatient(Specialty(1));
         let mut put =
@@ -224,8 +225,8 @@ impl Nation {
         put
     }
 
-    /// As many free beds as in the query that PostGIS is asked: about a quarter of the wards have
-    /// some, and of the last kind one ward in two thousand.
+    /// Returns a report with the same share of free beds as in the PostGIS comparison query: about
+    /// a quarter of the wards have some, but only one in 2,000 for the last bed type.
     fn report(&mut self, service: ServiceId) -> Act {
         let rare = service.0 % SERVICES == SERVICES - 1;
         let available = if rare {
@@ -257,7 +258,8 @@ impl Nation {
         self.granted.extend(granted.map(|granted| granted.first));
     }
 
-    /// Books and reports, half and half, at a steady rate, and publishes each group's view.
+    /// Applies bookings and reports in equal shares at a steady rate, and publishes the view after
+    /// each batch.
     fn work(
         &mut self,
         rate: u64,
@@ -303,7 +305,7 @@ fn book(place: Place) -> Hold {
     }
 }
 
-/// Marsaglia's xorshift64*: the same nation every time.
+/// Marsaglia's xorshift64*, so that every run uses the same data.
 struct Random(u64);
 
 impl Random {
@@ -314,7 +316,7 @@ impl Random {
         self.0.wrapping_mul(0x2545_f491_4f6c_dd1d) % bound
     }
 
-    /// Anywhere in the rectangle around Mexico.
+    /// Returns a random position in Mexico's bounding box.
     fn position(&mut self) -> Position {
         Position {
             latitude_e6: 15_000_000 + self.below(17_000_000) as i32,

@@ -1,17 +1,17 @@
 //! Ranks places for a patient over a read-only view, and explains the ranking.
 //!
-//! Start at [`rank()`]. The [`Atlas`] it searches is rebuilt when the catalogue changes. [`Cost`]
-//! is what places are ranked by, `way.rs` estimates travel times, `judge.rs` says why a service is
-//! left out, and [`remedies`] what would lead to a better place. For referrals, [`plan()`] decides
-//! what to propose, `reach.rs` how far to search, `overcapacity.rs` when to use a full ward,
-//! [`nearer()`] whether a patient who got worse should go somewhere nearer, and [`Turns`] and
-//! `rivals.rs` whose turn it is.
+//! Start at [`rank()`]. The [`Atlas`] that it searches is rebuilt when the catalogue changes.
+//! Places are ranked by [`Cost`]; `way.rs` estimates travel times, `judge.rs` determines why a
+//! service is excluded, and [`remedies`] suggests changes to the query that would find a better
+//! place. For referrals, [`plan()`] decides what to propose, `reach.rs` how far to search,
+//! `overcapacity.rs` when to use a full ward, [`nearer()`] whether a patient who got worse should
+//! go somewhere nearer, and [`Turns`] and `rivals.rs` which referral is served next.
 //!
-//! Invariants: equal atlas, view, query and moment give an equal ranking on every machine; the
-//! first candidate has the lowest cost in the country; a ranking only reads, so it can be outdated
-//! but never give a place twice: the ledger decides again when a place is taken.
+//! Invariants: the same index, view, query and time give the same ranking on every machine; the
+//! first candidate has the lowest cost in the country; ranking only reads, so it can be stale but
+//! never grants a place twice, because the ledger checks again when a place is taken.
 //!
-//! Must not use: clocks, tokio, replication, messages.
+//! This crate must not use clocks, tokio, replication or API messages.
 
 mod geo;
 pub mod limits;

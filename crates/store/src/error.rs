@@ -1,99 +1,99 @@
-//! What can go wrong with bytes on disk, in the words a caller needs to decide what to do.
+//! Storage errors, classified by how the caller must react.
 
 use std::io;
 
-/// A failed operation of this room. Each variant calls for a different answer from the caller.
+/// A failed storage operation. Each variant needs a different reaction from the caller.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
-    /// No space is left. Nothing of the refused step is kept; the structure stays usable.
+    /// The disk is full. The failed operation has no effect, and the structure stays usable.
     #[error("no space left for {file}: free space on its disk, then try again")]
     Full {
         /// The file that could not grow.
         file: String,
     },
-    /// The file system accepts no writes.
+    /// The file system is read-only.
     #[error("{file} is on a read-only file system: mount it writable, then start again")]
     ReadOnly {
         /// The file that could not be written.
         file: String,
     },
-    /// Bytes that had been made durable are not what was written.
+    /// Durable data is corrupt.
     #[error(
         "{file} is damaged at byte {offset} ({reason}): \
          this node must rejoin under a new id, its other data must not vote"
     )]
     Damaged {
-        /// The damaged file.
+        /// The corrupt file.
         file: String,
-        /// Where the first bad byte range begins.
+        /// The offset of the first corrupt byte range.
         offset: u64,
-        /// What did not hold.
+        /// The check that failed.
         reason: &'static str,
     },
-    /// A file has a format that this program does not know. Nothing was changed.
+    /// A file has a format that this version does not support. Nothing was modified.
     #[error(
         "{file} was written by a newer version of cupo, in format {format}: \
          start that version here, this one has changed nothing"
     )]
     Newer {
-        /// The file.
+        /// The file with the unsupported format.
         file: String,
-        /// Its format.
+        /// The file's format version.
         format: u32,
     },
-    /// The disk would not confirm a sync. What it holds is unknown from now on, because the
-    /// operating system may have dropped the unwritten pages; the structure refuses further work.
+    /// A sync failed. The disk's content is unknown from then on, because the operating system may
+    /// have dropped the unwritten pages. The structure rejects all further work.
     #[error("{file} could not be synced: stop, verify what the disk holds, rejoin")]
     SyncFailed {
         /// The file whose sync failed.
         file: String,
     },
-    /// A file that was asked for is not there.
+    /// A requested file does not exist.
     #[error("{file} does not exist")]
     Missing {
-        /// The absent file.
+        /// The missing file.
         file: String,
     },
-    /// What was asked for has been removed from the journal.
+    /// The requested revisions have been pruned from the journal.
     #[error("the journal is kept from revision {first} on, and what is before it is gone")]
     Removed {
-        /// The first revision that is kept.
+        /// The first retained revision.
         first: u64,
     },
-    /// A number does not continue what is stored.
+    /// An index or revision does not continue the stored sequence.
     #[error("{what} must be {expected} here, not {given}")]
     OutOfOrder {
-        /// The number in question.
+        /// A description of the number.
         what: &'static str,
-        /// What would continue the stored sequence.
+        /// The value that would continue the stored sequence.
         expected: u64,
-        /// What the caller gave.
+        /// The value that the caller passed.
         given: u64,
     },
-    /// Something exceeds its bound in `limits`.
+    /// A size or count exceeds its limit in `limits`.
     #[error("{what} is {given}, above its bound of {bound}: split it")]
     TooLarge {
-        /// The bounded thing.
+        /// A description of the limited item.
         what: &'static str,
-        /// Its size or count as given.
+        /// The actual size or count.
         given: u64,
-        /// The bound.
+        /// The limit.
         bound: u64,
     },
     /// Any other failure reported by the operating system.
     #[error("{operation} of {file} failed: {source}")]
     Io {
-        /// The file concerned.
+        /// The affected file.
         file: String,
         /// The attempted operation, as a verb.
         operation: &'static str,
-        /// What the operating system said.
+        /// The operating system's error.
         source: io::Error,
     },
 }
 
 impl StoreError {
-    /// Sorts an operating system error into the answers a caller can give.
+    /// Classifies an operating system error by how the caller must react.
     pub(crate) fn from_io(file: &str, operation: &'static str, source: io::Error) -> Self {
         let file = file.to_owned();
         match source.kind() {
@@ -104,7 +104,8 @@ impl StoreError {
         }
     }
 
-    /// What was found, without what a node has to do about it: for bytes that are no node's.
+    /// Describes the error without the recovery advice for a node. Use it for data that does not
+    /// belong to a running node.
     #[must_use]
     pub fn finding(&self) -> String {
         match self {
@@ -115,7 +116,7 @@ impl StoreError {
         }
     }
 
-    /// Refuses what exceeds `bound`.
+    /// Fails if `given` exceeds `bound`.
     pub(crate) fn check_bound(what: &'static str, given: u64, bound: u64) -> Result<(), Self> {
         if given > bound {
             return Err(Self::TooLarge { what, given, bound });
@@ -128,28 +129,28 @@ impl StoreError {
     }
 }
 
-/// Why something received from a peer was not taken over.
+/// The reason why data received from a peer was not installed.
 #[derive(Debug, thiserror::Error)]
 pub enum InstallError {
-    /// The bytes are not those that were announced.
+    /// The bytes do not match their expected hash or format.
     #[error("{what} does not have the announced content: ask the peer, or another one, again")]
     ContentMismatch {
-        /// What was received.
+        /// A description of the received data.
         what: String,
     },
-    /// The bytes are sound but belong elsewhere.
+    /// The data is not what the install is waiting for.
     #[error("{what} is not what is missing here: ask what is missing, then send that")]
     NotExpected {
-        /// What was received.
+        /// A description of the received data.
         what: String,
     },
-    /// Not everything has been received yet.
+    /// Some chunks have not been received yet.
     #[error("{missing} chunks are still missing: send them, then finish")]
     Incomplete {
-        /// How many are missing.
+        /// The number of missing chunks.
         missing: u64,
     },
-    /// This node's own disk refused.
+    /// A local storage operation failed.
     #[error(transparent)]
     Store(#[from] StoreError),
 }

@@ -1,5 +1,5 @@
-//! The fingerprints of the keys that a node's data were written with. The file is optional: older
-//! programs neither write nor read it.
+//! The fingerprints of the keys that a node's data was written with. The file is optional: older
+//! versions neither write nor read it.
 
 use crate::disk::{Disk, join, read_whole, write_atomically};
 use crate::error::StoreError;

@@ -1,20 +1,20 @@
-//! Files on disk: the raft log, checkpoints, the journal and an index that can be rebuilt.
+//! On-disk storage: the raft log, checkpoints, the journal and a rebuildable index.
 //!
-//! Everything is synchronous and knows only bytes, indices and revisions. Start at [`disk`],
-//! through which all files are accessed, on a real or a simulated disk; then [`log`], [`journal`],
+//! Everything is synchronous and deals only in bytes, indices and revisions. Start at [`disk`],
+//! through which all files are accessed on a real or simulated disk. Then see [`log`], [`journal`],
 //! [`checkpoint`], [`index`] and [`identity`].
 //!
 //! # Invariants
-//! - What a `sync` confirmed survives any later power cut, also one during recovery.
-//! - A purge mark is on disk before any purged byte is deleted, and purged entries stay invisible.
-//! - A checkpoint gets its name only after every chunk it refers to is on disk.
-//! - Damage to synced bytes is an explicit error wherever a later byte proves it; only the unproven
-//!   end of a last segment is cut off.
-//! - After a failed sync a structure refuses all further work.
+//! - Data confirmed by `sync` survives any later power cut, including one during recovery.
+//! - A purge mark is durable before any purged byte is deleted, and purged entries stay invisible.
+//! - A checkpoint gets its final name only after every chunk it refers to is durable.
+//! - Corruption of synced data is an explicit error whenever later data shows that it was synced.
+//!   Only the unconfirmed tail of the last segment is truncated.
+//! - After a failed sync, a structure rejects all further work.
 //! - Memory is bounded by [`limits`].
 //!
-//! Damage to the very last synced group, with nothing written after it, looks the same as a write
-//! that a power cut interrupted.
+//! Corruption of the last synced group, with nothing written after it, cannot be distinguished from
+//! a write torn by a power cut.
 //!
 //! # Must not use
 //! Clocks, threads, random numbers, consensus, or any knowledge of what the bytes mean.

@@ -1,82 +1,85 @@
-//! Every bound of this room, each with its reason.
+//! The limits of this crate, each with its rationale.
 
-/// A segment is closed once it has grown to this many bytes. Large enough that rolling (three
-/// syncs) is rare, small enough that dropping the head frees space in useful steps.
+/// The size at which a segment is sealed, in bytes. Large enough that rolling (three syncs) is
+/// rare, and small enough that pruning frees space in useful steps.
 pub const SEGMENT_BYTES: u64 = 64 << 20;
 
-/// The log preallocates so many bytes of zeros at a time. The sync that takes them
-/// along lasts half a millisecond longer, once in 50 syncs of 5 KB. With 1 MiB that was 3 ms and
-/// with 4 MiB 17 ms, and the syncs in between were no faster.
+/// The number of zero bytes that the log preallocates at a time. The sync that includes them takes
+/// half a millisecond longer, once in 50 syncs of 5 KB. It took 3 ms longer with 1 MiB and 17 ms
+/// longer with 4 MiB, and the syncs in between were no faster.
 pub const ZEROS_BYTES: u64 = 256 << 10;
 
-/// Zeros are laid only where at least so many syncs as large as the present one will share them:
-/// they are bytes to write as well, and from 100 KB a sync on they cost what they save.
+/// Space is preallocated only if it would serve at least this many syncs of the current size. The
+/// zeros must be written too, and from 100 KB per sync they cost as much as they save.
 pub const ZEROS_SYNCS_MIN: u64 = 4;
 
-/// The largest segment size that may be configured: offsets inside a segment are 32-bit.
+/// The maximum configurable segment size, because offsets within a segment are 32-bit.
 pub const SEGMENT_BYTES_MAX: u64 = 1 << 30;
 
-/// The largest payload of one record: sixteen times the biggest group of commands, and still
-/// small enough to hold in memory whole while it is checked.
+/// The maximum payload of one record: sixteen times the largest batch of commands, and small enough
+/// to verify in memory.
 pub const RECORD_BYTES_MAX: u64 = 32 << 20;
 
-/// The most payload bytes of one append of several entries, which all go into one segment.
+/// The maximum total payload of one append, in bytes. All its entries go into one segment.
 pub const APPEND_BYTES_MAX: u64 = 256 << 20;
 
-/// Unwritten bytes above this are handed to the operating system before more are taken.
+/// The size at which the write buffer is flushed to the operating system before more is accepted,
+/// in bytes.
 pub const BUFFER_BYTES: usize = 4 << 20;
 
-/// How much is read at once when a file is read from front to back.
+/// The block size for sequential reads, in bytes.
 pub const BLOCK_BYTES: usize = 256 << 10;
 
-/// Payload bytes of the newest entries that a log keeps in memory for its readers: some seconds
-/// of full load, so that a follower that keeps up is never served from disk.
+/// The payload bytes of the newest entries that a log caches in memory. This covers several seconds
+/// at full load, so that an up-to-date follower is never served from disk.
 pub const TAIL_BYTES: u64 = 64 << 20;
 
-/// Live entries of a log. Each costs 12 bytes of memory for its place on disk (48 MiB in all).
+/// The maximum number of live log entries. Each takes 12 bytes of memory for its disk position (48
+/// MiB in total).
 pub const LOG_ENTRIES_MAX: u64 = 4 << 20;
 
-/// The largest chunk of a checkpoint: one message between peers carries it.
+/// The maximum size of a checkpoint chunk, which must fit in one peer message.
 pub const CHUNK_BYTES_MAX: u64 = 16 << 20;
 
-/// Chunks of one checkpoint. Each costs about 100 bytes of memory while it is known.
+/// The maximum number of chunks in a checkpoint. Each takes about 100 bytes of memory.
 pub const CHUNKS_MAX: u64 = 1 << 20;
 
-/// The longest name of a chunk, in bytes.
+/// The maximum length of a chunk's name, in bytes.
 pub const CHUNK_NAME_BYTES_MAX: u64 = 256;
 
-/// The free-form part of a checkpoint's manifest.
+/// The maximum size of the metadata in a checkpoint's manifest.
 pub const META_BYTES_MAX: u64 = 16 << 20;
 
-/// A manifest as a whole.
+/// The maximum size of a whole manifest.
 pub const MANIFEST_BYTES_MAX: u64 = 512 << 20;
 
-/// How many checkpoints are kept: the newest, and the one a peer may still be reading.
+/// The number of retained checkpoints: the newest, and the one that a peer may still be reading.
 pub const CHECKPOINTS_KEPT: usize = 2;
 
-/// The longest key of the index. sled keeps keys inline in its tree nodes.
+/// The maximum length of an index key. sled stores keys inline in its tree nodes.
 pub const INDEX_KEY_BYTES_MAX: u64 = 1 << 10;
 
-/// The longest value of the index. Above this sled spills values into separate files, which lost
+/// The maximum length of an index value. sled spills larger values into separate files, which lost
 /// data in 97 of 100 simulated power cuts.
 pub const INDEX_VALUE_BYTES_MAX: u64 = 64 << 10;
 
-/// The most entries one read of the index returns.
+/// The maximum number of entries that one index read returns.
 pub const INDEX_RANGE_MAX: u64 = 10_000;
 
-/// sled's own segments: the largest size with which its file still shrinks.
+/// sled's segment size: the largest at which its file still shrinks.
 pub const INDEX_SEGMENT_BYTES: usize = 8 << 20;
 
-/// Memory that sled may use for pages.
+/// The size of sled's page cache.
 pub const INDEX_CACHE_BYTES: u64 = 64 << 20;
 
-/// What a journal remembers of what was removed from it: a tree's peaks and a few numbers.
+/// The maximum size of a journal's summary of its pruned batches: the peaks of a Merkle tree and a
+/// few numbers.
 pub const NOTE_BYTES_MAX: usize = 4 << 10;
 
-/// The identity file, which is a few lines of text.
+/// The maximum size of the identity file, which is a few lines of text.
 pub const IDENTITY_BYTES_MAX: u64 = 4 << 10;
 
-// Offsets fit 32 bits even when a full append follows a nearly full segment.
+// Offsets fit in 32 bits even when a maximal append follows a nearly full segment.
 const _: () = assert!(SEGMENT_BYTES_MAX + APPEND_BYTES_MAX * 2 < u32::MAX as u64);
 const _: () = assert!(SEGMENT_BYTES <= SEGMENT_BYTES_MAX);
 const _: () = assert!(RECORD_BYTES_MAX <= APPEND_BYTES_MAX);

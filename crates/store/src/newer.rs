@@ -1,5 +1,5 @@
-//! Whether a newer program wrote what lies on a disk. Opening repairs and tidies, so this is looked
-//! at first.
+//! Detects files written by a newer version. This check runs first, because opening a store repairs
+//! and deletes files.
 
 use crate::checkpoint::manifest_format;
 use crate::disk::{Disk, join, read_whole};
@@ -8,11 +8,11 @@ use crate::identity::FORMAT;
 use crate::limits::MANIFEST_BYTES_MAX;
 use crate::segments::{HEADER_BYTES, segment_format};
 
-/// Refuses a directory in which a file has a format that this program does not know. Nothing is
-/// changed, and what does not verify is left to whoever opens it.
+/// Fails if a file in `directory` has a newer format than this version supports. Modifies nothing,
+/// and leaves corrupt files to be reported when they are opened.
 ///
 /// # Errors
-/// [`StoreError::Newer`] for the first such file, and what the disk says.
+/// [`StoreError::Newer`] for the first such file, or a disk error.
 pub fn refuse_newer(disk: &dyn Disk, directory: &str) -> Result<(), StoreError> {
     let names = match disk.list(directory) {
         Err(StoreError::Missing { .. }) => return Ok(()),
@@ -45,7 +45,7 @@ mod tests {
     use sha2::{Digest, Sha256};
     use std::sync::Arc;
 
-    /// A file that only says that it has format 2, and verifies.
+    /// Sets a file's format to 2, and lets `seal` fix its checksum.
     fn raise(disk: &MemoryDisk, file: &str, seal: impl Fn(&[u8]) -> Vec<u8>) {
         let mut bytes = vec![0; usize::try_from(disk.size(file).unwrap()).unwrap()];
         disk.read_at(file, 0, &mut bytes).unwrap();

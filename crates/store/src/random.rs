@@ -1,19 +1,19 @@
-//! A small seeded stream of numbers (SplitMix64), so that a simulated disk depends on its seed
-//! alone and this room needs no randomness of its own.
+//! A small seeded RNG (SplitMix64), so that a simulated disk depends only on its seed and this
+//! crate needs no other source of randomness.
 
-/// A deterministic stream: the same seed gives the same numbers on every machine.
+/// A deterministic RNG: the same seed gives the same numbers on every machine.
 #[derive(Debug, Clone)]
 pub(crate) struct Random {
     state: u64,
 }
 
 impl Random {
-    /// Starts the stream named by `seed`.
+    /// Creates a generator from `seed`.
     pub(crate) fn new(seed: u64) -> Self {
         Self { state: seed }
     }
 
-    /// The next number, uniform over all 64 bits.
+    /// Returns a uniformly distributed 64-bit number.
     pub(crate) fn next(&mut self) -> u64 {
         self.state = self.state.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut mixed = self.state;
@@ -22,12 +22,12 @@ impl Random {
         mixed ^ (mixed >> 31)
     }
 
-    /// A number below `bound`; zero when the bound is zero.
+    /// Returns a number below `bound`, or zero if `bound` is zero.
     pub(crate) fn below(&mut self, bound: u64) -> u64 {
         if bound == 0 { 0 } else { self.next() % bound }
     }
 
-    /// True with a chance of `percent` in a hundred.
+    /// Returns true with a probability of `percent` in 100.
     pub(crate) fn chance(&mut self, percent: u64) -> bool {
         self.below(100) < percent
     }

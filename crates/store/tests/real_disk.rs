@@ -1,4 +1,4 @@
-//! The same structures on the machine's own disk: what was synced is there after reopening.
+//! Tests on the real file system that synced data is there after reopening.
 
 use std::path::Path;
 use std::sync::Arc;

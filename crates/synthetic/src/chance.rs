@@ -1,15 +1,15 @@
-//! Chance from a seed: the same draws on every machine, in integers only.
+//! A seeded, integer-only RNG that gives the same values on every machine.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
 
-/// A stream of draws. `ChaCha8` is specified bit by bit, and the ways to draw from it are written
-/// here, so that neither a platform nor a newer library changes a nation.
+/// A deterministic random stream. `ChaCha8` is fully specified and the sampling methods are
+/// implemented here, so neither the platform nor a library update changes the generated data.
 #[derive(Clone, Debug)]
 pub struct Chance(ChaCha8Rng);
 
 impl Chance {
-    /// One of the many streams of a seed; streams do not shift each other.
+    /// Creates one of a seed's many independent streams.
     #[must_use]
     pub fn new(seed: u64, stream: u64) -> Self {
         let mut bytes = [0; 32];
@@ -19,36 +19,37 @@ impl Chance {
         Self(source)
     }
 
-    /// A number below `bound`; 0 for a bound of 0. The bias of the multiplication is below one in
-    /// four thousand million divided by the bound.
+    /// Returns a number below `bound`, or 0 if `bound` is 0. The relative bias of the
+    /// multiplication is below `bound` / 2^32.
     pub fn below(&mut self, bound: u32) -> u32 {
         let scaled = u64::from(self.0.next_u32()) * u64::from(bound);
         u32::try_from(scaled >> 32).unwrap_or(0)
     }
 
-    /// A number from `least` to `most`, both included.
+    /// Returns a number from `least` to `most`, inclusive.
     pub fn between(&mut self, least: u32, most: u32) -> u32 {
         least + self.below(most.saturating_sub(least).saturating_add(1))
     }
 
-    /// A signed number at most `reach` away from zero, those near zero more often.
+    /// Returns a number within `reach` of zero, with a triangular distribution.
     pub fn around(&mut self, reach: u32) -> i32 {
         let (one, other) = (self.below(reach + 1), self.below(reach + 1));
         i32::try_from(one).unwrap_or(0) - i32::try_from(other).unwrap_or(0)
     }
 
-    /// True `percent` times in a hundred.
+    /// Returns true with a probability of `percent` %.
     pub fn percent(&mut self, percent: u32) -> bool {
         self.below(100) < percent
     }
 
-    /// One of these, all alike; the slice must not be empty.
+    /// Picks an element uniformly. The slice must not be empty.
     pub fn pick<'a, T>(&mut self, from: &'a [T]) -> &'a T {
         let index = self.below(u32::try_from(from.len()).unwrap_or(u32::MAX));
         &from[index as usize]
     }
 
-    /// The index of one of these weights, the heavier the more often; 0 when all are zero.
+    /// Picks an index with probability proportional to its weight. Returns 0 if all weights are
+    /// zero.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
         let mut left = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
@@ -60,7 +61,7 @@ impl Chance {
         0
     }
 
-    /// 128 bits, never all zero.
+    /// Returns 128 random bits, never all zero.
     pub fn bits(&mut self) -> u128 {
         (u128::from(self.0.next_u64()) << 64 | u128::from(self.0.next_u64())).max(1)
     }

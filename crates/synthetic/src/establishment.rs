@@ -1,4 +1,4 @@
-//! Establishments one by one, each from its own stream of chance.
+//! Generates facilities, each from its own random stream.
 
 use super::chance::Chance;
 use super::names::{self, Sort};
@@ -10,52 +10,52 @@ use ledger::model::{
 };
 use ledger::operations::PutFacility;
 
-/// The most establishments a nation may have: their numbers are the serial part of a code.
+/// Maximum number of facilities, because their numbers form the five-digit serial of a CLUES.
 pub const ESTABLISHMENTS_MAX: u32 = 99_999;
 
-/// A nation: a seed and a size.
+/// A synthetic country, defined by a seed and a size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Nation {
-    /// What everything is drawn from.
+    /// The RNG seed.
     pub seed: u64,
-    /// How many establishments there are, at most [`ESTABLISHMENTS_MAX`].
+    /// Number of facilities, at most [`ESTABLISHMENTS_MAX`].
     pub facilities: u32,
 }
 
-/// An establishment.
+/// A generated facility.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Establishment {
-    /// Its row of the catalogue.
+    /// The facility's catalogue record.
     pub record: PutFacility,
-    /// The weekly hours of its services by agenda.
+    /// The weekly schedules of its appointment services.
     pub patterns: Vec<Pattern>,
-    /// The zone its clocks follow.
+    /// The facility's time zone.
     pub zone: Zone,
 }
 
-/// The weekly hours of one service.
+/// The weekly schedule of one service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pattern {
-    /// The service.
+    /// The service's code.
     pub service: ServiceCode,
-    /// When it is open.
+    /// The opening days and hours.
     pub weekly: WeeklyPattern,
 }
 
-/// 2022-11-01T00:00:00Z: state health services began to be handed over to IMSS-Bienestar.
+/// 2022-11-01T00:00:00Z: the start of the transfer of state health services to IMSS-Bienestar.
 const HANDOVER_BEGAN: u64 = 1_667_260_800;
 
-/// Days over which they were.
+/// Duration of that transfer, in days.
 const HANDOVER_DAYS: u32 = 600;
 
 impl Nation {
-    /// Its establishments, in order.
+    /// Generates all facilities, in order.
     pub fn establishments(self) -> impl Iterator<Item = Establishment> {
         (0..self.facilities.min(ESTABLISHMENTS_MAX)).map(move |index| self.establishment(index))
     }
 
-    /// One establishment. Each has a stream of its own, so a nation of more establishments begins
-    /// with those of a smaller one.
+    /// Generates one facility. Each has its own random stream, so a larger country starts with the
+    /// facilities of a smaller one.
     #[must_use]
     pub fn establishment(self, index: u32) -> Establishment {
         let mut chance = Chance::new(self.seed, u64::from(index));
@@ -85,8 +85,8 @@ impl Nation {
     }
 }
 
-/// What came to IMSS-Bienestar kept its code of the state's services as a former one: 10,503 of
-/// 10,573 units have one.
+/// Units transferred to IMSS-Bienestar keep their state-services CLUES as an alias: 10,503 of
+/// 10,573 real units have one.
 fn former_code(site: &Site, institution: &str, serial: u32, chance: &mut Chance) -> Vec<Alias> {
     let day = u64::from(chance.below(HANDOVER_DAYS));
     if institution != "IMB" || !chance.percent(99) {
@@ -96,7 +96,7 @@ fn former_code(site: &Site, institution: &str, serial: u32, chance: &mut Chance)
     vec![Alias { clues: code(site, "SSA", serial), since }]
 }
 
-/// The code with its check digit.
+/// Builds a CLUES with its check digit.
 fn code(site: &Site, institution: &str, serial: u32) -> Clues {
     let with_digit = |digit: u8| {
         let text = format!("{}{institution}{serial:05}{digit}", site.state.letters);
@@ -139,7 +139,7 @@ mod tests {
 
     const DIGEST: &str = "dc0a9db4d0f72e1d5e1d1e03bbc4d737d5f9702bf64878751bdb5cf0c57f3163";
 
-    /// Everything drawn, written in a way that no library decides.
+    /// Serialises all generated values in a format that depends on no library.
     fn written(establishment: &Establishment) -> String {
         let Establishment { record, patterns, zone } = establishment;
         let profile = &record.profile;

@@ -1,8 +1,8 @@
-//! A made-up country from a seed: facilities in the 32 states with beds and weekly agendas, and
-//! wards that report.
+//! Generates a synthetic country from a seed: facilities in the 32 states with beds and weekly
+//! schedules, and simulated wards that report.
 //!
-//! Start at [`Nation`]. No facility is real. Public facts are used for states, towns and population
-//! (INEGI), institutions and the form of their codes (DGIS).
+//! Start at [`Nation`]. No facility is real. States, towns and population come from INEGI;
+//! institutions and the format of their codes from DGIS.
 //!
 //! Invariants: the same seed gives the same country, byte for byte, on every machine; every code
 //! has a valid check digit; every time zone of Mexico has facilities.

@@ -1,25 +1,25 @@
-//! Who runs an establishment, and what it is called.
+//! Chooses a facility's kind, institution and name.
 
 use super::chance::Chance;
 use super::site::Site;
 
-/// What an establishment is.
+/// The kind of a facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sort {
     /// A health centre or family medicine unit.
     FirstLevel,
-    /// Specialists without beds.
+    /// A specialist clinic without beds.
     Clinic,
-    /// Up to thirty beds.
+    /// A hospital with up to 30 beds.
     CommunityHospital,
-    /// Thirty beds to two hundred.
+    /// A hospital with 30 to 200 beds.
     GeneralHospital,
-    /// High specialty.
+    /// A high-specialty hospital.
     ThirdLevel,
 }
 
-/// The sorts by weight in a thousand. Hospitals are a little more frequent than in the world, so
-/// that a small nation has enough beds to look at.
+/// Weights of the facility kinds, per thousand. Hospitals are slightly over-represented, so that a
+/// small country has enough beds.
 const SORTS: [(Sort, u32); 5] = [
     (Sort::FirstLevel, 860),
     (Sort::Clinic, 25),
@@ -28,7 +28,8 @@ const SORTS: [(Sort, u32); 5] = [
     (Sort::ThirdLevel, 15),
 ];
 
-/// Institutions by weight in a thousand. The first is who runs the state's own health services.
+/// Weights of the institutions, per thousand. The first entry stands for the operator of the
+/// state's own health services.
 const INSTITUTIONS: [(&str, u32); 9] = [
     ("", 560),
     ("IMO", 120),
@@ -41,7 +42,7 @@ const INSTITUTIONS: [(&str, u32); 9] = [
     ("HUN", 8),
 ];
 
-/// What an establishment is; in the centre of a town, a general hospital.
+/// Chooses a facility's kind. The first facility of each town is a general hospital.
 pub fn sort(index: u32, towns: usize, chance: &mut Chance) -> Sort {
     if (index as usize) < towns {
         return Sort::GeneralHospital;
@@ -49,21 +50,21 @@ pub fn sort(index: u32, towns: usize, chance: &mut Chance) -> Sort {
     SORTS[chance.weighted(SORTS.iter().map(|(_, weight)| *weight))].0
 }
 
-/// The three letters of who runs it.
+/// Chooses the three-letter code of the institution that runs the facility.
 pub fn institution(site: &Site, sort: Sort, chance: &mut Chance) -> &'static str {
     let own = if site.state.handed_over { "IMB" } else { "SSA" };
     let chosen = INSTITUTIONS[chance.weighted(INSTITUTIONS.iter().map(|(_, weight)| *weight))].0;
     match (chosen, sort) {
-        // The programme for the country has neither town units nor high specialty.
+        // The rural programme has no urban units and no high-specialty hospitals.
         ("IMO", Sort::FirstLevel | Sort::CommunityHospital) if !site.urban => "IMO",
         ("" | "IMO", _) => own,
-        // University and municipal establishments are hospitals and clinics in town.
+        // Universities do not run first-level units.
         ("HUN", Sort::FirstLevel) => own,
         (other, _) => other,
     }
 }
 
-/// What it is called.
+/// Builds the facility's name.
 pub fn name(site: &Site, sort: Sort, institution: &str, number: u32) -> String {
     let what = match (sort, institution) {
         (Sort::FirstLevel, "IMS") => format!("Unidad de Medicina Familiar No. {number}"),

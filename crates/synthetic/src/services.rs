@@ -1,4 +1,4 @@
-//! What an establishment offers: beds by type, and weekly hours of consultation.
+//! Generates a facility's services: beds by type, and weekly consultation schedules.
 
 use super::chance::Chance;
 use super::establishment::Pattern;
@@ -7,12 +7,12 @@ use calendar::{LocalTime, Weekday, Weekdays, WeeklyPattern};
 use ledger::model::{AgeGroup, BedArea, BedType, ServiceCode, ServiceKind, Specialty};
 use ledger::operations::PutService;
 
-/// What an establishment offers.
+/// The services of a facility.
 #[derive(Clone, Debug, Default)]
 pub struct Offer {
-    /// Its services.
+    /// The service records.
     pub services: Vec<PutService>,
-    /// The hours of those by agenda.
+    /// The weekly schedules of the appointment services.
     pub patterns: Vec<Pattern>,
 }
 
@@ -28,8 +28,8 @@ const fn ventilated(area: BedArea, age: AgeGroup) -> BedType {
     BedType { ventilator: true, ..uncounted(area, age) }
 }
 
-/// A ward: its code, its beds' type, its share of a hospital's beds in a thousand, and from how
-/// many beds on a hospital has one. Intensive, emergency, labour and newborn beds are not censable.
+/// A ward's code, bed type, share of the hospital's beds per thousand, and the minimum hospital
+/// size that has it. Intensive, emergency, labour and newborn beds are not censable.
 type WardShare = (&'static str, BedType, u32, u32);
 
 const WARDS: [WardShare; 11] = [
@@ -56,7 +56,7 @@ const WARDS: [WardShare; 11] = [
     ("bed-psychiatric", bed(BedArea::Psychiatric, AgeGroup::Adult), 20, 150),
 ];
 
-/// Specialties of hospitals and clinics, by the published numbers.
+/// Specialties of hospitals and clinics, with their API numbers.
 const SPECIALTIES: [(&str, u16); 14] = [
     ("internal-medicine", 3),
     ("paediatrics", 4),
@@ -74,10 +74,10 @@ const SPECIALTIES: [(&str, u16); 14] = [
     ("clinical-nutrition", 42),
 ];
 
-/// Hours that are usual: mornings, afternoons, and short mornings.
+/// The usual shifts: morning, afternoon and short morning.
 const SHIFTS: [[u32; 2]; 3] = [[8, 14], [14, 20], [9, 13]];
 
-/// What an establishment of this sort offers.
+/// Generates the services of a facility of this kind.
 pub fn offer(sort: Sort, urban: bool, chance: &mut Chance) -> Offer {
     let mut offer = Offer::default();
     match sort {

@@ -1,42 +1,42 @@
-//! Where an establishment stands.
+//! Chooses where a facility is located.
 
 use super::chance::Chance;
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 
-/// A place for an establishment.
+/// The location of a facility.
 #[derive(Clone, Copy, Debug)]
 pub struct Site {
-    /// Its state.
+    /// The state.
     pub state: &'static State,
-    /// The town it is in, or the nearer of the two it lies between.
+    /// The town that it is in, or the nearer of the two that it is between.
     pub town: &'static Town,
     /// INEGI's code: state × 1000 + municipality.
     pub municipality: u16,
-    /// Where it is.
+    /// The coordinates.
     pub position: Position,
-    /// Whether it is in town.
+    /// Whether the site is in a town.
     pub urban: bool,
 }
 
-/// Micro-degrees of a hundredth of a degree.
+/// One hundredth of a degree, in micro-degrees.
 const HUNDREDTH: i32 = 10_000;
 
-/// How far from its centre a town reaches, in micro-degrees: about 5 km.
+/// A town's radius, in micro-degrees: about 5 km.
 const TOWN_REACH: u32 = 45_000;
 
-/// How far from the road between two towns a village may be, in micro-degrees: about 4 km. More
-/// would put some into the sea.
+/// Maximum distance of a village from the line between two towns, in micro-degrees: about 4 km.
+/// More would put some in the sea.
 const VILLAGE_REACH: u32 = 35_000;
 
-/// How many towns there are in all states.
+/// Returns the number of towns in all states.
 #[must_use]
 pub fn towns() -> usize {
     STATES.iter().map(|state| state.towns.len()).sum()
 }
 
-/// A site. The first ones are the towns in the order of the table, so that every town, and with it
-/// every time zone, has something; the others follow the population.
+/// Chooses a site. The first sites are the towns in table order, so that every town and every time
+/// zone has a facility. The rest are weighted by population.
 #[must_use]
 pub fn site(index: u32, chance: &mut Chance) -> Site {
     let (state, town) = match nth_town(index as usize) {
@@ -44,7 +44,7 @@ pub fn site(index: u32, chance: &mut Chance) -> Site {
         None => {
             let state = chance.weighted(STATES.iter().map(|state| state.thousands));
             let towns = STATES[state].towns.iter();
-            // Small towns serve more of the country around them than their own people.
+            // Add a constant weight, because small towns also serve the surrounding countryside.
             (state, chance.weighted(towns.map(|town| town.thousands + 60)))
         }
     };
@@ -65,7 +65,7 @@ fn place(state: usize, town: usize, urban: bool, chance: &mut Chance) -> Site {
     if !urban {
         let other = if town + 1 < found.towns.len() { town + 1 } else { town - 1 };
         let there = &found.towns[other];
-        // At most half of the way: the town stays the nearer one.
+        // Go at most halfway, so that this town remains the nearer one.
         let hundredths = i32::try_from(chance.between(8, 50)).unwrap_or(0);
         north += (there.north_e2 - here.north_e2) * HUNDREDTH / 100 * hundredths;
         west += (there.west_e2 - here.west_e2) * HUNDREDTH / 100 * hundredths;

@@ -1,9 +1,9 @@
-//! A ward that keeps its side of the reconciling report.
+//! A simulated ward that follows the report reconciliation protocol.
 //!
-//! It learns of commitments late, counts some and not others, admits people nobody told cupo
-//! about, and says with each count which commitments it had in mind: every one up to a watermark,
-//! except those it has heard of and not yet made room for. It never counts a bed as available that
-//! it has set aside, so whatever it says is safe to add to what it does not know.
+//! It learns of commitments late, counts only some of them, and admits walk-ins that cupo does not
+//! know about. Each report states which commitments it accounts for: all up to a watermark, except
+//! those for which no bed is set aside yet. A bed that is set aside is never reported as available,
+//! so the ledger can safely subtract the commitments that the report does not account for.
 
 use super::chance::Chance;
 use ledger::limits::EXCEPTIONS_MAX;
@@ -12,48 +12,48 @@ use std::collections::BTreeMap;
 #[cfg(test)]
 use std::collections::BTreeSet;
 
-/// A ward of one service.
+/// A simulated ward for one bed service.
 #[derive(Clone, Debug)]
 pub struct SimulatedWard {
     beds: u32,
-    /// Beds with patients who came on their own.
+    /// Number of beds occupied by walk-ins.
     walk_ins: u32,
-    /// Beds left and not yet cleaned; the number of the commitment they belonged to, 0 for none.
+    /// Vacated beds that await cleaning, each with the number of its commitment, or 0 for none.
     dirty: Vec<u64>,
-    /// Commitments a bed is set aside for, by number.
+    /// Commitments for which a bed is set aside, by number.
     counted: BTreeMap<u64, Bed>,
-    /// Commitments heard of for which no room was made yet, by number.
+    /// Received commitments for which no bed is set aside yet, by number.
     unseen: BTreeMap<u64, Heard>,
-    /// The newest commitment heard of.
+    /// The highest commitment number received.
     heard_through: u64,
     /// The last report.
     said: Statement,
 }
 
-/// A commitment as a ward hears of it.
+/// A commitment as a ward receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heard {
-    /// Its id, by which arrivals and departures are reported.
+    /// The commitment's ID, used to report arrivals and discharges.
     pub id: u64,
-    /// Where it stands.
+    /// The commitment's state.
     pub standing: Standing,
 }
 
-/// Where a commitment stands as a ward hears of it.
+/// The state of a commitment, as a ward sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It is a hold: a bed is set aside, and nobody comes yet.
+    /// A hold: a bed is set aside, but no patient is expected yet.
     Held,
-    /// It is a booking.
+    /// A booking: the patient is expected.
     Booked,
-    /// The patient is there.
+    /// The patient has arrived.
     Arrived,
 }
 
 /// A bed set aside for a commitment.
 #[derive(Clone, Copy, Debug)]
 struct Bed {
-    /// The commitment's id, by which arrivals and departures are reported.
+    /// The commitment's ID, used to report arrivals and discharges.
     id: u64,
     stage: Stage,
 }
@@ -63,7 +63,7 @@ enum Stage {
     Held,
     Expected,
     Arrived,
-    /// The departure was reported and its confirmation has not come back.
+    /// The discharge was reported but is not confirmed yet.
     Leaving,
 }
 
@@ -73,51 +73,52 @@ impl Stage {
     }
 }
 
-/// What a ward says of its beds.
+/// A ward's bed report.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Statement {
-    /// The report's number.
+    /// The report's sequence number.
     pub sequence: u64,
-    /// The beds on both axes.
+    /// The beds, counted by physical state and by usability.
     pub beds: BedCount,
-    /// Places free and usable.
+    /// Number of free and usable beds.
     pub available: u32,
-    /// It accounts for every commitment up to this …
+    /// The watermark: the report accounts for all commitments up to this number.
     pub accounted_through: u64,
-    /// … except these.
+    /// Commitments up to the watermark that the report does not account for.
     pub exceptions: Vec<u64>,
 }
 
-/// What happens in a ward that cupo should hear of.
+/// An event in a ward that must be sent to cupo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doing {
-    /// A patient arrived: the commitment's id.
+    /// The patient of the commitment with this ID arrived.
     Arrived(u64),
-    /// A patient left: the commitment's id.
+    /// The patient of the commitment with this ID was discharged.
     Discharged(u64),
-    /// The bed of a commitment that ended since the last report is free again: its number.
+    /// The bed of the commitment with this number, which ended since the last report, is free
+    /// again.
     Returned(u64),
-    /// The count changed.
+    /// The bed count changed.
     Counted,
 }
 
-/// How busy a ward is, in percent of chance per round.
+/// The probabilities of a ward's events, in percent per round.
 #[derive(Clone, Copy, Debug)]
 pub struct Habits {
-    /// A commitment heard of is made room for.
+    /// Probability that a bed is set aside for a received commitment.
     pub notice: u32,
-    /// An expected patient arrives.
+    /// Probability that an expected patient arrives.
     pub arrive: u32,
-    /// A patient leaves.
+    /// Probability that a patient is discharged.
     pub leave: u32,
-    /// A dirty bed is cleaned.
+    /// Probability that a dirty bed is cleaned.
     pub clean: u32,
-    /// Somebody comes or goes whom cupo never heard of.
+    /// Probability that a walk-in, unknown to cupo, arrives or leaves.
     pub walk_in: u32,
 }
 
 impl SimulatedWard {
-    /// A ward of this many beds, some of which are taken already.
+    /// Creates a ward with `beds` beds, some of which are already occupied.
     #[must_use]
     pub fn new(beds: u32, chance: &mut Chance) -> Self {
         let walk_ins = beds * chance.between(45, 85) / 100;
@@ -132,18 +133,18 @@ impl SimulatedWard {
         }
     }
 
-    /// Goes on after what cupo remembers of it: the last report's number, and how far it accounted.
+    /// Resumes from the sequence number and watermark of the last report that cupo has.
     pub fn resume(&mut self, sequence: u64, accounted_through: u64) {
         self.said.sequence = self.said.sequence.max(sequence);
         self.heard_through = self.heard_through.max(accounted_through);
     }
 
-    /// Hears of a commitment, or that it went on.
+    /// Handles a new commitment, or a change of its state.
     pub fn heard(&mut self, number: u64, heard: Heard) {
         self.heard_through = self.heard_through.max(number);
         match (self.counted.get_mut(&number), heard.standing) {
             (None, Standing::Arrived) => {
-                // Whoever lies in a bed needs no making room for.
+                // A patient who has arrived already occupies a bed.
                 self.unseen.remove(&number);
                 self.counted.insert(number, Bed { id: heard.id, stage: Stage::Arrived });
             }
@@ -160,17 +161,18 @@ impl SimulatedWard {
         }
     }
 
-    /// Hears that a commitment ended, in whatever way.
+    /// Handles the end of a commitment, whatever the cause.
     pub fn ended(&mut self, number: u64) {
         self.heard_through = self.heard_through.max(number);
         self.unseen.remove(&number);
         if self.counted.remove(&number).is_some() {
-            // Used or not, the bed is looked at before it is given again.
+            // Used or not, the bed is checked before it becomes available again.
             self.dirty.push(number);
         }
     }
 
-    /// Hears which commitments are live, by number, after it may have missed some.
+    /// Resynchronises with the full set of live commitments, by number, after events may have been
+    /// missed.
     pub fn live(&mut self, live: &BTreeMap<u64, Heard>) {
         let known = self.counted.keys().chain(self.unseen.keys());
         let gone: Vec<u64> = known.filter(|number| !live.contains_key(number)).copied().collect();
@@ -178,7 +180,7 @@ impl SimulatedWard {
         live.iter().for_each(|(number, heard)| self.heard(*number, *heard));
     }
 
-    /// A while passes: what its people do, in the order in which cupo should hear of it.
+    /// Simulates one round, and returns its events in the order in which to send them.
     pub fn round(&mut self, habits: Habits, chance: &mut Chance) -> Vec<Doing> {
         let mut doings = Vec::new();
         let unseen: Vec<u64> = self.unseen.keys().copied().collect();
@@ -208,7 +210,7 @@ impl SimulatedWard {
         doings
     }
 
-    /// Counts the beds and says so.
+    /// Counts the beds and returns a new report.
     pub fn count(&mut self) -> Statement {
         while self.unseen.len() > EXCEPTIONS_MAX {
             let oldest = self.unseen.keys().next().copied();
@@ -228,13 +230,13 @@ impl SimulatedWard {
         self.said.clone()
     }
 
-    /// The last report.
+    /// Returns the last report.
     #[must_use]
     pub const fn said(&self) -> &Statement {
         &self.said
     }
 
-    /// Beds that are free, clean and not set aside.
+    /// Returns the number of beds that are free, clean and not set aside.
     #[must_use]
     pub fn available(&self) -> u32 {
         let dirty = u32::try_from(self.dirty.len()).unwrap_or(u32::MAX);
@@ -259,8 +261,8 @@ impl SimulatedWard {
         }
     }
 
-    /// Beds are cleaned. One whose commitment the last report had in mind, and not as a dirty bed,
-    /// comes back by its number; any other with the next count.
+    /// Cleans beds. A bed is returned by its commitment number if the last report accounted for
+    /// that commitment and had no dirty beds. Any other is returned with the next count.
     fn cleaned(
         &mut self,
         habits: Habits,
@@ -284,7 +286,7 @@ impl SimulatedWard {
         });
     }
 
-    /// Somebody comes on their own, or goes; whether the count changed.
+    /// Simulates a walk-in arriving or leaving. Returns whether the count changed.
     fn walk(&mut self, chance: &mut Chance) -> bool {
         if chance.percent(50) && self.available() > 0 {
             self.walk_ins += 1;
@@ -305,7 +307,7 @@ mod tests {
 
     const BUSY: Habits = Habits { notice: 40, arrive: 30, leave: 20, clean: 50, walk_in: 0 };
 
-    /// What cupo does with a ward's words: the arithmetic of the ledger, written anew.
+    /// An independent model of the ledger's arithmetic for ward reports.
     #[derive(Default)]
     struct Desk {
         said: Statement,
@@ -351,7 +353,7 @@ mod tests {
         }
     }
 
-    /// News on its way from cupo to the ward.
+    /// An event in transit from cupo to the ward.
     #[derive(Clone, Copy, Debug)]
     enum News {
         Granted(u64),
@@ -359,8 +361,8 @@ mod tests {
     }
 
     proptest! {
-        /// However late news travels, no more commitments live than there are beds for them, and
-        /// when all is quiet every bed is known again.
+        /// However late events arrive, live commitments never exceed the beds, and every bed
+        /// becomes available again once activity stops.
         #[test]
         fn no_bed_is_given_twice_and_none_is_lost(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut chance = Chance::new(seed, 0);
@@ -398,7 +400,7 @@ mod tests {
             prop_assert_eq!(desk.available(), room);
         }
 
-        /// With people coming on their own the counts stay whole.
+        /// The counts stay consistent with walk-ins.
         #[test]
         fn walk_ins_keep_the_counts_whole(seed in 0..u64::MAX, beds in 1..40_u32) {
             let mut chance = Chance::new(seed, 1);

@@ -1,13 +1,13 @@
-//! What was found of a patient: coded answers and whole numbers, all of them optional.
+//! Clinical findings for a patient: coded answers and integer measurements, all optional.
 
 use crate::limits::ADULT_MONTHS;
 
-/// A number that is measured or counted.
+/// A numeric measurement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Measure {
     /// Completed months since birth.
     AgeMonths,
-    /// Breaths a minute.
+    /// Breaths per minute.
     RespiratoryRate,
     /// Oxygen saturation of the blood by pulse oximetry, in per cent.
     OxygenSaturation,
@@ -15,11 +15,11 @@ pub enum Measure {
     Systolic,
     /// Diastolic blood pressure, in mmHg.
     Diastolic,
-    /// Heart beats a minute.
+    /// Heartbeats per minute.
     HeartRate,
     /// Temperature, in tenths of a degree Celsius.
     TemperatureTenths,
-    /// Pain, as the patient says it, from 0 to 10.
+    /// Self-reported pain, from 0 to 10.
     Pain,
 }
 
@@ -37,13 +37,13 @@ impl Measure {
     ];
 }
 
-/// How awake a patient is (ACVPU). Each has its published number.
+/// Level of consciousness (ACVPU). The discriminants are part of the public API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Consciousness {
     /// Alert.
     Alert = 1,
-    /// Confused, newly so.
+    /// New confusion.
     Confused = 2,
     /// Responds to voice.
     Voice = 3,
@@ -53,11 +53,11 @@ pub enum Consciousness {
     Unresponsive = 5,
 }
 
-/// Whether a patient is pregnant. Each has its published number.
+/// Pregnancy status. The discriminants are part of the public API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Pregnancy {
-    /// Neither of the following.
+    /// Neither pregnant nor postpartum.
     No = 1,
     /// Pregnant.
     Pregnant = 2,
@@ -65,10 +65,10 @@ pub enum Pregnancy {
     Postpartum = 3,
 }
 
-/// Declares signs once: their numbers, what they are, and the way back from a number.
+/// Declares the signs with their numbers and docs, and the conversion from a number.
 macro_rules! signs {
     ($($(#[$about:meta])* $sign:ident = $number:literal,)*) => {
-        /// A presenting problem or danger sign. Each has its published number.
+        /// A presenting problem or danger sign. The discriminants are part of the public API.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         #[repr(u8)]
         pub enum Sign { $($(#[$about])* $sign = $number,)* }
@@ -77,7 +77,7 @@ macro_rules! signs {
             /// Every sign.
             pub const ALL: &[Self] = &[$(Self::$sign,)*];
 
-            /// The sign with this number.
+            /// Returns the sign with this number.
             #[must_use]
             pub const fn from_number(number: u8) -> Option<Self> {
                 Some(match number { $($number => Self::$sign,)* _ => return None })
@@ -99,104 +99,104 @@ signs! {
     Shock = 5,
     /// Convulsing now.
     Convulsing = 6,
-    /// Bleeding that does not stop.
+    /// Uncontrolled bleeding.
     MajorBleeding = 7,
     /// Anaphylaxis.
     Anaphylaxis = 8,
-    /// Chest pain that may come from the heart.
+    /// Chest pain of possible cardiac origin.
     ChestPain = 9,
-    /// A sudden weakness of face or limb, or trouble with speech.
+    /// Sudden weakness of the face or a limb, or difficulty speaking.
     StrokeSigns = 10,
-    /// An injury of great energy, or to head, chest or abdomen.
+    /// High-energy trauma, or an injury to the head, chest or abdomen.
     MajorTrauma = 11,
-    /// Poisoning, or the bite of a poisonous animal.
+    /// Poisoning, or a venomous bite.
     Poisoning = 12,
-    /// A large burn, or one of face or airway.
+    /// An extensive burn, or a burn to the face or airway.
     MajorBurn = 13,
-    /// A limb without pulse.
+    /// A pulseless limb.
     LimbIschaemia = 14,
     /// Sudden loss of sight.
     SightLoss = 15,
-    /// A danger of killing themself, or somebody else.
+    /// Risk of suicide or homicide.
     SelfHarm = 16,
     /// Rape.
     SexualViolence = 17,
-    /// A broken bone, open or out of its place.
+    /// An open or displaced fracture.
     Fracture = 18,
-    /// A child that cannot drink or suck.
+    /// A child who is unable to drink or breastfeed.
     UnableToDrink = 32,
-    /// A child that vomits everything.
+    /// A child who vomits everything.
     VomitsEverything = 33,
-    /// A child that has convulsed in this illness.
+    /// A child who has had convulsions during this illness.
     Convulsed = 34,
-    /// A child that is lethargic.
+    /// A lethargic child.
     Lethargic = 35,
     /// A child with diarrhoea and two signs of severe dehydration.
     SevereDehydration = 36,
     /// Stridor in a calm child.
     Stridor = 37,
-    /// A child whose lower chest wall goes in with each breath.
+    /// A child with lower chest wall indrawing.
     ChestIndrawing = 38,
-    /// A child that is severely wasted, or has oedema of both feet.
+    /// A child with severe wasting, or oedema of both feet.
     SevereMalnutrition = 39,
     /// A child with severe pallor.
     SeverePallor = 40,
-    /// A child that does not stop being irritable.
+    /// A continuously irritable child.
     Irritable = 41,
     /// A child with a stiff neck or a bulging fontanelle.
     StiffNeck = 42,
-    /// A young infant that moves only when touched, or not at all.
+    /// A young infant who moves only when stimulated, or not at all.
     BarelyMoves = 43,
-    /// Heavy vaginal bleeding, in pregnancy or after.
+    /// Heavy vaginal bleeding during pregnancy or postpartum.
     HeavyVaginalBleeding = 64,
-    /// Vaginal bleeding that is not heavy, in pregnancy.
+    /// Light or moderate vaginal bleeding during pregnancy.
     VaginalBleeding = 65,
-    /// Severe headache, lights, ringing ears, or pain below the breastbone.
+    /// Severe headache, flashing lights, tinnitus or epigastric pain.
     PreeclampsiaSymptoms = 66,
-    /// The cord or a limb is seen.
+    /// Prolapse of the umbilical cord or a limb.
     CordProlapse = 67,
-    /// The child is being born.
+    /// Birth is imminent.
     BirthImminent = 68,
-    /// The child within has stopped moving, or moves less.
+    /// Fetal movements are reduced or absent.
     FewerMovements = 69,
-    /// The waters have broken.
+    /// Ruptured membranes.
     WatersBroken = 70,
 }
 
-/// What was found. Whatever is not said is missing, and nothing is concluded from that.
+/// A patient's findings. An unset field is unknown, and nothing is inferred from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Findings {
     /// Completed months since birth.
     pub age_months: Option<i16>,
-    /// Breaths a minute.
+    /// Breaths per minute.
     pub respiratory_rate: Option<i16>,
     /// Oxygen saturation, in per cent.
     pub oxygen_saturation: Option<i16>,
-    /// Whether oxygen is given.
+    /// Whether the patient is on supplemental oxygen.
     pub supplemental_oxygen: Option<bool>,
-    /// Whether a clinician has set a saturation of 88 to 92 % as the aim, for a respiratory failure
-    /// with hypercapnia.
+    /// Whether a clinician has set a target saturation of 88 to 92 % because of hypercapnic
+    /// respiratory failure.
     pub hypercapnia: bool,
     /// Systolic blood pressure, in mmHg.
     pub systolic: Option<i16>,
     /// Diastolic blood pressure, in mmHg.
     pub diastolic: Option<i16>,
-    /// Heart beats a minute.
+    /// Heartbeats per minute.
     pub heart_rate: Option<i16>,
-    /// How awake.
+    /// Level of consciousness.
     pub consciousness: Option<Consciousness>,
     /// Temperature, in tenths of a degree Celsius.
     pub temperature_tenths: Option<i16>,
     /// Pain, from 0 to 10.
     pub pain: Option<i16>,
-    /// Whether pregnant.
+    /// Pregnancy status.
     pub pregnancy: Option<Pregnancy>,
     /// Presenting problems and danger signs, in any order.
     pub signs: Vec<Sign>,
 }
 
 impl Findings {
-    /// A measure, where it was taken.
+    /// Returns the value of a measure, if it was recorded.
     #[must_use]
     pub const fn measured(&self, measure: Measure) -> Option<i16> {
         match measure {
@@ -211,7 +211,8 @@ impl Findings {
         }
     }
 
-    /// Whether the early warning score holds: said to be 16 or older, and not said to be pregnant.
+    /// Returns whether the early warning score applies: the patient is recorded as 16 or older, and
+    /// not as pregnant.
     #[must_use]
     pub fn is_adult(&self) -> bool {
         let is_pregnant = self.pregnancy == Some(Pregnancy::Pregnant);
@@ -219,7 +220,7 @@ impl Findings {
     }
 }
 
-/// The smallest and the largest value of a measure, in its unit.
+/// Returns the minimum and maximum value of a measure, in its unit.
 #[must_use]
 pub const fn bounds(measure: Measure) -> (i16, i16) {
     match measure {

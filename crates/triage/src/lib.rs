@@ -1,16 +1,16 @@
-//! Suggests how urgent a patient is, by a table of rules. The suggestion can raise the level that a
-//! person decided, never lower it.
+//! Suggests a patient's triage level from a table of rules. A suggestion can raise the level that a
+//! person assigned, but never lower it.
 //!
 //! Start at [`suggest`]; the table is [`RULES`].
 //!
-//! Invariants: the same findings give the same suggestion everywhere. What was not measured is not
-//! assumed: a missing vital sign scores nothing, and if no rule applies there is no suggestion. A
-//! rule keeps its number for ever; any change of the table raises [`VERSION`].
+//! Invariants: the same findings give the same suggestion everywhere. Missing measurements are
+//! never assumed: a missing vital sign scores no points, and if no rule applies there is no
+//! suggestion. A rule's number never changes, and any change to the table increments [`VERSION`].
 //!
-//! Must not use: clocks, floats, I/O, free text, diagnoses. This is not a medical device and
-//! replaces nobody: levels marked as reference values are this table's own reading of their source,
-//! to be reviewed by whoever is responsible for triage (NOM-027-SSA3-2013 leaves priorities to a
-//! physician).
+//! Must not use: clocks, floats, I/O, free text, diagnoses. This is not a medical device and does
+//! not replace a clinician. Levels marked as reference values are this table's own interpretation
+//! of their source, and must be reviewed by the person responsible for triage (NOM-027-SSA3-2013
+//! leaves priorities to a physician).
 
 mod early_warning;
 mod findings;

@@ -1,11 +1,11 @@
-//! What findings may say. Beyond these bounds somebody mistyped: the values are wider than what is
-//! compatible with life, so that no true one is refused.
+//! Limits on findings. A value outside them is a typing error: the ranges are wider than what is
+//! compatible with life, so that no real value is rejected.
 
-/// The most signs of one patient; more are a list that nobody looked through.
+/// The maximum number of signs per patient. A longer list is unlikely to have been reviewed.
 pub const SIGNS_MAX: usize = 16;
 
-/// Rules that can be told apart: their numbers are bits of a suggestion's reasons.
+/// The maximum number of rules. Each rule is one bit of a suggestion's reasons.
 pub const RULES_MAX: usize = 64;
 
-/// From this age on, in months, the early warning score holds (NEWS2: 16 years).
+/// The minimum age for the early warning score, in months (NEWS2: 16 years).
 pub const ADULT_MONTHS: i16 = 16 * 12;

@@ -1,121 +1,121 @@
-//! A rule: for whom, when, how urgent, and who says so.
+//! A triage rule: its patient group, condition, level and source.
 
 use crate::findings::{Consciousness, Measure, Sign};
 use i18n::Message;
 use ledger::model::Triage;
 
-/// A rule of the table. Its number is its place there.
+/// A triage rule. Its number is its index in the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rule {
-    /// The level it suggests.
+    /// The level that the rule suggests.
     pub level: Triage,
-    /// Of whom it speaks.
+    /// The patients to which the rule applies.
     pub who: Who,
-    /// When it speaks.
+    /// The condition that triggers the rule.
     pub when: When,
-    /// Whose rule it is.
+    /// The guideline that the rule comes from.
     pub source: Source,
-    /// Whether the level is a reference value: the source names what is found, and this table reads
-    /// it as one of the five levels.
+    /// Whether the level is a reference value: the source names the finding, and this table maps it
+    /// to one of the five levels.
     pub is_reference: bool,
-    /// What it says.
+    /// The rule's description.
     pub words: Message,
 }
 
-/// Of whom a rule speaks.
+/// The patients to which a rule applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Who {
-    /// Of everybody, whether or not an age is said.
+    /// All patients, including those of unknown age.
     Anybody,
-    /// Of whoever is 16 or older and not pregnant.
+    /// Patients who are 16 or older and not pregnant.
     Adult,
-    /// Of whoever is younger than so many months, and at least so old.
+    /// Patients within an age range.
     Child {
-        /// From this age on, in months.
+        /// The minimum age in months, inclusive.
         from: i16,
-        /// Below this age, in months.
+        /// The maximum age in months, exclusive.
         below: i16,
     },
-    /// Of whoever is pregnant, or was within 42 days.
+    /// Patients who are pregnant or within 42 days postpartum.
     Obstetric,
 }
 
-/// When a rule speaks.
+/// The condition that triggers a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
-    /// The early warning score is at least this, whether or not all of it was found.
+    /// The early warning score, complete or not, reaches a threshold.
     Score {
-        /// Points.
+        /// The minimum score, inclusive.
         from: u8,
     },
-    /// The whole early warning score was found, and lies within these.
+    /// The early warning score is complete and within a range.
     WholeScore {
-        /// Points.
+        /// The minimum score, inclusive.
         from: u8,
-        /// Points.
+        /// The maximum score, inclusive.
         to: u8,
     },
-    /// One parameter of the early warning score has three points.
+    /// A single parameter of the early warning score has three points.
     Three,
-    /// A measure lies within these.
+    /// A measure is within a range.
     Measured {
-        /// Which.
+        /// The measure to test.
         measure: Measure,
-        /// In its unit.
+        /// The inclusive lower bound, in the measure's unit.
         from: i16,
-        /// In its unit.
+        /// The inclusive upper bound, in the measure's unit.
         to: i16,
     },
-    /// A measure was taken and lies outside of these.
+    /// A measure was recorded and is outside a range.
     Outside {
-        /// Which.
+        /// The measure to test.
         measure: Measure,
-        /// In its unit.
+        /// The inclusive lower bound of the range, in the measure's unit.
         from: i16,
-        /// In its unit.
+        /// The inclusive upper bound of the range, in the measure's unit.
         to: i16,
     },
-    /// Beats a minute, divided by the systolic pressure, lie within these.
+    /// The shock index (heart rate divided by systolic pressure) is within a range.
     ShockIndex {
-        /// Ten-thousandths.
+        /// The inclusive lower bound, in ten-thousandths.
         from: i32,
-        /// Ten-thousandths.
+        /// The inclusive upper bound, in ten-thousandths.
         to: i32,
     },
-    /// Any of these holds.
+    /// At least one of these conditions is met.
     Any(&'static [When]),
-    /// Something was found, be it normal.
+    /// Any finding other than the age was recorded, even a normal one.
     Examined,
-    /// The patient is one of these.
+    /// The level of consciousness is one of these.
     Conscious(&'static [Consciousness]),
-    /// This was found.
+    /// This sign is present.
     Found(Sign),
 }
 
-/// Whose rule it is.
+/// The guideline that a rule comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// The definition of an urgency: what endangers life, an organ or a function, and needs care at
-    /// once.
+    /// The definition of a medical emergency: a condition that endangers life, an organ or a
+    /// function, and needs immediate care.
     Urgency,
-    /// Rape is a medical urgency.
+    /// The standard that classifies rape as a medical emergency.
     Violence,
     /// The early warning score.
     EarlyWarning,
-    /// Signs of the integrated management of childhood illness.
+    /// Signs from the Integrated Management of Childhood Illness (IMCI).
     ChildhoodIllness,
-    /// Emergency triage of children.
+    /// Emergency Triage Assessment and Treatment (ETAT) for children.
     ChildhoodTriage,
     /// Mexico's obstetric triage.
     ObstetricTriage,
     /// An obstetric early warning score.
     ObstetricWarning,
-    /// How strong pain is said to be; no source sets a level by it alone.
+    /// Self-reported pain. No source sets a level from pain alone.
     Pain,
 }
 
 impl Source {
-    /// Its citation.
+    /// Returns the source's citation.
     #[must_use]
     pub const fn citation(self) -> &'static str {
         match self {

@@ -1,12 +1,13 @@
-// Every page works without this. It adds live updates, running clocks, arrow keys and drafts.
+// Progressive enhancement: every page works without this script. It adds live updates, running
+// timers, arrow-key navigation and drafts.
 
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 const [main] = all("main");
-/** When rows last moved. */
+/** The time at which rows last shifted. */
 let moved = Date.now();
 
-// Ages run on from the cluster's time, whatever this machine's clock says.
+// Compute ages from the cluster's time, regardless of the local clock.
 const skew = Number(main.dataset.now) - Date.now() / 1000;
 function age() {
   for (const one of all("[data-since]")) {
@@ -57,7 +58,7 @@ function live(address) {
       if (answer.redirected) location.assign(answer.url);
       const page = new DOMParser().parseFromString(await answer.text(), "text/html");
       failed = !answer.ok;
-      // Nothing moves under a finger.
+      // Do not update the page while the user is tapping.
       if (Date.now() - pressed < 700) due = true;
       else if (!failed)
         for (const one of all("[data-live]")) replace(one, page.getElementById(one.id) ?? one);
@@ -67,7 +68,7 @@ function live(address) {
     busy = false;
     due ||= failed;
   }
-  // A hidden tab gives its connection back: over HTTP/1.1 a browser has six.
+  // A hidden tab closes its connection, because browsers allow only six over HTTP/1.1.
   function open() {
     stream?.close();
     if (document.hidden) return;
@@ -100,10 +101,11 @@ function live(address) {
 }
 
 addEventListener("keydown", (event) => {
-  // A key that is held down takes no second step.
+  // Ignore auto-repeat, so that holding Enter does not submit the next step too.
   if (event.key === "Enter" && event.repeat) event.preventDefault();
   if (!document.body.matches(".desk")) return;
-  // A scanner types, and presses Enter: never on a button of the patient before.
+  // A scanner types and then presses Enter. Move focus to the input, so that Enter never activates
+  // a button of the previous patient.
   const { target, key, ctrlKey, metaKey } = event;
   if (
     /^\w$/.test(key) &&
@@ -117,7 +119,7 @@ addEventListener("keydown", (event) => {
     line?.focus();
     if (line instanceof HTMLInputElement) line.select();
   }
-  // From an empty line, or from a row, → leads to the worklists.
+  // From an empty input or from a row, → moves to the worklists.
   if (key === "ArrowRight" && !(target instanceof HTMLInputElement && target.value))
     all("#lists a")[0]?.focus();
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -132,14 +134,14 @@ addEventListener("keydown", (event) => {
 addEventListener("click", (event) => {
   const { target, detail } = event;
   if (!(target instanceof HTMLElement)) return;
-  // The second half of a double tap would hit the row that has just taken the first one's place.
+  // The second tap of a double tap would hit the row that has just replaced the first one.
   if (detail && target.matches(".ward main button") && Date.now() - moved < 700)
     event.preventDefault();
   if ("print" in target.dataset) print();
   const { locate } = target.dataset;
   if (!locate) return;
   navigator.geolocation.getCurrentPosition(
-    // To about a kilometre: not their door.
+    // Round to about a kilometre, so that the exact address is not disclosed.
     ({ coords }) =>
       location.assign(
         `${location.search}&near=${coords.latitude.toFixed(2)},${coords.longitude.toFixed(2)}`,
@@ -156,7 +158,7 @@ for (const input of document.querySelectorAll("input")) {
       for (const area of document.querySelectorAll("textarea")) area.value = text ?? "";
     };
   } else if (input.id === "need") {
-    // What was typed of a need outlasts an interruption. A card is never stored.
+    // Save the typed need as a draft that survives an interruption. Credentials are never stored.
     const key = `need ${new FormData(input.form ?? undefined).get("case")}`;
     input.value ||= sessionStorage.getItem(key) ?? "";
     input.oninput = () => sessionStorage.setItem(key, input.value);

@@ -1,4 +1,4 @@
-//! An auditor's pages: one search, and who saw or decided what.
+//! The auditor's portal: a single search box, and the log of reads and decisions.
 
 use crate::components::forms::{self, Line};
 use crate::components::{card, consent, events, frame, receipt, when};
@@ -78,7 +78,7 @@ async fn address(visit: &Visit<'_>, what: &str) -> Result<String, Failure> {
     } else if let Ok(author) = values::author(&short.replace(' ', ":")) {
         return Ok(with("author", author_text(&author)).to("journal"));
     }
-    // Five letters and then digits: no CURP begins so.
+    // Five letters followed by digits is a mistyped CLUES, since no CURP starts that way.
     let (letters, digits) = short.split_at_checked(5).unwrap_or_default();
     if let Err(why) = values::clues(what.trim())
         && letters.bytes().all(|one| one.is_ascii_alphabetic())
@@ -123,7 +123,7 @@ async fn booking(visit: &Visit<'_>) -> Answer {
     visit.page(&t!(visit, "web-auditor-booking-id", id), body)
 }
 
-/// What happened at a `facility`, what an `author` did, or else which permissions were withdrawn.
+/// Lists the events at a `facility`, those by an `author`, or else the consent withdrawals.
 async fn journal(visit: &Visit<'_>) -> Answer {
     let asked = visit.fields.only(&["facility", "author"]);
     let author = asked.has("author").then(|| values::author(asked.text("author")));
@@ -168,7 +168,7 @@ async fn journal(visit: &Visit<'_>) -> Answer {
     visit.page(&title, body)
 }
 
-/// The revision `last`, or the last one of the minute `until`.
+/// Returns the revision in `last`, or else the last revision in the minute `until`.
 async fn last_revision(visit: &Visit<'_>) -> Result<Option<u64>, Failure> {
     if !visit.fields.has("until") {
         return Ok(visit.fields.parsed("last"));
@@ -213,7 +213,7 @@ async fn owed(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-auditor-emergencies-owe"), body)
 }
 
-/// Consents that their person says they did not give.
+/// Lists the consents that patients report they did not give.
 async fn disputes(visit: &Visit<'_>) -> Answer {
     let page_token = visit.fields.text("from").to_owned();
     let page =
@@ -260,7 +260,7 @@ fn booking_link(visit: &Visit<'_>, id: u64) -> Markup {
     html! { a href=(crate::components::booking::address(id)) { (t!(visit, "web-auditor-booking-id", id)) } }
 }
 
-/// A citizen's number would name them, so it is in no address.
+/// Renders an author, with a link for staff only: a citizen's ID would identify them in the URL.
 fn author_link(visit: &Visit<'_>, author: Option<v1::Author>) -> Markup {
     let staff = author.filter(|one| one.role() != v1::Role::Citizen).map(|one| author_text(&one));
     html! {

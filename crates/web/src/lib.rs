@@ -1,14 +1,17 @@
-//! The pages under `/web/`: five workplaces on the services that every other caller uses.
+//! The web UI under `/web/`: five role-specific portals built on the same services as every other
+//! client.
 //!
-//! Enter at [`Pages`]. A request becomes a `visit`, passes `sign_in`, and goes to its workplace:
-//! `citizen`, `desk`, `ward`, `operations` or `auditor`. Each file begins with its texts.
+//! The entry point is [`Pages`]. A request gets a context (`visit`), is authenticated (`sign_in`),
+//! and is routed to its portal: `citizen`, `desk`, `ward`, `operations` or `auditor`. Each file
+//! starts with its UI texts.
 //!
-//! Invariants: a page knows and does only what its visitor's login may, because it calls the
-//! services with that login; every page works without script; no address names a person; a form
-//! that is sent twice is carried out once; a server keeps nothing about a visitor, so any other
-//! can answer the next request.
+//! Invariants: a page can read and do only what the user's session may, because it calls the
+//! services with that session; every page works without JavaScript; no URL identifies a person; a
+//! form submitted twice takes effect once; servers store no per-user state, so any of them can
+//! serve the next request.
 //!
-//! Absent: rules about places, the replica, requests from the browser to any other host.
+//! This crate has no booking logic, does not access the replica, and makes the browser contact no
+//! other host.
 
 #[macro_use]
 mod request;

@@ -1,45 +1,46 @@
-//! The bounds of pages.
+//! Limits of the web UI.
 
 use std::time::Duration;
 
-/// Bytes of a form: the longest holds a token or a receipt.
+/// Maximum size of a form, in bytes. The largest holds a token or a receipt.
 pub const FORM_BYTES_MAX: usize = 32 << 10;
 
-/// How long a form may take to arrive on a slow telephone.
+/// The timeout for receiving a form, long enough for a slow phone.
 pub const FORM_PATIENCE: Duration = Duration::from_secs(30);
 
-/// Bytes of a cookie's value. Browsers drop a cookie of more than 4,096 without a word.
+/// Maximum size of a cookie's value, in bytes. Browsers silently drop cookies over 4,096.
 pub const COOKIE_BYTES_MAX: usize = 4_000;
 
-/// Bytes of a logo: with it a citizen's page stays within 40 KB.
+/// Maximum size of a logo, in bytes, so that a citizen's page stays within 40 KB.
 pub const LOGO_BYTES_MAX: u64 = 8 << 10;
 
-/// People whom one browser remembers at a desk; they share one cookie.
+/// Maximum number of open cases in one desk browser. They share one cookie.
 pub const CASES_MAX: usize = 8;
 
-/// Rows of a list that are shown; its heading counts all.
+/// Maximum number of list rows shown. The heading shows the total.
 pub const ROWS_MAX: usize = 200;
 
-/// Pages of a service's list that are read for one page here: 100,000 entries.
+/// Maximum number of result pages fetched for one list: 100,000 entries.
 pub const PAGES_MAX: usize = 200;
 
-/// Places to choose from: as many as fit a desk's screen.
+/// The number of places offered, as many as fit on a desk's screen.
 pub const PLACES_SHOWN: i32 = 6;
 
-/// How far ahead appointments are looked for, in days.
+/// How far ahead appointments are searched, in days.
 pub const AHEAD_DAYS: u64 = 180;
 
-/// Events on one page.
+/// The number of events per page.
 pub const EVENTS_SHOWN: usize = 50;
 
-/// The shortest time between two updates of a live screen.
+/// The minimum interval between updates of a live screen.
 pub const LIVE_PAUSE: Duration = Duration::from_millis(500);
 
-/// How often a quiet stream shows that it lives; `cupo.js` waits three times as long.
+/// The keep-alive interval of an idle stream. `cupo.js` times out after three intervals.
 pub const LIVE_PULSE: Duration = Duration::from_secs(15);
 
-/// How long a live stream lasts. Opening it again checks the login, and renews what only aged.
+/// The lifetime of a live stream. Reconnecting rechecks the session and refreshes time-dependent
+/// content.
 pub const LIVE_LENGTH: Duration = Duration::from_secs(300);
 
-/// Questions to identity providers at once: each takes a thread.
+/// Maximum number of concurrent calls to identity providers. Each occupies a thread.
 pub const PROVIDER_CALLS_MAX: usize = 16;

@@ -1,4 +1,4 @@
-//! Which request goes where, and what guards all of them.
+//! Request routing, and the security headers common to all responses.
 
 use crate::components::frame;
 use crate::login::{self, providers};
@@ -13,7 +13,7 @@ use http::{HeaderValue, Request, Response, header};
 use tonic::body::Body;
 use tonic::service::Routes;
 
-/// What every answer says, unless it says otherwise.
+/// The default headers of every response.
 const GUARDS: [(&str, &str); 4] = [
     (
         "content-security-policy",
@@ -26,7 +26,8 @@ const GUARDS: [(&str, &str); 4] = [
 ];
 
 impl Pages {
-    /// Whether a request is for a page: one under `/web/`, or a browser's for `/`.
+    /// Returns whether a request is for the web UI: a path under `/web/`, or a browser's request
+    /// for `/`.
     #[must_use]
     pub fn takes(request: &Request<Body>) -> bool {
         let accept = request.headers().get(header::ACCEPT).and_then(|one| one.to_str().ok());
@@ -36,7 +37,7 @@ impl Pages {
         }
     }
 
-    /// Answers a request by calling these services. Whatever goes wrong is a page too.
+    /// Handles a request by calling these services. Errors are rendered as pages too.
     pub fn answer(
         &self,
         services: Routes,
@@ -97,7 +98,8 @@ impl Pages {
         .await
     }
 
-    /// During an upgrade a page of one server may ask another for its style: that is not kept.
+    /// Serves an asset. It is cacheable only if the version matches, because during an upgrade a
+    /// page from one server may request it from another.
     fn asset(&self, visit: &Visit<'_>, kind: &'static str, text: &str) -> Response<Body> {
         let mut answer = frame::content(kind, text.to_owned());
         if visit.fields.text("v") == self.version {

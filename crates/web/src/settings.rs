@@ -1,4 +1,4 @@
-//! What an operator says about the pages: their look, and how people sign in.
+//! The operator's settings for the web UI: branding and sign-in.
 
 use crate::limits::LOGO_BYTES_MAX;
 use crate::translation::Translation;
@@ -10,7 +10,7 @@ use serde::Deserialize;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The settings of the pages, with the files that they name read.
+/// The web UI settings, with the files that they refer to loaded.
 #[derive(Debug, Default)]
 pub struct Settings {
     pub(crate) said: File,
@@ -20,7 +20,7 @@ pub struct Settings {
     pub(crate) translations: Vec<Translation>,
 }
 
-/// The file, which `README.md` explains. Its paths are seen from its own directory.
+/// The settings file, documented in `README.md`. Paths are relative to its directory.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct File {
@@ -62,7 +62,7 @@ impl Default for File {
     }
 }
 
-/// What is wrong with the settings of the pages, or with a file that they name.
+/// An error in the web UI settings or in a file that they refer to.
 #[derive(Debug, thiserror::Error)]
 #[error("pages {}: {}", file.display(), problem.en)]
 pub struct SettingsError {
@@ -92,10 +92,10 @@ fn text(file: &Path) -> Result<String, SettingsError> {
 }
 
 impl Settings {
-    /// Reads the file, and those that it names.
+    /// Reads the settings file and the files that it refers to.
     ///
     /// # Errors
-    /// One of them cannot be read or is wrong, or white text cannot be read on the colour.
+    /// Fails if a file is unreadable or invalid, or the colour is too light for white text.
     pub fn read(file: &Path) -> Result<Self, SettingsError> {
         let mut said: File = i18n::from_toml(&text(file)?, &[]).map_err(|why| wrong(file, why))?;
         if contrast(&said.colour).is_none_or(|contrast| contrast < 5.0) {
@@ -131,10 +131,12 @@ impl Settings {
         })
     }
 
-    /// Contacts every sign-in provider, as the first sign-in would. `file` names these settings.
+    /// Contacts every sign-in provider, as the first sign-in would. `file` is the path of these
+    /// settings, for errors.
     ///
     /// # Errors
-    /// A provider cannot be reached, has another name, or offers no sign-in page.
+    /// Fails if a provider is unreachable, reports another issuer, or has no authorisation
+    /// endpoint.
     pub fn check_providers(&self, file: &Path) -> Result<(), SettingsError> {
         self.said.provider.iter().try_for_each(|one| {
             let found = auth::Provider::find(&one.issuer, &one.client);
@@ -143,7 +145,7 @@ impl Settings {
         })
     }
 
-    /// What checks credentials, where `credential_keys` is set.
+    /// Returns the credential verifier, if `credential_keys` is set.
     #[must_use]
     pub fn verifier(&self) -> Option<Arc<Verifier>> {
         self.verifier.clone()
@@ -158,7 +160,7 @@ fn logo(file: &Path) -> Result<String, SettingsError> {
     })
 }
 
-/// The contrast of `#rrggbb` with white, as WCAG 2.2 defines it.
+/// Returns the contrast ratio of `#rrggbb` with white, as WCAG 2.2 defines it.
 fn contrast(colour: &str) -> Option<f64> {
     let is_colour = |all: &&str| all.len() == 6 && all.bytes().all(|one| one.is_ascii_hexdigit());
     let [_, red, green, blue] =

@@ -1,4 +1,4 @@
-//! Further languages, which an operator adds without another program.
+//! Additional languages, which an operator can add without rebuilding.
 
 use i18n::Language;
 use i18n::{Message, Texts, t};
@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 /// may change.
 const RELEASED_TEXTS: &str = include_str!("released_texts.tsv");
 
-/// The pages in one more language. What it does not have is shown in Spanish.
+/// One additional language of the web UI. Missing texts fall back to Spanish.
 #[derive(Debug)]
 pub struct Translation {
-    /// Its tag by BCP 47, such as `nah`.
+    /// The BCP 47 language tag, such as `nah`.
     pub tag: String,
-    /// What its speakers call it.
+    /// The language's name in that language.
     pub name: String,
     /// Its messages, by the ids of the catalogue.
     pub(crate) bundle: &'static i18n::Bundle,
@@ -82,7 +82,7 @@ impl Translation {
         Ok(self)
     }
 
-    /// What stands for a Spanish text.
+    /// Returns the translation of a Spanish text.
     pub fn of(&self, spanish: &str) -> Option<&'static str> {
         self.texts.get(spanish).copied()
     }
@@ -123,7 +123,7 @@ fn to_fluent(texts: &BTreeMap<String, String>) -> String {
     messages.into_values().collect()
 }
 
-/// A text that begins with a capital.
+/// Capitalises the first letter of a text.
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()

@@ -1,14 +1,14 @@
-//! What every changing request carries, whatever else it asks.
+//! Fields common to all mutating requests.
 
 use crate::v1;
 
-/// A request that changes something.
+/// A request that modifies state.
 pub trait Changing {
-    /// Its UUIDv7.
+    /// Returns the request ID, a UUIDv7.
     fn request_id(&self) -> &str;
-    /// Who asks.
+    /// Returns the author of the request.
     fn author(&self) -> Option<&v1::Author>;
-    /// The version of the policy its sender had in mind.
+    /// Returns the policy version that the caller expects.
     fn policy_version(&self) -> Option<u32>;
 }
 
@@ -30,5 +30,5 @@ macro_rules! changing {
     };
 }
 
-// Every message that has these three fields.
+// Implements the trait for every message that has these three fields.
 include!("generated/changing.rs");

@@ -1,23 +1,22 @@
-//! Text that people write as they like and that is kept for years: it holds no identifier of
-//! anybody.
+//! Validation of free text. It is retained for years, so it must not contain personal identifiers.
 
 use crate::input::{FieldError, Problem};
 use i18n::t;
 use ledger::model::Text;
 
-/// What each character of a CURP is: a letter, a digit, or either (RENAPO's rule, 2018).
+/// The class of each CURP character: letter, digit or either (RENAPO's rule, 2018).
 const CURP_SHAPE: &[u8; 18] = b"AAAA000000AAAAAAX0";
-/// The states as a CURP has them, and those born abroad.
+/// The state codes used in a CURP, including the code for birth abroad.
 const CURP_STATES: &[u8] = b"ASBCBSCCCLCMCSCHDFDGGTGRHGJCMCMNMSNTNLOCPLQTQRSPSLSRTCTSTLVZYNZSNE";
 /// Digits of an NSS.
 const NSS_DIGITS: usize = 11;
-/// How an NSS is printed: 12-34-56-7890-1.
+/// Digit groups of a printed NSS: 12-34-56-7890-1.
 const NSS_GROUPS: [usize; 5] = [2, 2, 2, 4, 1];
 
-/// A text as somebody wrote it; it may be empty.
+/// Parses free text, which may be empty.
 ///
 /// # Errors
-/// When it is too long, holds control characters, or holds a CURP or an NSS.
+/// Fails if it is too long, or contains control characters, a CURP or an NSS.
 pub fn read<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, FieldError> {
     let text = Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))?;
     if holds_identifier(given) {
@@ -29,8 +28,9 @@ pub fn read<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, Fie
     Ok(text)
 }
 
-/// Whether a word of a text looks like a CURP or an NSS. One that a mistake was made in identifies
-/// as well, so a CURP's check digit is not asked; an NSS's is, since other numbers have as many.
+/// Returns whether the text contains something that looks like a CURP or an NSS. A mistyped CURP
+/// still identifies a person, so its check digit is ignored. An NSS's check digit is verified,
+/// because other numbers have the same length.
 fn holds_identifier(text: &str) -> bool {
     let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let words: Vec<&[u8]> = words.map(str::as_bytes).collect();
@@ -38,8 +38,8 @@ fn holds_identifier(text: &str) -> bool {
     whole || (0..words.len()).any(|first| begins_divided(&words[first..]))
 }
 
-/// Whether words in a row are a CURP or an NSS that was written in groups. Other words may come to
-/// the same shape, so that a CURP's sex and state are looked at as well.
+/// Returns whether the leading words form a CURP or NSS written in groups. Ordinary words can match
+/// the same pattern, so a CURP's sex and state codes are checked too.
 fn begins_divided(words: &[&[u8]]) -> bool {
     let mut joined = Vec::with_capacity(CURP_SHAPE.len());
     for word in words {
@@ -66,7 +66,7 @@ fn is_curp(word: &[u8]) -> bool {
     word.len() == CURP_SHAPE.len() && word.iter().zip(CURP_SHAPE).all(fits)
 }
 
-/// Ten digits and Luhn's (ISO/IEC 7812-1, annex B).
+/// Returns whether the word is ten digits plus a Luhn check digit (ISO/IEC 7812-1, annex B).
 fn is_nss(word: &[u8]) -> bool {
     let digits = word.len() == NSS_DIGITS && word.iter().all(u8::is_ascii_digit);
     let values = word.iter().rev().map(|digit| u32::from(digit.wrapping_sub(b'0')));
@@ -88,7 +88,7 @@ mod tests {
             ("XEXA400413MOCXXXA1 no cabe", false),
             ("paciente (xexa400413mocxxxa9)", false),
             ("XEXA400413MOCXXXA1B", true),
-            // The number that textbooks use for Luhn's rule.
+            // The textbook example of the Luhn algorithm.
             ("NSS:79927398713.", false),
             ("79927398710", true),
             ("curp XEXA 400413 MOCXXX A1, de guardia", false),

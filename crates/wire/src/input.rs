@@ -1,4 +1,4 @@
-//! What is wrong with a request: which field, which bound, what to do.
+//! Request validation errors, each with the field, the limit and the fix.
 
 use crate::limits::ECHO_BYTES_MAX;
 use i18n::{Texts, t};
@@ -6,108 +6,108 @@ use ledger::Refusal;
 use ledger::model::{CluesError, TextError};
 use std::fmt;
 
-/// A request that does not become a command.
+/// An error that prevents a request from being converted to a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputError {
-    /// A field is wrong in itself.
+    /// A field is invalid regardless of the ledger's state.
     Field(FieldError),
-    /// A field is well formed and names what does not exist here.
+    /// A field is well formed but names a resource that does not exist.
     Unknown {
-        /// The field.
+        /// The field's path.
         field: String,
-        /// The name it gave, cut to a bounded length.
+        /// The requested name, truncated.
         name: String,
-        /// The refusal the ledger would give.
+        /// The rejection that the ledger would return.
         refusal: Refusal,
     },
 }
 
-/// A field that is wrong in itself.
+/// A field that is invalid regardless of the ledger's state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldError {
     /// The field's path, such as `legs[0].candidates[2].name`.
     pub field: String,
-    /// What is wrong with it.
+    /// The reason why the field is invalid.
     pub problem: Problem,
 }
 
-/// What is wrong with a field. Each has a text in both languages, with the bound and the remedy.
+/// The reason why a field is invalid. Each has a message in both languages, with the limit and the
+/// fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// It was left out.
+    /// A required field is missing.
     Missing,
-    /// A resource name of another form.
+    /// A malformed resource name.
     Name {
-        /// The form it must have.
+        /// The expected pattern.
         pattern: &'static str,
     },
-    /// No CLUES.
+    /// An invalid CLUES.
     Clues(CluesError),
-    /// No institution's three letters.
+    /// An invalid three-letter institution code.
     Institution,
-    /// No service's code.
+    /// An invalid service code.
     ServiceCode,
-    /// No UUID.
+    /// An invalid UUID.
     Uuid,
-    /// Text that is too long or holds control characters.
+    /// Text that is too long or contains control characters.
     Text(TextError),
-    /// A number out of its bounds.
+    /// A number that is out of range.
     Range {
-        /// The number given.
+        /// The value received.
         given: i64,
-        /// The smallest allowed.
+        /// The minimum allowed.
         min: i64,
-        /// The largest allowed.
+        /// The maximum allowed.
         max: i64,
     },
-    /// Too many of a thing.
+    /// A list with too many items.
     Count {
-        /// How many were given.
+        /// The number of items received.
         given: usize,
-        /// The most allowed.
+        /// The maximum allowed.
         max: usize,
     },
-    /// A number that is none of the published ones.
+    /// An undefined enum value.
     Choice {
-        /// The number given.
+        /// The value received.
         given: i32,
     },
-    /// A person's number that is not 16 bytes, or only zeros.
+    /// A person ID that is not 16 bytes long, or is all zeros.
     Person {
-        /// Bytes given.
+        /// The length received, in bytes.
         bytes: usize,
     },
-    /// A time before 1970, after 9999, or with impossible nanoseconds.
+    /// A time before 1970, after 9999, or with invalid nanoseconds.
     Time,
-    /// A length of time that is negative, longer than the protocol knows, or with impossible
-    /// nanoseconds.
+    /// A duration that is negative, exceeds the protobuf maximum, or has invalid nanoseconds.
     Length,
-    /// No day from 2000 to 2179.
+    /// Not a valid date from 2000 to 2179.
     Date,
-    /// Biometric data, which serve no purpose here.
+    /// Biometric data, which cupo does not use.
     Biometric,
-    /// An identifier that cannot be one, in both languages; the identifier itself is not repeated.
+    /// An invalid personal identifier. The messages do not contain the identifier.
     Identifier(Texts<String>),
-    /// Not what JSON, a path or a query has for it.
+    /// A malformed value in a JSON body, URL path or query string.
     Json(Texts<String>),
-    /// It does not fit with something else that is said or kept.
+    /// A value that is inconsistent with another field or with stored state.
     Unfit(Texts<String>),
-    /// Something that an emergency may be no reason for: to be shown somebody's records.
+    /// Disclosure of a patient's records, which an emergency does not justify.
     Emergency,
-    /// A position that is not on the globe.
+    /// A latitude or longitude that is out of range.
     Position,
-    /// No IANA time zone.
+    /// An invalid IANA time zone.
     Zone,
-    /// It names something of another facility than the stream was opened for.
+    /// A resource of a facility other than the one the stream was opened for.
     OtherFacility,
-    /// It is given beside another field, and only one of the two may be.
+    /// Two mutually exclusive fields are both set.
     Beside {
-        /// The other.
+        /// The other field.
         other: &'static str,
     },
-    /// It must grow from one item to the next.
+    /// A value that must increase from item to item, but does not.
     NotIncreasing {
-        /// The item before it.
+        /// The value in the previous item.
         before: u64,
     },
 }
@@ -151,19 +151,19 @@ impl Problem {
 }
 
 impl FieldError {
-    /// A field and what is wrong with it.
+    /// Creates an error for a field.
     #[must_use]
     pub fn new(field: &str, problem: Problem) -> Self {
         Self { field: field.into(), problem }
     }
 
-    /// The same error, seen from the message that holds the field's own.
+    /// Prefixes the field's path with the enclosing field.
     #[must_use]
     pub fn within(self, outer: &str) -> Self {
         Self { field: format!("{outer}.{}", self.field), ..self }
     }
 
-    /// The same error, seen from a list whose item it is about.
+    /// Prefixes the field's path with the enclosing list and the item's index.
     #[must_use]
     pub fn item(self, outer: &str, index: usize) -> Self {
         Self { field: format!("{outer}[{index}].{}", self.field), ..self }
@@ -171,13 +171,13 @@ impl FieldError {
 }
 
 impl InputError {
-    /// A name that leads nowhere.
+    /// Creates an error for a name that matches no resource.
     #[must_use]
     pub fn unknown(field: &str, name: &str, refusal: Refusal) -> Self {
         Self::Unknown { field: field.into(), name: echo(name), refusal }
     }
 
-    /// The same error, seen from a list whose item it is about.
+    /// Prefixes the field's path with the enclosing list and the item's index.
     #[must_use]
     pub fn item(self, outer: &str, index: usize) -> Self {
         match self {
@@ -189,7 +189,7 @@ impl InputError {
     }
 }
 
-/// A text from outside as an error may repeat it: bounded, and without control characters.
+/// Makes untrusted text safe to echo in an error: truncates it and removes control characters.
 fn echo(text: &str) -> String {
     let mut end = text.len().min(ECHO_BYTES_MAX);
     while !text.is_char_boundary(end) {

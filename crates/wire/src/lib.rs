@@ -2,10 +2,10 @@
 //!
 //! Start at [`v1`] for messages, clients and services; at [`names`] for resource names; at
 //! [`booking`], [`catalogue`], [`capacity`], [`person`], [`mod@referral`], [`findings`] and
-//! [`policy`] for requests; at [`outcome`] and [`mod@reason`] for answers.
+//! [`policy`] for requests; at [`outcome`] and [`mod@reason`] for responses.
 //!
 //! Invariants: every conversion is total. Input becomes either a valid value or an [`InputError`]
-//! that names the field, the bound and the remedy; no input can panic.
+//! that names the field, the limit and the fix; no input can cause a panic.
 //!
 //! Must not use: openraft, storage, sockets, clocks.
 
@@ -33,7 +33,7 @@ pub mod v1 {
     pub const FILE_DESCRIPTOR_SET: &[u8] = include_bytes!("generated/cupo.v1.bin");
 }
 
-/// The messages and service of package `cupo.internal.v1`, for peers alone.
+/// The messages and service of package `cupo.internal.v1`, used only between peers.
 #[allow(missing_docs, unused_qualifications, clippy::all)]
 pub mod internal {
     include!("generated/cupo.internal.v1.rs");

@@ -1,4 +1,4 @@
-//! What became of commands, for messages that carry many.
+//! Per-command outcomes for batch and streaming responses.
 
 use crate::convert::request;
 use crate::input::InputError;
@@ -7,7 +7,7 @@ use ledger::model::Revision;
 use ledger::{Applied, Done, Granted, Outcome, Refusal};
 use v1::ErrorReason;
 
-/// What became of one command.
+/// Converts the outcome of one command to a message.
 #[must_use]
 pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
     match &applied.outcome {
@@ -50,7 +50,7 @@ pub fn message(sequence: u64, applied: &Applied) -> v1::Outcome {
     }
 }
 
-/// A refusal by the ledger.
+/// Builds the outcome of a command that the ledger rejected.
 #[must_use]
 pub fn refused(sequence: u64, revision: Revision, refusal: &Refusal) -> v1::Outcome {
     v1::Outcome {
@@ -62,13 +62,13 @@ pub fn refused(sequence: u64, revision: Revision, refusal: &Refusal) -> v1::Outc
     }
 }
 
-/// A refusal before the ledger was asked.
+/// Builds the outcome of a command that was rejected before it reached the ledger.
 #[must_use]
 pub fn unasked(sequence: u64, reason: ErrorReason) -> v1::Outcome {
     v1::Outcome { sequence, reason: reason.into(), ..Default::default() }
 }
 
-/// A command that could not be read.
+/// Builds the outcome of a command with invalid input.
 #[must_use]
 pub fn unfit(sequence: u64, error: &InputError) -> v1::Outcome {
     let (reason, field, problem) = match error {
@@ -84,7 +84,8 @@ pub fn unfit(sequence: u64, error: &InputError) -> v1::Outcome {
     v1::Outcome { metadata, ..unasked(sequence, reason) }
 }
 
-/// For each leg which candidate was taken; nothing when it was always the first.
+/// Returns the index of the chosen candidate for each item, or an empty list if the first was
+/// always chosen.
 fn choices(granted: &Granted) -> Vec<u32> {
     let taken = &granted.choices[..usize::from(granted.legs).min(granted.choices.len())];
     if taken.iter().all(|choice| *choice == 0) {

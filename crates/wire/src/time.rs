@@ -1,4 +1,4 @@
-//! Moments as timestamps, and back; lengths of time.
+//! Conversions for timestamps, dates and durations.
 
 use crate::input::{FieldError, Problem};
 use crate::limits::{LENGTH_SECONDS_MAX, SECONDS_MAX};
@@ -6,7 +6,8 @@ use ledger::model::{Day, Moment};
 use prost_types::Timestamp;
 use std::time::Duration;
 
-/// A moment as a timestamp; `None` for the first and the last moment, which mean "none".
+/// Converts a time to a protobuf timestamp. Returns `None` for the minimum and maximum values,
+/// which mean "unset".
 #[must_use]
 pub fn timestamp(moment: Moment) -> Option<Timestamp> {
     if moment == Moment::ZERO || moment == Moment::MAX {
@@ -19,30 +20,32 @@ pub fn timestamp(moment: Moment) -> Option<Timestamp> {
     })
 }
 
-/// A moment as text (RFC 3339, UTC); empty for the first and the last moment, which mean "none".
+/// Formats a time as RFC 3339 in UTC. Returns an empty string for the minimum and maximum values,
+/// which mean "unset".
 #[must_use]
 pub fn text(at: Moment) -> String {
     timestamp(at).map_or_else(String::new, |at| at.to_string())
 }
 
-/// A day as YYYY-MM-DD; empty for the last one, which means "without end".
+/// Formats a day as YYYY-MM-DD. Returns an empty string for the maximum value, which means "no end
+/// date".
 #[must_use]
 pub fn day_text(day: Day) -> String {
     if day == Day::MAX {
         return String::new();
     }
-    // A day begins at the same hour of UTC all year, before noon: UTC's date is the day's.
+    // A day starts at the same UTC hour all year, before noon, so the UTC date is the day's date.
     let text = text(day.begins());
     text.get(..DATE_CHARACTERS).unwrap_or_default().to_owned()
 }
 
-/// The characters of a date.
+/// Length of a YYYY-MM-DD date.
 const DATE_CHARACTERS: usize = 10;
 
-/// A day from YYYY-MM-DD; the one without end when empty.
+/// Parses a YYYY-MM-DD date. An empty string means "no end date".
 ///
 /// # Errors
-/// When it is no such date, or lies before 2000-01-01 or after 2179-06-05.
+/// Fails if the date is malformed, before 2000-01-01 or after 2179-06-05.
 pub fn day(field: &str, given: &str) -> Result<Day, FieldError> {
     let wrong = || FieldError::new(field, Problem::Date);
     if given.is_empty() {
@@ -56,10 +59,10 @@ pub fn day(field: &str, given: &str) -> Result<Day, FieldError> {
     if day_text(day) == given { Ok(day) } else { Err(wrong()) }
 }
 
-/// A timestamp as a moment, rounded down to the microsecond.
+/// Parses a protobuf timestamp, rounding down to the microsecond.
 ///
 /// # Errors
-/// When it lies before 1970 or after 9999, or its nanoseconds are none.
+/// Fails if it is before 1970 or after 9999, or has invalid nanoseconds.
 pub fn moment(field: &str, given: &Timestamp) -> Result<Moment, FieldError> {
     let wrong = || FieldError::new(field, Problem::Time);
     if !(0..=SECONDS_MAX).contains(&given.seconds) || !(0..1_000_000_000).contains(&given.nanos) {
@@ -70,11 +73,11 @@ pub fn moment(field: &str, given: &Timestamp) -> Result<Moment, FieldError> {
     Ok(Moment::from_micros(seconds * 1_000_000 + micros))
 }
 
-/// A length of time. The bounds are checked here, because the conversion that comes with the
-/// message overflows on the smallest of all numbers.
+/// Parses a protobuf duration. The range is checked here because prost's own conversion overflows
+/// on the minimum integer.
 ///
 /// # Errors
-/// When it is negative or longer than 10,000 years, or its nanoseconds are none.
+/// Fails if it is negative, exceeds 10,000 years, or has invalid nanoseconds.
 pub fn length(field: &str, given: &prost_types::Duration) -> Result<Duration, FieldError> {
     let wrong = || FieldError::new(field, Problem::Length);
     if !(0..=LENGTH_SECONDS_MAX).contains(&given.seconds)

@@ -1,5 +1,5 @@
-//! Calls with one request and one answer go through tonic as bytes. It is generic over both
-//! messages, and would else be compiled again for each method, in each crate that calls it.
+//! Passes unary calls through tonic as raw bytes. Tonic is generic over both message types, so it
+//! would otherwise be compiled again for each method in each calling crate.
 
 use prost::Message;
 use prost::bytes::{Buf, BufMut, Bytes};
@@ -8,7 +8,7 @@ use tonic::codegen::BoxFuture;
 use tonic::server::UnaryService;
 use tonic::{Request, Response, Status};
 
-/// Passes the bytes of a message on.
+/// A codec that passes message bytes through unchanged.
 pub(crate) struct Raw;
 
 impl Codec for Raw {
@@ -47,7 +47,7 @@ impl Decoder for Raw {
 
 type Answering = BoxFuture<Response<Bytes>, Status>;
 
-/// Any method of a server.
+/// A type-erased server method.
 pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Result<Answering, Status> + Send>);
 
 impl UnaryService<Bytes> for Method {
@@ -59,7 +59,7 @@ impl UnaryService<Bytes> for Method {
     }
 }
 
-/// A server's method, taking and giving bytes.
+/// Wraps a typed server method so that it takes and returns bytes.
 pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
     mut typed: impl UnaryService<Q, Response = A, Future = BoxFuture<Response<A>, Status>>
     + Send
@@ -72,7 +72,7 @@ pub(crate) fn method<Q: Message + Default, A: Message + 'static>(
     }))
 }
 
-/// The message that a client was answered.
+/// Decodes the response that a client received.
 pub(crate) fn answer<A: Message + Default>(raw: Response<Bytes>) -> Result<Response<A>, Status> {
     let (metadata, bytes, extensions) = raw.into_parts();
     Ok(Response::from_parts(metadata, decoded(bytes)?, extensions))
@@ -82,7 +82,7 @@ pub(crate) fn encoded(message: impl Message) -> Bytes {
     message.encode_to_vec().into()
 }
 
-/// gRPC has INTERNAL for a message that cannot be parsed.
+/// Decodes a message. gRPC specifies INTERNAL for messages that cannot be parsed.
 fn decoded<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
     M::decode(bytes).map_err(|error| Status::internal(error.to_string()))
 }

@@ -1,9 +1,9 @@
-//! The worker that looks ahead, beside the leader: an affiliation that ends before an appointment
-//! is found before its person stands at the door.
+//! The review worker, which runs on the leader. It detects an affiliation that ends before an
+//! appointment, before the patient arrives.
 //!
-//! It walks all commitments again and again, some at a time, since nothing leads from a person to
-//! their bookings where bookings are made. It decides nothing and remembers nothing: what it finds
-//! is proposed, and judged again.
+//! It repeatedly scans all commitments in batches, because the ledger has no index from a person to
+//! their bookings for this purpose. It is stateless and decides nothing: its findings are proposed
+//! and validated by the ledger.
 
 use crate::limits::{REVIEW_INTERVAL, REVIEWED_AT_ONCE, REVIEWS_AT_ONCE};
 use crate::quarantine::Quarantine;
@@ -13,15 +13,16 @@ use ledger::operations::ReviewBooking;
 use ledger::{Act, View};
 use wire::names;
 
-/// How many times as long before an appointment its person is asked as policy gives them to answer:
-/// an institution that only renews its word has time to say so.
+/// How far ahead of an appointment the patient is asked, as a multiple of the policy's decision
+/// time. This leaves an institution time to renew the affiliation.
 const AHEAD: u64 = 2;
 
-/// The worker.
+/// The review worker's definition.
 pub(crate) const REVIEW: Rounds<CommitmentId> =
     Rounds { first: CommitmentId(0), look, idle: REVIEW_INTERVAL, busy: REVIEW_INTERVAL };
 
-/// The appointments among the next commitments that need another right, and where to go on.
+/// Returns reviews for those of the next commitments that need a new legal basis, and the position
+/// to resume from.
 fn look(
     view: &View,
     from: CommitmentId,

@@ -2,49 +2,52 @@
 
 use std::time::Duration;
 
-/// How long a map serves on although the catalogue has changed, so that an import does not have it
-/// drawn anew for every search.
+/// How long the service index stays in use after the catalogue changes, so that an import does not
+/// cause a rebuild on every search.
 pub(crate) const MAP_AGE_MAX: Duration = Duration::from_secs(1);
 
-/// How often the leader looks for referrals that search, at least: who asks has an answer before
-/// they look up.
+/// The base interval at which the leader checks for searching referrals; short enough to feel
+/// immediate.
 pub(crate) const DISPATCH_INTERVAL: Duration = Duration::from_millis(20);
 
-/// How much longer than it looked the leader rests before it looks again, when it found nothing to
-/// do: a long queue that nobody has room for takes a tenth of a core at most.
+/// The ratio of idle time to planning time after a pass that found nothing. A long queue without
+/// capacity uses at most a tenth of a core.
 pub(crate) const DISPATCH_REST: u32 = 9;
 
-/// How often the leader looks ahead at some of the bookings, and at how many: a million in a
-/// minute, by less than a hundredth of a core.
+/// The interval and batch size of the leader's review of bookings: a million per minute, using
+/// under 1% of a core.
 pub(crate) const REVIEW_INTERVAL: Duration = Duration::from_millis(250);
 
 /// See [`REVIEW_INTERVAL`].
 pub(crate) const REVIEWED_AT_ONCE: usize = 4_096;
 
-/// How many of these are put to everybody at once, where the people of a whole institution are
-/// concerned: bookings wait behind them.
+/// The maximum reviews proposed at once when a whole institution's patients are affected, because
+/// bookings queue behind them.
 pub(crate) const REVIEWS_AT_ONCE: usize = 256;
 
-/// How long the leader rests between two looks at clinics that found nothing to do.
+/// The delay after a clinic scan that found nothing to do.
 pub(crate) const CLINICS_INTERVAL: Duration = Duration::from_millis(250);
 
-/// Services of one look: a nation's 310,000 take ten.
+/// The services per scan step. The country's 310,000 take ten steps.
 pub(crate) const CLINICS_AT_ONCE: usize = 32_768;
 
-/// Acts tried in one look: an offer that the law refuses is tried again in every round.
+/// The operations tried per scan step. An offer without a legal basis is retried in every round.
 pub(crate) const CLINIC_TRIALS_AT_ONCE: usize = 4_096;
 
-/// Acts proposed at once. Bookings wait behind them, and a year of slots for each fits into a call.
+/// The operations proposed at once. Bookings queue behind them, and a year of slots for each must
+/// fit in one call.
 pub(crate) const CLINIC_ACTS_AT_ONCE: usize = 64;
 
-/// Free slots tried for somebody who waits. More than one, since they may have a visit at its time.
+/// The free slots tried for a waiting patient. More than one, because they may have another
+/// appointment at that time.
 pub(crate) const WAITER_SLOTS_TRIED: usize = 4;
 
-/// How far from a slot that did not suit the next offer lies, if it can: in another shift.
+/// The preferred distance, in seconds, between a slot that did not suit and the next offer: another
+/// shift.
 pub(crate) const WAITER_APART_SECONDS: u64 = 6 * 3_600;
 
-/// The local hours in which somebody who left an offer unanswered gets the next one.
+/// The local hours during which a patient who left an offer unanswered may get the next one.
 pub(crate) const WAKING_HOURS: std::ops::Range<u32> = 8..21;
 
-/// How long a proposal may take to be agreed on before it is thought out anew.
+/// How long a worker's proposal may take to commit before it is planned again.
 pub(crate) const PROPOSAL_TIMEOUT: Duration = Duration::from_secs(2);

@@ -1,9 +1,10 @@
-//! The worker beside the leader: finds places for the referrals that search, and proposes them.
+//! The dispatcher, which runs on the leader: it finds places for searching referrals and proposes
+//! offers.
 //!
-//! It decides nothing. What it proposes names the round it was thought out for, so that it may
-//! repeat itself after any crash, and two workers do no harm; what it knows besides (`Turns`), it
-//! may forget. Proposals are carried out in the order of turns: a freed place goes to who is next,
-//! and nobody races for it.
+//! It decides nothing itself. Each proposal names the round that it was planned for, so repeats
+//! after a crash and concurrent workers are harmless, and its own state (`Turns`) can be discarded.
+//! Proposals are applied in priority order, so a freed place goes to the next referral without a
+//! race.
 
 use crate::limits::{DISPATCH_INTERVAL, DISPATCH_REST};
 use crate::node::Node;
@@ -18,24 +19,24 @@ use std::time::Duration;
 /// The name of this worker in logs and status.
 pub(crate) const TASK: &str = "dispatch";
 
-/// What came of thinking once.
+/// The result of one planning pass.
 struct Thought {
     planned: Planned,
     turns: Turns,
-    /// How long to rest before thinking again.
+    /// The delay before the next pass.
     rest: Duration,
 }
 
 impl Thought {
-    /// Nothing to propose, nothing to remember.
+    /// Returns a result with no proposals and no state.
     fn nothing() -> Self {
         let (planned, turns) = (Planned::default(), Turns::default());
         Self { planned, turns, rest: DISPATCH_INTERVAL }
     }
 }
 
-/// Finds places until the node stops. While some proposals are agreed on, the next are thought out;
-/// they are handed in one group after the other, so that turns stay in order.
+/// Dispatches until the node stops. The next proposals are planned while the previous ones are
+/// committed; batches are submitted sequentially to preserve priority order.
 pub(crate) async fn run(node: &Node) {
     let began = Instant::now();
     let mut closing = node.closing.clone();
@@ -53,7 +54,7 @@ pub(crate) async fn run(node: &Node) {
             }
         }
         if !node.is_leader() {
-            // Whoever leads next begins afresh.
+            // The next leader starts from scratch.
             (turns, ready) = (Turns::default(), Vec::new());
             pause = DISPATCH_INTERVAL;
             continue;
@@ -66,7 +67,7 @@ pub(crate) async fn run(node: &Node) {
     }
 }
 
-/// Thinks of those whose turn it is, away from the threads that serve.
+/// Plans offers for the referrals that are due, on a blocking thread.
 async fn think(
     node: &Node,
     mut turns: Turns,
@@ -75,7 +76,7 @@ async fn think(
 ) -> (Thought, Quarantine) {
     let view = node.replica.view();
     if view.referrals_at(Stage::Searching).next().is_none() {
-        // Nobody is to be remembered, and no map drawn before it is needed.
+        // There is no state to keep, and the service index is not built until needed.
         return (Thought::nothing(), quarantine);
     }
     let (atlas, now) = (node.search_index.of(&view).await, node.now(&view));
@@ -94,7 +95,7 @@ async fn think(
         .await
 }
 
-/// Proposes, and says of which referrals to think again.
+/// Proposes the offers and returns the referrals to plan again.
 async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
     if proposals.is_empty() {
         return Vec::new();
@@ -104,7 +105,7 @@ async fn propose(node: &Node, proposals: Vec<MakeOffers>) -> Vec<ReferralId> {
     match node.propose(TASK, commands.collect()).await {
         Some(applied) => {
             let outcomes = proposed.iter().zip(&applied);
-            // Where somebody else was faster.
+            // Rejected because another command got there first.
             let refused = outcomes.filter(|(_, one)| matches!(one.outcome, Outcome::Refused(_)));
             refused.map(|(id, _)| *id).collect()
         }

@@ -1,5 +1,5 @@
-//! What workers beside the leader share: they go through the state again and again, some of it at
-//! a time, and propose what they find. What is lost on the way is found in the next round.
+//! The common loop of the leader's workers: they scan the state repeatedly in batches and propose
+//! what they find. A lost proposal is found again in the next round.
 
 use crate::node::Node;
 use crate::quarantine::Quarantine;
@@ -11,20 +11,20 @@ use std::time::Duration;
 /// that record.
 pub(crate) type Look<N> = fn(&View, N, Moment, &mut Quarantine) -> (Vec<Act>, N);
 
-/// A worker that goes through records numbered by `N`.
+/// A worker that scans records with cursors of type `N`.
 pub(crate) struct Rounds<N> {
-    /// Where it begins.
+    /// The initial cursor.
     pub first: N,
     /// Finds the due work and the next cursor.
     pub look: Look<N>,
-    /// How long it rests after a look that changed nothing.
+    /// The delay after a scan that changed nothing.
     pub idle: Duration,
-    /// How long after one that did.
+    /// The delay after a scan that changed something.
     pub busy: Duration,
 }
 
 impl<N: Copy + Send + 'static> Rounds<N> {
-    /// Works until the node stops.
+    /// Runs the worker until the node stops.
     pub async fn run(self, task: &'static str, node: &Node) {
         let Self { first: mut next, look, idle, busy } = self;
         let (mut closing, mut pause) = (node.closing.clone(), idle);

@@ -1,8 +1,8 @@
-//! The worker for clinics, beside the leader: it opens the next day of their hours when that is
-//! due, and offers free slots to those who wait.
+//! The clinic worker, which runs on the leader. It opens the next days of each schedule when due,
+//! and offers free slots to waiting patients.
 //!
-//! It remembers nothing but where to look next. The ledger refuses what is proposed twice, so a
-//! crash or a new leader does no harm, and days that were missed are opened together.
+//! Its only state is a scan position. The ledger rejects duplicate proposals, so a crash or leader
+//! change is harmless, and missed days are opened together.
 
 use crate::limits::{
     CLINIC_ACTS_AT_ONCE, CLINIC_TRIALS_AT_ONCE, CLINICS_AT_ONCE, CLINICS_INTERVAL,
@@ -19,12 +19,12 @@ use std::error::Error;
 use std::time::Duration;
 use wire::names;
 
-/// The worker.
+/// The clinic worker's definition.
 pub(crate) const CLINICS: Rounds<ServiceId> =
     Rounds { first: ServiceId(0), look, idle: CLINICS_INTERVAL, busy: Duration::ZERO };
 
-/// What is due at the next services, and where to go on. What would be refused is not proposed: it
-/// would fill the log round after round.
+/// Returns the operations due at the next services, and the position to resume from. Operations
+/// that would be rejected are omitted, because they would fill the log on every round.
 fn look(
     view: &View,
     from: ServiceId,
@@ -78,16 +78,16 @@ fn roll(
     })))
 }
 
-/// What may be done for those who wait for a service, in their order.
+/// Returns the candidate operations for a service's waiting list, in list order.
 fn waiting(view: &View, id: ServiceId, service: &Service, now: Moment) -> Vec<Act> {
-    // What is free for staff, and for the public.
+    // Cached free slots, for staff and for the public.
     let (mut acts, mut known) = (Vec::new(), [None, None]);
     for waiter in service.waiters() {
         let (person, until) = (waiter.person, view.wanted_until(id, waiter));
         if view.waits_in_vain(id, waiter, now) {
             acts.push(Act::LeaveWaiting(LeaveWaiting { service: id, person }));
         } else if view.opens(id) < until && view.held_for(waiter, now).is_none() {
-            // One night would use up all offers of somebody who sleeps.
+            // Otherwise one night would use up all the offers of a sleeping patient.
             if !(view.was_silent(waiter) && is_night(view, service, now)) {
                 let booker = view.booker(Some(waiter.author), None);
                 let free = known[usize::from(booker.is_public)]
@@ -110,8 +110,8 @@ fn is_night(view: &View, service: &Service, now: Moment) -> bool {
     hour.is_some_and(|hour| !WAKING_HOURS.contains(&hour))
 }
 
-/// The free slots to try for somebody. First come those that are not close to one that they let
-/// pass, or to another visit of theirs: the same thing would be against them.
+/// Returns the free slots to try for a waiting patient. Slots far from any that they passed up and
+/// from their other appointments come first, because nearby ones would probably not suit either.
 fn suiting(view: &View, waiter: &Waiter, free: &[(Moment, Place)], now: Moment) -> Vec<Place> {
     let own = view.owned_by(waiter.person).filter_map(|id| Some(view.commitment(id)?.place));
     let taken: Vec<Moment> =
@@ -126,7 +126,7 @@ fn suiting(view: &View, waiter: &Waiter, free: &[(Moment, Place)], now: Moment) 
     apart.chain(close).take(WAITER_SLOTS_TRIED).map(|(_, place)| *place).collect()
 }
 
-/// The slots of a service that have room for somebody, by time.
+/// Returns a service's slots with capacity for `booker`, sorted by time.
 fn free(view: &View, service: &Service, booker: Booker, now: Moment) -> Vec<(Moment, Place)> {
     let mut free = Vec::new();
     for &agenda in service.agendas.iter() {
@@ -150,7 +150,7 @@ mod tests {
     };
     use ledger::{Command, Outcome};
 
-    /// So many hours after a midnight in Mexico City.
+    /// Returns the time `hour` hours after a midnight in Mexico City.
     fn at(hour: u64) -> Moment {
         Moment::from_seconds(20_850 * 86_400 + (6 + hour) * 3_600)
     }

@@ -1,4 +1,4 @@
-//! Where services stand, for searches.
+//! The cached spatial index of services, used by searches.
 
 use crate::executor::Executor;
 use crate::limits::MAP_AGE_MAX;
@@ -10,9 +10,9 @@ use std::panic::resume_unwind;
 use std::sync::{Arc, PoisonError, RwLock};
 use tokio::sync::Mutex;
 
-/// Where services stand, drawn again when the catalogue has changed.
+/// The spatial index of services, rebuilt when the catalogue changes.
 pub struct Map {
-    /// Measured ways, where somebody measured them.
+    /// The measured travel times, if any.
     ways: Arc<MeasuredWays>,
     drawn: RwLock<Option<(Instant, Arc<Atlas>)>>,
     drawing: Mutex<()>,
@@ -21,17 +21,17 @@ pub struct Map {
 }
 
 impl Map {
-    /// A map that is drawn when it is first asked for.
+    /// Creates a cache whose index is built on first use.
     pub fn new(ways: Arc<MeasuredWays>, failures: TaskFailures, executor: Executor) -> Self {
         Self { ways, drawn: RwLock::default(), drawing: Mutex::default(), failures, executor }
     }
 
-    /// The map for a view. During an import it may be a moment behind; what has closed meanwhile
-    /// is seen in the view.
+    /// Returns the index for a view. During an import it may lag briefly; closures are still seen
+    /// through the view.
     ///
     /// # Panics
-    /// When building the first map panics: an empty map would report that no place is free. Later
-    /// failures keep the previous map in use.
+    /// If building the first index panics, because an empty one would report that no place is free.
+    /// Later failures keep the previous index in use.
     pub async fn of(&self, view: &Arc<View>) -> Arc<Atlas> {
         if let Some(atlas) = self.fresh(view) {
             return atlas;

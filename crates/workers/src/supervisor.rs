@@ -8,7 +8,7 @@ use replica::{ProposeError, Replica, TaskFailures};
 use std::pin::pin;
 use std::time::Duration;
 
-/// The pause before a restart, multiplied by the panics in a row up to [`STALLED_AFTER`].
+/// The pause before a restart, multiplied by the consecutive panics up to [`STALLED_AFTER`].
 const RESTART_PAUSE: Duration = Duration::from_millis(500);
 /// Panics in a row after which a worker is stalled.
 const STALLED_AFTER: u32 = 3;
@@ -41,8 +41,8 @@ pub async fn restart_on_panic<F: Future<Output = ()>>(
     }
 }
 
-/// Reports a worker's proposal that failed. Most causes, such as an election, pass by themselves or
-/// have their own place in status; the others are failures of the worker.
+/// Reports a worker's failed proposal. Most causes, such as an election, are transient or reported
+/// elsewhere in status; the others are recorded as worker failures.
 pub fn report_proposal(replica: &Replica, task: &'static str, error: &ProposeError) {
     if matches!(error, ProposeError::Size { .. } | ProposeError::Level { .. }) {
         replica.failures().record(task, "", error);

@@ -1,36 +1,37 @@
-//! Who treated whose patients: the exchange balance, from which institutions compensate each other.
+//! The exchange balance: which institution treated whose patients. Institutions use it to
+//! compensate each other.
 //!
-//! Small counts are suppressed, and others with them, so that no small one follows from a total: a
-//! count of two in a state may be two people somebody knows.
+//! Small counts are suppressed, because a count of two in a state could identify people. Further
+//! cells are suppressed so that no small count can be derived from the totals.
 
 use ledger::model::InstitutionCode;
 use std::collections::BTreeMap;
 
-/// A count below this is not published.
+/// The smallest non-zero count that is published.
 pub const SMALLEST: u64 = 5;
 
-/// How many patients of an institution were treated by which, in which state.
+/// Patient counts by home institution, treating institution and state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Balance(BTreeMap<(InstitutionCode, InstitutionCode, u8), u64>);
 
 impl Balance {
-    /// One more patient of `home`, treated by `by` in a state.
+    /// Counts one patient of `home` who was treated by `by` in a state.
     pub fn add(&mut self, home: InstitutionCode, by: InstitutionCode, state: u8) {
         *self.0.entry((home, by, state)).or_default() += 1;
     }
 
-    /// Everybody who was treated.
+    /// Returns the total number of treated patients.
     #[must_use]
     pub fn total(&self) -> u64 {
         self.0.values().sum()
     }
 
-    /// Patients of `home` treated by `by` in a state.
+    /// Returns the number of patients of `home` treated by `by` in a state.
     fn count(&self, home: InstitutionCode, by: InstitutionCode, state: u8) -> u64 {
         self.0.get(&(home, by, state)).copied().unwrap_or(0)
     }
 
-    /// The tables of these states and of all together, as they may be published.
+    /// Returns the publishable tables for each of these states and for their total.
     #[must_use]
     pub fn published(&self, institutions: &[InstitutionCode], states: &[u8]) -> Published {
         let size = [states.len(), institutions.len(), institutions.len()];
@@ -41,21 +42,21 @@ impl Balance {
     }
 }
 
-/// What is shown of a count.
+/// A cell of a published table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shown {
-    /// It.
+    /// The exact count.
     Count(u64),
-    /// Nothing: it is small, or a small one would follow from it. Which of the two is not said, for
-    /// that alone would tell some.
+    /// Hidden, either because it is small or because it would reveal a small count. Which of the
+    /// two is not shown, as that would leak information too.
     Suppressed,
 }
 
-/// Where a count stands: by state, whose patients they are, and who treated them. The last of each
-/// is the sum of the others.
+/// A cell's index: state, home institution and treating institution. The last position on each axis
+/// is the total.
 type At = [usize; 3];
 
-/// Counts with their sums along each of the three directions.
+/// Counts with their totals along each of the three axes.
 struct Counted {
     size: At,
     counts: BTreeMap<At, u64>,
@@ -67,7 +68,7 @@ impl Counted {
         let mut counts: BTreeMap<At, u64> = BTreeMap::new();
         for at in every(inner) {
             let count = count(at);
-            // To itself, and to every sum it is part of.
+            // Add the count to its own cell and to every total that includes it.
             for sums in every([2; 3]) {
                 let mut to = at;
                 (0..3).filter(|axis| sums[*axis] == 1).for_each(|axis| to[axis] = inner[axis]);
@@ -77,7 +78,7 @@ impl Counted {
         Self { size, counts }
     }
 
-    /// Every line along one direction: its counts, and last their sum.
+    /// Returns every line along each axis: its cells, followed by their total.
     fn lines(&self) -> Vec<Vec<At>> {
         let along = |axis: usize| {
             let mut across = self.size;
@@ -101,8 +102,8 @@ fn every(size: At) -> Vec<At> {
     all.collect()
 }
 
-/// Tables, one for each state and the last for all together, whose rows and columns end with their
-/// sums, as they may be published.
+/// The publishable tables: one per state and a last one for all states. Each row and column ends
+/// with its total.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Published {
     size: At,
@@ -110,8 +111,8 @@ pub struct Published {
 }
 
 impl Published {
-    /// Suppresses what is small, and then as much beside it as keeps anybody from telling it: who
-    /// knows this rule, all that is shown, and how to add.
+    /// Suppresses small counts, and then enough other cells that they cannot be derived from this
+    /// rule and the published values.
     fn of(counted: &Counted) -> Self {
         let first = counted.counts.iter().map(|(at, count)| match count {
             1..SMALLEST => (*at, Shown::Suppressed),
@@ -120,7 +121,7 @@ impl Published {
         let mut published = Self { size: counted.size, shown: first.collect() };
         let lines = counted.lines();
         while let Some(told) = published.told(counted, &lines) {
-            // What is hidden beside it may itself follow from a line of its own.
+            // A cell that was suppressed to hide it may itself be derivable from another line.
             let beside = |at: &At| *at == told;
             let around = |at: &At| !matches!(published.shown[at], Shown::Count(_));
             let next = published.next(counted, &lines, beside);
@@ -129,7 +130,7 @@ impl Published {
             };
             published.shown.insert(next, Shown::Suppressed);
         }
-        // What follows from the others after all hides nothing.
+        // Publish cells that can be derived anyway.
         for (at, (low, high)) in published.bounds(&lines) {
             if low == high {
                 published.shown.insert(at, Shown::Count(low));
@@ -138,8 +139,8 @@ impl Published {
         published
     }
 
-    /// What to withhold next in a line that crosses one of these: the smallest count. Nobody is as
-    /// little to be told as few are, but hides fewer.
+    /// Picks the next cell to suppress, in a line that contains a cell matching `crosses`: the
+    /// smallest non-zero count. Zeros come last, because they hide less.
     fn next(
         &self,
         counted: &Counted,
@@ -151,8 +152,8 @@ impl Published {
         left.min_by_key(|at| (counted.counts[*at] == 0, counted.counts[*at], **at)).copied()
     }
 
-    /// A small count that follows, or nearly, from what is shown: between the least and the most
-    /// that it may be there are fewer than [`SMALLEST`].
+    /// Returns a small count that the published values reveal or nearly reveal: its possible range
+    /// is narrower than [`SMALLEST`].
     fn told(&self, counted: &Counted, lines: &[Vec<At>]) -> Option<At> {
         let small = |at: &At| (1..SMALLEST).contains(&counted.counts[at]);
         let bounds = self.bounds(lines);
@@ -160,7 +161,7 @@ impl Published {
         small.find(|(_, (low, high))| high - low < SMALLEST).map(|(at, _)| at)
     }
 
-    /// Between what every count must lie, found by narrowing until nothing changes.
+    /// Returns the possible range of every cell, by narrowing until nothing changes.
     fn bounds(&self, lines: &[Vec<At>]) -> BTreeMap<At, (u64, u64)> {
         const MOST: u64 = u32::MAX as u64;
         let first = self.shown.iter().map(|(at, shown)| match shown {
@@ -177,7 +178,8 @@ impl Published {
         }
     }
 
-    /// The table of a state by its place in the list; of all together for the length of the list.
+    /// Returns the table of the state at this index. The index after the last state gives the
+    /// total.
     #[must_use]
     pub fn table(&self, state: usize) -> Vec<Vec<Shown>> {
         let [_, rows, columns] = self.size;
@@ -186,7 +188,7 @@ impl Published {
     }
 }
 
-/// Narrows the bounds of a line: its last is the sum of the others.
+/// Narrows the ranges of a line, whose last cell is the sum of the others.
 fn narrow(bounds: &mut BTreeMap<At, (u64, u64)>, line: &[At]) {
     let Some((sum, parts)) = line.split_last() else { return };
     let low: u64 = parts.iter().map(|at| bounds[at].0).sum();
@@ -196,7 +198,7 @@ fn narrow(bounds: &mut BTreeMap<At, (u64, u64)>, line: &[At]) {
     bounds.insert(*sum, (least, most));
     for at in parts {
         let (l, h) = bounds[at];
-        // What the others leave; they are taken as they were when the line was begun.
+        // Subtract the other cells' ranges, as they were at the start of this line.
         let narrowed = (l.max(least.saturating_sub(high - h)), h.min(most.saturating_sub(low - l)));
         bounds.insert(*at, narrowed);
     }
@@ -227,8 +229,8 @@ mod tests {
         assert_eq!(published.table(1), counts([[40, 12, 52], [30, 0, 30], [70, 12, 82]]));
     }
 
-    /// Every table of small numbers that agrees with what is shown is tried: a small count may be
-    /// any of several, and not only small.
+    /// Enumerates all small tables that match the published values. Each small count must have
+    /// several possible values, not all of them small.
     #[test]
     fn no_small_count_follows_from_the_others() {
         let mut chance = Chance::new(1, 1);
@@ -273,7 +275,7 @@ mod tests {
         shown == Shown::Count(count) || shown == Shown::Suppressed
     }
 
-    /// The nation's tables are suppressed too, and soon enough.
+    /// Suppression also works, and is fast enough, for nationwide tables.
     #[test]
     fn many_states_are_suppressed_together() {
         let mut chance = Chance::new(2, 2);

@@ -1,4 +1,4 @@
-//! The ways of exchange that are compared.
+//! The exchange modes that are compared.
 
 use ledger::model::{
     Added, BasisKind, Deed, Deeds, Disposal, JournalDays, Moment, Policy, Purposes, ReferralTimes,
@@ -6,19 +6,20 @@ use ledger::model::{
 };
 use std::fmt;
 
-/// How many permit that institutions exchange them. Emergencies cross in every one of them, as the
-/// law says (LGS art. 55): what permission buys is what differs.
+/// The share of patients who consent to care at another institution. Emergencies cross institutions
+/// in every mode, as the law requires (LGS art. 55), so the modes differ only in the effect of
+/// consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Exchange {
-    /// Nobody: each institution is alone with its own.
+    /// No patient consents: each institution treats only its own.
     Alone,
-    /// So many in a thousand.
+    /// This many patients per thousand consent.
     Consent(u16),
-    /// Everybody.
+    /// All patients consent.
     All,
 }
 
-/// What is compared, in this order.
+/// The modes that are compared, in report order.
 pub const EXCHANGES: [Exchange; 5] = [
     Exchange::Alone,
     Exchange::Consent(300),
@@ -28,7 +29,7 @@ pub const EXCHANGES: [Exchange; 5] = [
 ];
 
 impl Exchange {
-    /// How many in a thousand permit.
+    /// Returns the number of patients per thousand who consent.
     #[must_use]
     pub const fn permille(self) -> u16 {
         match self {
@@ -38,7 +39,7 @@ impl Exchange {
         }
     }
 
-    /// A short name for columns of data.
+    /// Returns a short name for CSV output.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -50,8 +51,8 @@ impl Exchange {
         }
     }
 
-    /// The policy under which it is lived: consent and emergency suffice for everything, and nobody
-    /// is asked on the spot, so that who has not permitted has not.
+    /// Returns the simulation's policy: consent and emergency are the legal bases, and patients are
+    /// not asked for consent at booking time.
     #[must_use]
     pub fn policy() -> Policy {
         let rule = |basis, deeds| Rule {

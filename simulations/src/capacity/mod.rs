@@ -1,17 +1,18 @@
-//! Drills: a demand for places, put to the real router and the real ledger of one node, under
-//! several ways of exchange between institutions in turn, and a report that compares them.
+//! Capacity simulations: the same demand is run through the real router and a single-node ledger
+//! under several exchange modes (the share of patients who consent to care at another institution),
+//! and a report compares the results.
 //!
-//! Enter at [`compare`] with a [`Scenario`]: [`model`] makes one of the synthetic nation,
-//! [`occupancy`] one of the hospitals' daily occupancy of 2020 and 2021. A nation of one node lives
-//! through it ([`live`]); what is counted is read from the journal's events alone ([`Tally`]), as
-//! an auditor would; [`report`] writes it down.
+//! Start at [`compare`] with a [`Scenario`]. [`model`] builds one from the synthetic country, and
+//! [`occupancy`] from the daily hospital occupancy of 2020 and 2021. [`live`] simulates it;
+//! [`Tally`] counts the outcomes from journal events alone, as an auditor would; [`report`] writes
+//! the results.
 //!
-//! Invariants: the same scenario gives the same report, byte by byte; every exchange meets the same
-//! patients, who permit, wait, stay and are refused by the same draws, so that what differs is the
-//! exchange; whatever is assumed is said, with its source or the word *assumed*.
+//! Invariants: the same scenario gives the same report, byte for byte; every exchange mode gets the
+//! same patients, with the same random consent, waiting time, stay and declined offers, so only the
+//! mode differs; every assumption is listed with its source or marked *assumed*.
 //!
-//! Absent: clocks, system randomness, hash order, replication; floating point but where plots are
-//! drawn.
+//! Must not use: clocks, system randomness, hash order, replication; floating point, except for
+//! plots.
 
 mod balance;
 mod exchange;
@@ -35,19 +36,19 @@ pub use world::{Ended, Listener, live};
 use std::panic::resume_unwind;
 use std::thread;
 
-/// How a scenario was lived through.
+/// The result of simulating a scenario under one exchange mode.
 #[derive(Debug)]
 pub struct Lived {
-    /// Under which exchange.
+    /// The exchange mode.
     pub exchange: Exchange,
-    /// What came of everybody.
+    /// The patients' outcomes.
     pub tally: Tally,
-    /// How the nation was in the end.
+    /// The ledger's final state.
     pub ended: Ended,
 }
 
-/// Lives through a scenario once for each exchange, two at a time: none knows of the others. Each
-/// is told of as soon as it is over.
+/// Simulates a scenario once per exchange mode, two independent runs at a time. Calls `told` as
+/// each run finishes.
 #[must_use]
 pub fn compare(scenario: &Scenario, told: impl Fn(&Lived) + Sync) -> Vec<Lived> {
     let lived = |exchange| {

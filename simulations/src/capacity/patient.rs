@@ -1,28 +1,29 @@
-//! Somebody who needs a place.
+//! A simulated patient.
 
 use ledger::model::{AgeGroup, BedArea, InstitutionCode, Moment, NeedKind, Specialty, Triage};
 
-/// Somebody who needs a place, with everything about them that chance decides: they are the same
-/// under every exchange.
+/// A patient who needs a place. All random attributes are fixed here, so they are the same in every
+/// exchange mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Patient {
-    /// When a place is asked for.
+    /// When the place is requested.
     pub asked: Moment,
-    /// The establishment that asks, by its place in the scenario; the way begins there.
+    /// Index of the requesting facility in the scenario. Travel starts there.
     pub origin: u32,
-    /// The institution that answers for them.
+    /// The institution that covers the patient.
     pub home: InstitutionCode,
-    /// What they need.
+    /// The kind of place needed.
     pub wants: Wants,
-    /// How urgent it is.
+    /// The triage level.
     pub triage: Triage,
-    /// They permit an exchange where at least so many in a thousand do: 1 to 1,000.
+    /// Consent threshold, 1 to 1,000: the patient consents in modes where at least this many per
+    /// thousand do.
     pub permits_from: u16,
-    /// How long they stay in a bed, in seconds.
+    /// Length of stay in a bed, in seconds.
     pub stay_seconds: u32,
-    /// How long they wait for a place before the search is given up, in seconds.
+    /// How long the patient waits for a place before giving up, in seconds.
     pub patience_seconds: u32,
-    /// What else chance decides about them.
+    /// Seed for the patient's other random events.
     pub chance: u64,
 }
 
@@ -31,39 +32,39 @@ pub struct Patient {
 pub enum Wants {
     /// A bed.
     Bed {
-        /// In this area.
+        /// The bed area.
         area: BedArea,
-        /// For this age group.
+        /// The age group.
         age: AgeGroup,
-        /// With a ventilator.
+        /// Whether a ventilator is needed.
         ventilator: bool,
     },
     /// A visit to a specialist.
     Visit(Specialty),
 }
 
-/// How early a visit may begin after it was asked for, in seconds.
+/// Minimum time from request to visit, in seconds.
 const VISIT_EARLIEST_SECONDS: u64 = 86_400;
 
-/// How late a visit may begin after it was asked for, in seconds: agendas reach so far.
+/// Maximum time from request to visit, in seconds. Agendas are published this far ahead.
 pub const VISIT_LATEST_SECONDS: u64 = 28 * 86_400;
 
-/// Patients who are told apart in every count, because other rules hold for them.
+/// A category of patients that is counted separately, because different rules apply to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lane {
-    /// An emergency: it crosses institutions without permission.
+    /// An emergency, which may cross institutions without consent.
     Emergency,
-    /// A bed that is no emergency.
+    /// A non-emergency admission.
     Bed,
-    /// A visit.
+    /// A specialist visit.
     Visit,
 }
 
 impl Lane {
-    /// Every lane.
+    /// All categories.
     pub const ALL: [Self; 3] = [Self::Emergency, Self::Bed, Self::Visit];
 
-    /// What it is called where data have columns.
+    /// Returns a short name for CSV output.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -73,7 +74,7 @@ impl Lane {
         }
     }
 
-    /// The lane of a need of this urgency.
+    /// Returns the category for a need and a triage level.
     #[must_use]
     pub fn of(kind: NeedKind, triage: Triage) -> Self {
         match kind {
@@ -85,7 +86,7 @@ impl Lane {
 }
 
 impl Patient {
-    /// What is asked for, as a referral says it.
+    /// Returns the need, as a referral states it.
     #[must_use]
     pub const fn need_kind(&self) -> NeedKind {
         match self.wants {

@@ -1,44 +1,44 @@
-//! What is drilled: who has beds, who needs one, when, and what is assumed.
+//! The input of a capacity simulation: facilities, demand and assumptions.
 
 use super::patient::Patient;
 use ledger::model::{InstitutionCode, Moment};
 use std::collections::BTreeSet;
 use synthetic::Establishment;
 
-/// What is drilled.
+/// The input of a capacity simulation.
 pub struct Scenario {
-    /// What it is called.
+    /// The report's title.
     pub title: String,
-    /// Midnight of its first day, UTC.
+    /// Midnight UTC of the first day.
     pub start: Moment,
-    /// Days on which patients ask.
+    /// Number of days with demand.
     pub days: u32,
-    /// So many of the first days are lived through and not counted.
+    /// Number of initial days that are simulated but not counted.
     pub warm_up: u32,
-    /// The institutions that exchange, with their names.
+    /// The institutions in the exchange, with their names.
     pub institutions: Vec<(InstitutionCode, &'static str)>,
-    /// Who has beds and visits, all of these institutions.
+    /// The facilities, all of which belong to these institutions.
     pub establishments: Vec<Establishment>,
-    /// Who lies in their beds when it begins.
+    /// The patients who are in beds at the start.
     pub former: Vec<Former>,
     /// Facilities that close.
     pub closures: Vec<Closure>,
-    /// Establishments that say nothing for a whole day.
+    /// Returns whether a facility, by index, does not report on a day.
     pub silent: Box<dyn Fn(u32, usize) -> bool + Sync>,
-    /// Who needs a place.
+    /// The source of patients.
     pub demand: Box<dyn Demand + Sync>,
-    /// What is assumed.
+    /// The assumptions listed in the report.
     pub assumptions: Vec<Assumption>,
 }
 
 impl Scenario {
-    /// The codes of the institutions.
+    /// Returns the institutions' codes.
     #[must_use]
     pub fn codes(&self) -> Vec<InstitutionCode> {
         self.institutions.iter().map(|(code, _)| *code).collect()
     }
 
-    /// The states in which there is somebody, by INEGI's number.
+    /// Returns the INEGI numbers of the states that have a facility.
     #[must_use]
     pub fn states(&self) -> Vec<u8> {
         let all = self.establishments.iter().map(|one| one.record.profile.municipality / 1_000);
@@ -47,74 +47,74 @@ impl Scenario {
     }
 }
 
-/// Who needs a place: the same patients however often it is asked.
+/// A deterministic source of patients.
 pub trait Demand {
-    /// The patients of a day, in the order in which they ask.
+    /// Returns the patients of a day, in order of request time.
     fn day(&self, day: u32) -> Vec<Patient>;
 }
 
-/// Somebody who lies in a bed when the drill begins.
+/// A patient who is in a bed when the simulation starts.
 #[derive(Clone, Copy, Debug)]
 pub struct Former {
-    /// In which establishment.
+    /// Index of the facility.
     pub establishment: usize,
-    /// In which of its services.
+    /// Index of the service within the facility.
     pub service: usize,
-    /// For how many seconds more.
+    /// Remaining stay, in seconds.
     pub seconds: u32,
 }
 
-/// A facility closes.
+/// The closure of a facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Closure {
-    /// Which establishment.
+    /// Index of the facility.
     pub establishment: usize,
-    /// At the beginning of this day, counted from 0.
+    /// The day at whose start it closes, counted from 0.
     pub day: u32,
 }
 
-/// More patients than usual.
+/// A temporary increase in demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Surge {
-    /// In this state, by INEGI's number.
+    /// The INEGI number of the affected state.
     pub state: u8,
-    /// So many times as many, in thousandths.
+    /// The demand factor, in thousandths.
     pub permille: u32,
-    /// From this day on, counted from 0.
+    /// The first day, counted from 0.
     pub first: u32,
-    /// Through this day.
+    /// The last day, inclusive.
     pub last: u32,
 }
 
-/// Something that is assumed.
+/// An assumption listed in the report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumption {
-    /// About what.
+    /// The subject.
     pub about: &'static str,
-    /// What.
+    /// The assumed value.
     pub value: String,
-    /// Where it is from, or *assumed*.
+    /// The source, or *assumed*.
     pub source: &'static str,
 }
 
-/// The three services that exchange, as CLUES and the ledger call them.
+/// The three institutions in the exchange, each with the CLUES institution codes that it includes.
 const SERVICES: [(&str, &[&str]); 3] = [
     ("IMS", &["IMS"]),
     ("IST", &["IST"]),
-    // Who treats everybody else: IMSS-Bienestar, its programme for the country, and the states,
-    // and municipalities whose services it takes over or stands beside.
+    // The provider for everyone else: IMSS-Bienestar, its rural programme, and the state and
+    // municipal services that it takes over or works alongside.
     ("IMB", &["IMB", "IMO", "SSA", "SME", "SMM"]),
 ];
 
-/// To which of the three services an institution belongs; none for those that stay for themselves:
-/// the armed forces, Pemex, universities, private hospitals.
+/// Maps an institution code to one of the three institutions. Returns `None` for those outside the
+/// exchange: the armed forces, Pemex, universities and private hospitals.
 #[must_use]
 pub fn belongs_to(institution: &str) -> Option<InstitutionCode> {
     let found = SERVICES.iter().find(|(_, letters)| letters.contains(&institution));
     found.and_then(|(code, _)| InstitutionCode::parse(code))
 }
 
-/// The three services with their names.
+/// Returns the three institutions with their names.
 #[must_use]
 pub fn services() -> Vec<(InstitutionCode, &'static str)> {
     let names = ["IMSS", "ISSSTE", "IMSS-Bienestar"];
@@ -122,7 +122,7 @@ pub fn services() -> Vec<(InstitutionCode, &'static str)> {
     codes.zip(names).collect()
 }
 
-/// What is assumed of those who answer and of those who wait, in every scenario.
+/// Returns the assumptions about facility and patient behaviour that all scenarios share.
 #[must_use]
 pub fn habits() -> Vec<Assumption> {
     use super::world::habits;

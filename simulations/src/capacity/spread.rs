@@ -1,31 +1,31 @@
-//! How numbers are spread: counted one by one, so that quantiles are exact and sums of groups too.
+//! An exact histogram, so that quantiles are exact even after groups are merged.
 
 use std::collections::BTreeMap;
 
-/// Whole numbers with how often each was seen.
+/// The number of occurrences of each integer value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spread(BTreeMap<u32, u64>);
 
 impl Spread {
-    /// One more of this number.
+    /// Records a value.
     pub fn add(&mut self, number: u32) {
         *self.0.entry(number).or_default() += 1;
     }
 
-    /// All of another's too.
+    /// Adds all values of another histogram.
     pub fn merge(&mut self, other: &Self) {
         for (number, count) in &other.0 {
             *self.0.entry(*number).or_default() += count;
         }
     }
 
-    /// How many were seen.
+    /// Returns the number of recorded values.
     #[must_use]
     pub fn count(&self) -> u64 {
         self.0.values().sum()
     }
 
-    /// The least number that so many in a thousand do not exceed; none when none was seen.
+    /// Returns the nearest-rank quantile, given in thousandths, or `None` if empty.
     #[must_use]
     pub fn quantile(&self, permille: u64) -> Option<u32> {
         let wanted = (self.count() * permille).div_ceil(1_000).max(1);
@@ -36,14 +36,14 @@ impl Spread {
         })
     }
 
-    /// The mean, rounded down; none when none was seen.
+    /// Returns the mean, rounded down, or `None` if empty.
     #[must_use]
     pub fn mean(&self) -> Option<u64> {
         let sum: u64 = self.0.iter().map(|(number, count)| u64::from(*number) * count).sum();
         sum.checked_div(self.count())
     }
 
-    /// The numbers in order, each with how many did not exceed it.
+    /// Returns the values in order, each with its cumulative count.
     pub fn cumulated(&self) -> impl Iterator<Item = (u32, u64)> + '_ {
         self.0.iter().scan(0, |seen, (number, count)| {
             *seen += count;

@@ -1,4 +1,4 @@
-//! What came of everybody, read from the journal's events and the catalogue alone.
+//! Counts patient outcomes, using only the journal's events and the catalogue.
 
 use super::balance::Balance;
 use super::patient::{Lane, VISIT_LATEST_SECONDS};
@@ -12,45 +12,46 @@ use ledger::{Event, Happening, Referred, View};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A place is near when the way there takes at most so many seconds.
+/// Maximum travel time to a place that counts as nearby, in seconds.
 pub const REACH_SECONDS: u32 = 2 * 3_600;
 
-/// Who is counted together.
+/// The key by which patients are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Group {
-    /// By what rules they cross institutions.
+    /// The patient category.
     pub lane: Lane,
-    /// The institution that answers for them.
+    /// The institution that covers the patients.
     pub home: InstitutionCode,
-    /// The state where the place was asked for, by INEGI's number.
+    /// The INEGI number of the state where the place was requested.
     pub state: u8,
 }
 
-/// What came of a group. Everybody who asked is in one of the four that follow.
+/// The outcomes of a group. Each request is counted in exactly one of `near`, `far`, `late` and
+/// `none`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Patients.
+    /// Number of requests.
     pub asked: u64,
-    /// A place within the triage's time, near.
+    /// Patients who got a nearby place within the triage target.
     pub near: u64,
-    /// A place within the triage's time, far.
+    /// Patients who got a distant place within the triage target.
     pub far: u64,
-    /// A place later.
+    /// Patients who got a place after the triage target.
     pub late: u64,
-    /// No place.
+    /// Patients who got no place.
     pub none: u64,
-    /// Of those with a place, at another institution than their own.
+    /// Patients who got a place at another institution.
     pub crossed: u64,
     /// Minutes until a place was booked.
     pub minutes: Spread,
-    /// Hours until they were there, or their visit began.
+    /// Hours until arrival, or until the visit started.
     pub hours: Spread,
-    /// Kilometres to it, as the crow flies.
+    /// Straight-line distance to the place, in kilometres.
     pub kilometres: Spread,
 }
 
 impl Counts {
-    /// All of another's too.
+    /// Adds the counts of another group.
     pub fn merge(&mut self, other: &Self) {
         let Self { asked, near, far, late, none, crossed, minutes, hours, kilometres } = other;
         self.asked += asked;
@@ -64,14 +65,14 @@ impl Counts {
         self.kilometres.merge(kilometres);
     }
 
-    /// Those without a place in time and near.
+    /// Returns the number of patients without a timely, nearby place.
     #[must_use]
     pub const fn wanting(&self) -> u64 {
         self.asked - self.near
     }
 }
 
-/// What came of everybody.
+/// The outcomes of all patients.
 #[derive(Debug, Default)]
 pub struct Tally {
     start: Moment,
@@ -85,7 +86,7 @@ pub struct Tally {
     balance: Balance,
 }
 
-/// A patient whose referral is not over.
+/// A patient whose referral is still open.
 #[derive(Clone, Debug)]
 struct Case {
     asked: Moment,
@@ -97,7 +98,7 @@ struct Case {
     place: Option<Found>,
 }
 
-/// A place that was found.
+/// The place that a patient was given.
 #[derive(Clone, Copy, Debug)]
 struct Found {
     service: ServiceId,
@@ -109,7 +110,7 @@ struct Found {
 }
 
 impl Tally {
-    /// Of a scenario that begins.
+    /// Creates empty counters for a scenario.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         let warm = u64::from(scenario.warm_up) * 86_400;
@@ -121,7 +122,7 @@ impl Tally {
         }
     }
 
-    /// Hears of something that happened; the view is as it is afterwards.
+    /// Processes an event. `view` is the state after it.
     pub fn hear(&mut self, event: &Event, view: &View) {
         match &event.happening {
             Happening::AffiliationChanged { person, affiliation } => {
@@ -172,7 +173,7 @@ impl Tally {
         }
     }
 
-    /// Somebody is treated by an institution.
+    /// Adds an arrival to the exchange balance.
     fn arrived(&mut self, commitment: CommitmentId, view: &View) {
         let case = self.booked.get(&commitment).and_then(|id| self.open.get(id));
         let Some(case) = case.filter(|case| case.asked >= self.counted_from) else { return };
@@ -203,7 +204,7 @@ impl Tally {
         *wanting += u64::from(!near);
     }
 
-    /// Everybody who is still under way is counted as they are now.
+    /// Counts all referrals that are still open, in their current state.
     #[must_use]
     pub fn finished(mut self) -> Self {
         for case in std::mem::take(&mut self.open).into_values() {
@@ -214,13 +215,13 @@ impl Tally {
         self
     }
 
-    /// What came of each group.
+    /// Returns the outcomes of each group.
     #[must_use]
     pub const fn groups(&self) -> &BTreeMap<Group, Counts> {
         &self.groups
     }
 
-    /// What came of those of a lane who fit.
+    /// Returns the summed outcomes of a category's groups that match `fits`.
     #[must_use]
     pub fn sum(&self, lane: Lane, fits: impl Fn(&Group) -> bool) -> Counts {
         let mut sum = Counts::default();
@@ -229,13 +230,14 @@ impl Tally {
         sum
     }
 
-    /// By day: how many of a lane asked, and how many had no place in time and near.
+    /// Returns a category's number of requests on a day, and of those without a timely, nearby
+    /// place.
     #[must_use]
     pub fn day(&self, lane: Lane, day: u32) -> [u64; 2] {
         self.daily.get(&(lane, day)).copied().unwrap_or_default()
     }
 
-    /// Who treated whose patients.
+    /// Returns the exchange balance.
     #[must_use]
     pub const fn balance(&self) -> &Balance {
         &self.balance
@@ -243,7 +245,7 @@ impl Tally {
 }
 
 impl Case {
-    /// The place that a facility gave, with what its decision knew of it.
+    /// Returns the accepted place, with the distance and times from the routing decision.
     fn found(&self, at: Moment, service: ServiceId) -> Option<Found> {
         let decision = self.decision.as_ref()?;
         let row = decision.rows.iter().find(|row| row.service == service)?;
@@ -257,7 +259,7 @@ impl Case {
         })
     }
 
-    /// Counts in which way it ended; whether in time and near.
+    /// Adds the case's outcome to `counts`. Returns whether the place was timely and nearby.
     fn sort(&self, triage: Triage, counts: &mut Counts) -> bool {
         let Some(found) = self.place else {
             counts.none += 1;
@@ -285,8 +287,8 @@ impl Found {
     }
 }
 
-/// Within how many seconds a place is to be booked: the times of IMSS's triage. A visit has as long
-/// as its agendas reach, for nobody is in danger.
+/// Returns the target time for booking a place, in seconds: the IMSS triage times for beds. Visits
+/// are not urgent and have the whole agenda horizon.
 fn within(kind: NeedKind, triage: Triage) -> u64 {
     match kind {
         NeedKind::Bed { .. } => ReferralTimes::usual().within.of(triage).max(60),

@@ -1,24 +1,24 @@
-//! A node's clock: simulated time, and how wrong it is.
+//! A node's simulated clock, with injectable offset and drift.
 
 use ledger::model::Moment;
 use replica::{Clock, Instant};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// When every run begins: some day in 2027.
+/// The start time of every run: a day in 2027.
 pub const START_SECONDS: u64 = 1_800_000_000;
 
-/// Clocks that are further ahead than this could mislead the others if most of them were.
+/// Clocks further ahead than this could distort the log's time if they were a majority.
 pub const FAR_SECONDS: u64 = 2;
-/// How much too fast or too slowly clocks run at most.
+/// Maximum clock drift, fast or slow.
 pub const DRIFT_MAX_PARTS_PER_MILLION: u64 = 20_000;
 
-/// The right time, so many microseconds after a run began.
+/// Returns the true time `micros` microseconds after the start of the run.
 pub const fn right(micros: u64) -> Moment {
     Moment::from_micros(START_SECONDS * 1_000_000 + micros)
 }
 
-/// A clock that may jump and drift. It stays wrong over restarts, as a machine's does.
+/// A clock that can jump and drift. Its error survives restarts, like a real machine's.
 pub struct NodeClock {
     start: Instant,
     wrong: Mutex<Wrong>,
@@ -27,29 +27,29 @@ pub struct NodeClock {
 #[derive(Clone, Copy, Default)]
 struct Wrong {
     jump_micros: i64,
-    /// Parts per million, since the run began.
+    /// Drift in parts per million, applied since the start of the run.
     drift: i64,
 }
 
 impl NodeClock {
-    /// A clock that is right.
+    /// Creates an accurate clock.
     pub fn new(start: Instant) -> Self {
         Self { start, wrong: Mutex::default() }
     }
 
-    /// Jumps by so many microseconds from the right time. True when it was another before.
+    /// Sets the offset from the true time, in microseconds. Returns whether it changed.
     pub fn jump(&self, micros: i64) -> bool {
         let mut wrong = self.wrong.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut wrong.jump_micros, micros) != micros
     }
 
-    /// Whether it shows a time that is far ahead.
+    /// Returns whether the clock is more than `FAR_SECONDS` ahead.
     pub fn is_far_ahead(&self) -> bool {
         let jump = self.wrong.lock().unwrap_or_else(PoisonError::into_inner).jump_micros;
         u64::try_from(jump).is_ok_and(|ahead| ahead > FAR_SECONDS * 1_000_000)
     }
 
-    /// Runs faster, or slower, by so many parts per million. True when it ran otherwise before.
+    /// Sets the drift in parts per million. Returns whether it changed.
     pub fn drift(&self, parts_per_million: i64) -> bool {
         let mut wrong = self.wrong.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut wrong.drift, parts_per_million) != parts_per_million

@@ -1,5 +1,5 @@
-//! The edge of a run: what people are called outside, and what of it may go further. Everybody's
-//! names are planted texts, for which every disk and every message is searched.
+//! The simulated gateway: personal identifiers, and the tokens and envelopes made from them. All
+//! names contain canary strings, for which every disk and message is scanned.
 
 use super::clients::people::PEOPLE;
 use super::nation::clues;
@@ -8,15 +8,15 @@ use ledger::model::{CommitmentId, Link, PersonId, Sealed};
 use std::num::{NonZeroU8, NonZeroU128};
 use std::sync::OnceLock;
 
-/// How every CURP of a run begins.
+/// The canary prefix of every CURP in a run.
 const INITIALS: &str = "PEGJ800101";
-/// What every name of a run holds.
+/// The canary in every name in a run.
 const NAME: &str = "Plantada";
-/// Keys that no edge has but this one.
+/// The identity keys of the simulation.
 const KEYS: &str = "current = 1\n[[key]]\nversion = 1\n\
     secret = \"8f3a1c5e7b9d02f4a6c8e0b1d3f5a7c9e1b3d5f7091b2d3f4a5c6e7f80917263\"\n";
 
-/// What leads to somebody: a token of their CURP.
+/// Returns the link to a person: the token of their CURP.
 pub fn link(number: u32) -> Link {
     static LINKS: OnceLock<Vec<Link>> = OnceLock::new();
     let links = LINKS.get_or_init(|| {
@@ -33,7 +33,7 @@ fn token(keys: &Keys, number: u32) -> Link {
     Link { version, token: token.bytes }
 }
 
-/// Somebody's CURP.
+/// Returns the CURP of person `number`.
 fn curp(number: u32) -> String {
     let consonants = ["B", "C", "D", "F", "G", "H"];
     let (one, other) = (number as usize % 6, number as usize / 6 % 6);
@@ -42,8 +42,8 @@ fn curp(number: u32) -> String {
     all.into_iter().find(|curp| Curp::parse(curp).is_ok()).unwrap_or(stem)
 }
 
-/// What identifies a patient, sealed for the first facility, and the hash of it. One seal serves
-/// all bookings: no node can open it and tell.
+/// Returns a patient's identifying data sealed for the first facility, and its hash. All bookings
+/// share one envelope, because no node can open it to notice.
 pub fn envelope() -> (Sealed, [u8; 32]) {
     static SEALED: OnceLock<(Sealed, [u8; 32])> = OnceLock::new();
     let make = || {
@@ -60,7 +60,7 @@ pub fn envelope() -> (Sealed, [u8; 32]) {
     SEALED.get_or_init(make).clone()
 }
 
-/// The first planted text in these bytes.
+/// Returns the first canary found in `bytes`.
 pub fn planted(bytes: &[u8]) -> Option<&'static str> {
     let texts = [INITIALS, NAME];
     let first = texts[0].as_bytes()[0];

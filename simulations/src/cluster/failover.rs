@@ -1,4 +1,4 @@
-//! One leader loses its power while places are booked: how long until the next one is.
+//! Measures failover time: cuts the leader's power under load and waits for the next booking.
 
 use super::clock::START_SECONDS;
 use super::mesh::Mesh;
@@ -17,39 +17,39 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::runtime::{Builder, RngSeed};
 
-/// What a loss is made of.
+/// Parameters of a failover run.
 #[derive(Clone, Copy, Debug)]
 pub struct Loss {
-    /// What all chance follows from.
+    /// The RNG seed.
     pub seed: u64,
-    /// When nodes doubt a leader.
+    /// The election timeouts.
     pub election: Election,
-    /// Of a thousand syncs of every disk, how many stall.
+    /// Number of syncs per thousand that stall, on every disk.
     pub stalls: u32,
-    /// How long.
+    /// Duration of a stall.
     pub stall: Duration,
 }
 
-/// What it showed.
+/// Results of a failover run.
 #[derive(Clone, Copy, Debug)]
 pub struct Lost {
-    /// From the loss until the first booking that was asked for afterwards was acknowledged; none
-    /// when that did not happen within [`PATIENCE`].
+    /// Time from the power cut to the first acknowledged booking sent after it. `None` if there was
+    /// none within [`PATIENCE`].
     pub gap: Option<Duration>,
-    /// Times that another leader was elected before, though nobody was lost.
+    /// Number of elections before the power cut, while all nodes were up.
     pub needless: u64,
-    /// How long nobody was lost.
+    /// Duration of the run before the power cut.
     pub quiet: Duration,
 }
 
-/// Desks that book and cancel.
+/// Number of desks that book and cancel.
 const DESKS: u32 = 8;
-/// How long the next booking is waited for.
+/// Maximum time to wait for the next booking.
 pub const PATIENCE: Duration = Duration::from_secs(20);
-/// How long one try may take, as long as a client of the command line gives a call.
+/// Timeout of one attempt, the same as in the CLI.
 const TRY: Duration = Duration::from_secs(5);
 
-/// When the first acknowledged booking that was asked for since a time was told.
+/// Tracks the first acknowledged booking that was sent after a given time.
 #[derive(Clone, Default)]
 struct Told(Arc<Mutex<Option<Since>>>);
 
@@ -60,7 +60,7 @@ struct Since {
 }
 
 impl Told {
-    /// From now on.
+    /// Starts tracking now.
     fn begin(&self) {
         let since = Since { begin: Instant::now(), first: None };
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(since);
@@ -79,10 +79,10 @@ impl Told {
     }
 }
 
-/// Founds a cluster of three, lets desks book for a while, and takes the leader's power.
+/// Bootstraps a cluster of three, lets desks book for a while, and cuts the leader's power.
 ///
 /// # Panics
-/// When the host gives no runtime.
+/// Panics if the runtime cannot be created.
 #[must_use]
 pub fn lose_a_leader(loss: Loss) -> Lost {
     let seed = Seed(loss.seed);
@@ -143,7 +143,7 @@ fn newest_term(world: &World) -> u64 {
     world.replicas().iter().map(|replica| replica.status().term).max().unwrap_or(0)
 }
 
-/// A desk that books a slot and cancels it again, at any node that is up.
+/// Repeatedly books and cancels a slot, at any running node.
 async fn work(number: u32, mesh: Arc<Mesh>, told: Told, mut chance: ChaCha8Rng) {
     let slots: Vec<_> = places().into_iter().filter(|p| matches!(p, Place::Slot(_))).collect();
     let begun = Instant::now();

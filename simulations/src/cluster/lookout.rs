@@ -1,21 +1,22 @@
-//! Looks at how nodes stand, and counts what has changed since the last look.
+//! Polls the nodes' status and counts changes: elections, membership changes, checkpoints and
+//! purges.
 
 use super::machine::Machine;
 use super::tally::{Deed, Tally};
 use replica::Role;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was seen.
+/// The state seen at the last poll.
 pub struct Lookout {
     tally: Tally,
-    /// Terms in which somebody was seen to lead.
+    /// Terms in which a leader was seen.
     terms: BTreeSet<u64>,
-    /// The newest term of a leader, and who votes as it knows.
+    /// The newest term with a leader, and that leader's voters.
     voters: (u64, Vec<u64>),
     nodes: BTreeMap<u64, Standing>,
 }
 
-/// How a node stood at the last look.
+/// A node's state at the last poll.
 #[derive(Clone, Copy, Default)]
 struct Standing {
     life: u64,
@@ -25,12 +26,12 @@ struct Standing {
 }
 
 impl Lookout {
-    /// One that has seen nothing.
+    /// Creates an observer that has seen nothing yet.
     pub fn new(tally: Tally) -> Self {
         Self { tally, terms: BTreeSet::new(), voters: (0, Vec::new()), nodes: BTreeMap::new() }
     }
 
-    /// Looks at a node, which has installed so many checkpoints of others.
+    /// Polls a node. `installed` is the number of checkpoints that it has installed from peers.
     pub fn look(&mut self, machine: &mut Machine, installed: u64) {
         let Some(replica) = machine.replica() else { return };
         let status = replica.status();

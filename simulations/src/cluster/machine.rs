@@ -1,4 +1,4 @@
-//! One machine: its disk and clock outlive its lives; its house does not.
+//! One simulated machine. Its disk and clock survive restarts; its task group does not.
 
 use super::background::run_workers;
 use super::clock::NodeClock;
@@ -20,67 +20,68 @@ use std::time::Duration;
 use store::disk::{Disk, MemoryDisk, Operation, Refusals};
 use store::identity::{Identity, IdentityError, claim_identity};
 
-/// What all nodes of a run have in common.
+/// The cluster identity shared by all nodes of a run.
 pub const PACT: Pact = Pact { cluster: 7, fingerprint: [3; 32] };
 
-/// A machine and what runs on it.
+/// A simulated machine and the node that runs on it.
 pub struct Machine {
     pub id: u64,
     pub disk: MemoryDisk,
     pub clock: Arc<NodeClock>,
-    /// The highest feature level that the program on it knows.
+    /// The highest feature level that its binary supports.
     pub level: FeatureLevel,
-    /// When its node doubts a leader.
+    /// The node's election timeouts.
     pub election: Election,
-    /// When its node takes checkpoints.
+    /// The node's checkpoint policy.
     pub checkpoint: CheckpointPolicy,
     segment_bytes: u64,
     ring: RingBounds,
-    /// Whether a checkpoint was asked for that has not been seen yet.
+    /// Whether a requested checkpoint has not been observed yet.
     pub asked_for_checkpoint: bool,
-    /// Whether its disk is nearly full, or takes no changes.
+    /// Whether its disk is nearly full or read-only.
     pub choked: bool,
-    /// What its disk had refused when its current life began.
+    /// The disk's counts of failed operations when the node last started.
     refused: Refusals,
     pace: Arc<DiskPace>,
     seed: Seed,
     lives: u64,
     alive: Option<Node>,
-    /// Why the node of the current life asked to be ended.
+    /// The fatal error that the running node reported, if any.
     fatal: Arc<Mutex<Option<Fatal>>>,
 }
 
-/// How long the disk takes, in microseconds of work not yet waited for.
+/// The disk's latency model. `owed` is the accumulated latency, in microseconds, that has not been
+/// slept yet.
 pub struct DiskPace {
     owed: AtomicU64,
-    /// The shortest and the longest sync.
+    /// Minimum and maximum sync duration.
     sync: Mutex<(u64, u64)>,
-    /// Of a thousand syncs, how many stall, and for how long.
+    /// Number of syncs per thousand that stall, and the duration of a stall.
     stalls: Mutex<(u32, u64)>,
     chance: Mutex<ChaCha8Rng>,
 }
 
-/// Runs a node's blocking work as tasks of its house, each as slow as the disk.
+/// Runs a node's blocking jobs as tasks of its task group, delayed by the disk's latency.
 struct Workers {
     house: House,
     pace: Arc<DiskPace>,
     disk: MemoryDisk,
 }
 
-/// How long a start may take, on the slowest disk: what hangs then hangs for ever.
+/// Startup timeout. Long enough for the slowest disk, so exceeding it means a hang.
 const START: Duration = Duration::from_secs(60);
-/// Small, so that checkpoints, purges and segments turn over many times in a run.
+/// Small limits, so that a run has many checkpoints, purges and segment rotations.
 const CHECKPOINTS: CheckpointPolicy = CheckpointPolicy {
     log_bytes: u64::MAX,
     log_entries: 100,
     interval_min: Duration::from_millis(500),
     entries_kept: 20,
 };
-/// A healthy disk's syncs, in microseconds.
+/// Sync duration range of a healthy disk, in microseconds.
 pub const HEALTHY_SYNC: (u64, u64) = (300, 2_000);
 
 impl DiskPace {
-    /// How long a thread that has work waits for its turn: mostly not at all.
+    /// Returns a simulated scheduling delay for a worker thread, usually zero.
     fn late(&self) -> Duration {
         let mut chance = self.chance.lock().unwrap_or_else(PoisonError::into_inner);
         Duration::from_millis(if chance.random_ratio(1, 8) {
@@ -93,7 +94,7 @@ impl DiskPace {
     fn operate(&self, operation: Operation) {
         let (shortest, longest) = *self.sync.lock().unwrap_or_else(PoisonError::into_inner);
         let micros = match operation {
-            // 200 MB a second.
+            // 200 MB per second.
             Operation::Append(bytes) => bytes / 200,
             Operation::Sync | Operation::SyncDirectory => {
                 let (often, long) = *self.stalls.lock().unwrap_or_else(PoisonError::into_inner);
@@ -105,12 +106,12 @@ impl DiskPace {
         self.owed.fetch_add(micros, Ordering::Relaxed);
     }
 
-    /// Makes so many of a thousand syncs take so much longer, in microseconds.
+    /// Makes `permille` syncs per thousand take `micros` microseconds longer.
     pub fn set_stalls(&self, permille: u32, micros: u64) {
         *self.stalls.lock().unwrap_or_else(PoisonError::into_inner) = (permille, micros);
     }
 
-    /// Makes syncs take between these times. True when they took others before.
+    /// Sets the range of sync durations. Returns whether it changed.
     pub fn set_sync(&self, micros: (u64, u64)) -> bool {
         let mut sync = self.sync.lock().unwrap_or_else(PoisonError::into_inner);
         std::mem::replace(&mut *sync, micros) != micros
@@ -128,7 +129,7 @@ impl Background for Workers {
                 if owed > 0 {
                     tokio::time::sleep(Duration::from_micros(owed)).await;
                 }
-                // Until now the power could still take what the last sync was writing.
+                // Until this point, a power cut could still lose what the last sync was writing.
                 disk.settle();
                 announcements.announce();
             }
@@ -136,7 +137,7 @@ impl Background for Workers {
     }
 }
 
-/// A disk that takes its time.
+/// Creates an empty disk with simulated latency.
 fn empty_disk(seed: u64, pace: &Arc<DiskPace>) -> MemoryDisk {
     let disk = MemoryDisk::new(seed);
     let hook = pace.clone();
@@ -146,7 +147,7 @@ fn empty_disk(seed: u64, pace: &Arc<DiskPace>) -> MemoryDisk {
 }
 
 impl Machine {
-    /// A machine that is off, with an empty disk.
+    /// Creates a powered-off machine with an empty disk.
     pub fn new(id: u64, seed: Seed, clock: NodeClock) -> Self {
         let pace = Arc::new(DiskPace {
             owed: AtomicU64::new(0),
@@ -176,33 +177,33 @@ impl Machine {
         }
     }
 
-    /// The replica, if the machine is on.
+    /// Returns the replica, if the node is running.
     pub fn replica(&self) -> Option<&Replica> {
         self.alive.as_ref().map(|alive| &alive.replica)
     }
 
-    /// How many checkpoints are on its disk.
+    /// Returns the number of checkpoints on the disk.
     pub fn checkpoints_kept(&self) -> usize {
         let files = self.disk.list("checkpoints").unwrap_or_default();
         files.iter().filter(|file| file.ends_with(".manifest")).count()
     }
 
-    /// How often its node has begun to live.
+    /// Returns how many times the node was started.
     pub const fn lives(&self) -> u64 {
         self.lives
     }
 
-    /// Whether a checkpoint was asked for since the last time somebody asked this.
+    /// Returns whether a checkpoint was requested since the last call.
     pub fn take_request(&mut self) -> bool {
         std::mem::take(&mut self.asked_for_checkpoint)
     }
 
-    /// Whether its disk has refused something in the current life, as it was told to.
+    /// Returns whether an injected disk fault has made an operation fail since the node started.
     pub fn met_a_fault(&self) -> bool {
         self.disk.refusals() != self.refused
     }
 
-    /// Gives its node, from its next life on, other settings than the others have.
+    /// Randomises the node's settings, effective from its next start.
     pub fn retune(&mut self, chance: &mut ChaCha8Rng) {
         let millis = Duration::from_millis;
         self.checkpoint = CheckpointPolicy {
@@ -220,20 +221,20 @@ impl Machine {
         self.ring = RingBounds { events: chance.random_range(64..=4_096), ..self.ring };
     }
 
-    /// The pace of its disk.
+    /// Returns the disk's latency model.
     pub fn pace(&self) -> &DiskPace {
         &self.pace
     }
 
-    /// Why the node asked to be ended, if it did.
+    /// Returns the fatal error that the node reported, if any.
     pub fn fatal(&self) -> Option<Fatal> {
         self.fatal.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Starts the node from what is on its disk.
+    /// Starts the node from its disk.
     ///
     /// # Errors
-    /// When what is there cannot be used.
+    /// Fails if the stored data cannot be used.
     pub async fn start(&mut self, mesh: &Arc<Mesh>, trace: &Trace) -> Result<(), StartError> {
         self.lives += 1;
         self.refused = self.disk.refusals();
@@ -304,7 +305,7 @@ impl Machine {
         Ok(settings)
     }
 
-    /// Searches every byte on its disk for what must not be there.
+    /// Scans every file on the disk for canaries.
     pub fn search(&self, mesh: &Mesh) {
         for directory in ["", "log", "journal", "checkpoints", "node"] {
             for name in self.disk.list(directory).unwrap_or_default() {
@@ -317,7 +318,7 @@ impl Machine {
         }
     }
 
-    /// Ends the life: nothing of it does another step. True when it was alive.
+    /// Stops the node and aborts all its tasks. Returns whether it was running.
     pub fn end(&mut self, mesh: &Mesh) -> bool {
         self.search(mesh);
         mesh.detach(self.id);
@@ -328,21 +329,21 @@ impl Machine {
         true
     }
 
-    /// The power goes: of what was not synced a part is lost. True when the node was alive.
+    /// Cuts the power, which loses part of the unsynced data. Returns whether the node was running.
     pub fn power_cut(&mut self, mesh: &Mesh) -> bool {
         let lived = self.end(mesh);
         self.disk.power_cut();
         lived
     }
 
-    /// A copy of its disk as a power cut would leave it.
+    /// Returns a copy of the disk as a power cut would leave it.
     pub fn copy_disk(&self, seed: u64) -> MemoryDisk {
         let copy = self.disk.fork(seed);
         copy.power_cut();
         copy
     }
 
-    /// A bit turns in one of the files that are complete, where there is one.
+    /// Flips a bit in one of the sealed files. Returns false if there is none.
     pub fn rot(&mut self, chance: u64) -> bool {
         let mut files = Vec::new();
         for directory in ["log", "journal", "checkpoints"] {
@@ -360,7 +361,7 @@ impl Machine {
         self.disk.corrupt(file, offset, 1 << bit).is_ok()
     }
 
-    /// The disk is lost, and nobody says so: an empty one takes its place under the same name.
+    /// Silently replaces the disk with an empty one, keeping the node's identity.
     pub fn lose_disk(&mut self, mesh: &Mesh) -> bool {
         let lived = self.end(mesh);
         let number = self.seed.number(&format!("disk {} {}", self.id, self.lives));
@@ -368,7 +369,8 @@ impl Machine {
         lived
     }
 
-    /// The process dies: what was written stays, and is not all durable. True when it was alive.
+    /// Kills the process. Written data remains but may not be durable. Returns whether the node was
+    /// running.
     pub fn kill(&mut self, mesh: &Mesh) -> bool {
         let lived = self.end(mesh);
         self.disk.process_restart();

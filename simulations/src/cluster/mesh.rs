@@ -1,5 +1,5 @@
-//! The network between nodes: messages take time, are lost, come twice, and links break in one
-//! direction or both.
+//! The simulated network: messages are delayed, lost and duplicated, and links are cut in one or
+//! both directions.
 
 use super::clients::forwarded::may_come_twice;
 use super::edge::planted;
@@ -16,25 +16,25 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use store::disk::MemoryDisk;
 
-/// How the network is at an instant.
+/// The current network conditions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Weather {
-    /// The shortest and the longest way of a message, in microseconds.
+    /// Minimum and maximum message latency, in microseconds.
     pub micros: (u64, u64),
-    /// Messages lost, of 1,000.
+    /// Messages lost, per thousand.
     pub lost: u32,
-    /// Messages that come twice, of 1,000.
+    /// Messages duplicated, per thousand.
     pub twice: u32,
 }
 
-/// Good weather: a network within one city.
+/// Healthy conditions: a network within one city.
 pub const FAIR: Weather = Weather { micros: (200, 900), lost: 0, twice: 0 };
 
-/// All nodes and the links among them.
+/// All nodes and the links between them.
 pub struct Mesh {
     state: Mutex<State>,
     trace: Trace,
-    /// What became of messages.
+    /// Counters of message outcomes and other activity.
     pub tally: Tally,
     mutant: Option<Mutant>,
 }
@@ -42,50 +42,50 @@ pub struct Mesh {
 struct State {
     chance: ChaCha8Rng,
     weather: Weather,
-    /// Who answers at each number.
+    /// The running nodes, by ID.
     nodes: BTreeMap<u64, Node>,
-    /// Directions in which nothing passes, and the number of the cut that made them so.
+    /// Blocked directions, each with the ID of its cut.
     cut: BTreeMap<(u64, u64), u64>,
-    /// Cuts so far.
+    /// Number of cuts and install traps so far, used as the next ID.
     cuts: u64,
-    /// The cuts that a message has met, and the ambushes into which a node went.
+    /// IDs of the cuts that blocked a message and of the traps that fired.
     met: BTreeSet<u64>,
     ambush: Option<Ambush>,
-    /// Nodes that lost their power in an ambush, and do not know it yet.
+    /// Nodes whose power was cut by a trap, not yet handled by the supervisor.
     ambushed: Vec<u64>,
-    /// How often each node was asked to install what it was offered last.
+    /// Number of install calls that each node has received for the last offered checkpoint.
     installs: BTreeMap<u64, u32>,
-    /// What was planted outside, and found where it must not be.
+    /// The places where a canary was found.
     leaks: Vec<String>,
-    /// How many checkpoints each node has installed.
+    /// Number of checkpoints that each node has installed.
     installed: BTreeMap<u64, u64>,
 }
 
-/// A node in one of its lives.
+/// A running node.
 #[derive(Clone)]
 pub struct Node {
-    /// Where its tasks run.
+    /// The task group that runs its tasks.
     pub house: House,
-    /// What it answers with.
+    /// The replica that handles its calls.
     pub replica: Replica,
 }
 
-/// Waits for the first node that installs a checkpoint, to cut its power while it does.
+/// A trap that cuts the power of the first node to install a checkpoint, during the installation.
 struct Ambush {
     number: u64,
-    /// How long after it was asked to install what it is ready for.
+    /// Delay between the final install call and the power cut.
     late: Duration,
     disks: BTreeMap<u64, MemoryDisk>,
 }
 
-/// One node's way to the others.
+/// One node's connection to the network.
 pub struct Link {
     pub mesh: Arc<Mesh>,
     pub from: u64,
 }
 
 impl Mesh {
-    /// No nodes, fair weather.
+    /// Creates a healthy network without nodes.
     pub fn new(chance: ChaCha8Rng, trace: Trace, mutant: Option<Mutant>) -> Self {
         let state = State {
             chance,
@@ -103,22 +103,22 @@ impl Mesh {
         Self { state: Mutex::new(state), trace, tally: Tally::default(), mutant }
     }
 
-    /// A node answers from now on.
+    /// Connects a node.
     pub fn attach(&self, id: u64, node: Node) {
         self.state().nodes.insert(id, node);
     }
 
-    /// A node does not answer any more.
+    /// Disconnects a node.
     pub fn detach(&self, id: u64) {
         self.state().nodes.remove(&id);
     }
 
-    /// Changes the weather. True when it was another.
+    /// Sets the network conditions. Returns whether they changed.
     pub fn set_weather(&self, weather: Weather) -> bool {
         std::mem::replace(&mut self.state().weather, weather) != weather
     }
 
-    /// Cuts these directions of links, and numbers the cut.
+    /// Blocks these directions and returns the cut's ID.
     pub fn cut(&self, directions: impl IntoIterator<Item = (u64, u64)>) -> u64 {
         let mut state = self.state();
         state.cuts += 1;
@@ -127,18 +127,18 @@ impl Mesh {
         number
     }
 
-    /// Whether a message has met the cut of this number, or a node its ambush.
+    /// Returns whether the cut with this ID blocked a message, or the trap with this ID fired.
     pub fn was_met(&self, cut: u64) -> bool {
         self.state().met.contains(&cut)
     }
 
-    /// Mends all links. True when one was cut.
+    /// Heals all links. Returns whether any was cut.
     pub fn mend(&self) -> bool {
         !std::mem::take(&mut self.state().cut).is_empty()
     }
 
-    /// Cuts the power of the first node that installs a checkpoint from now on, so long after it
-    /// began. The number under which it can be asked whether one was met.
+    /// Sets a trap that cuts the power of the next node to install a checkpoint, `late` after it
+    /// starts. Returns the trap's ID for `was_met`.
     pub fn lie_in_ambush(&self, late: Duration, disks: BTreeMap<u64, MemoryDisk>) -> u64 {
         let mut state = self.state();
         state.cuts += 1;
@@ -147,29 +147,29 @@ impl Mesh {
         number
     }
 
-    /// Nobody lies in ambush any more.
+    /// Removes the trap.
     pub fn lift_ambush(&self) {
         self.state().ambush = None;
     }
 
-    /// Nodes that have lost their power in an ambush since the last time somebody asked this.
+    /// Returns the nodes whose power was cut by a trap since the last call.
     pub fn take_ambushed(&self) -> Vec<u64> {
         std::mem::take(&mut self.state().ambushed)
     }
 
-    /// How many checkpoints of others a node has installed.
+    /// Returns the number of checkpoints that a node has installed from peers.
     pub fn installed(&self, id: u64) -> u64 {
         self.state().installed.get(&id).copied().unwrap_or(0)
     }
 
-    /// Searches bytes for what must not be in them, and keeps in mind where it was.
+    /// Scans bytes for canaries and records where one was found.
     pub fn search(&self, bytes: &[u8], place: impl FnOnce() -> String) {
         if let Some(text) = planted(bytes) {
             self.state().leaks.push(format!("{text} is in {}", place()));
         }
     }
 
-    /// Where something was found that must not be there.
+    /// Returns the places where a canary was found.
     pub fn leaks(&self) -> Vec<String> {
         self.state().leaks.clone()
     }
@@ -178,7 +178,7 @@ impl Mesh {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// How long a message is under way; none when it is lost.
+    /// Returns a message's latency, or `None` if it is lost.
     fn carry(&self, from: u64, to: u64) -> Option<Duration> {
         let mut state = self.state();
         let weather = state.weather;
@@ -203,8 +203,8 @@ impl Mesh {
         comes
     }
 
-    /// Notes how far a node is with the checkpoint that it is offered. When it is asked to install
-    /// it for the first time it only prepares itself, and says that it is not ready.
+    /// Tracks a node's progress with an offered checkpoint, and fires the trap. On the first
+    /// install call, a node only prepares and responds that it is not ready.
     fn note(self: &Arc<Self>, to: u64, call: PeerCall) {
         let mut state = self.state();
         let times = match call {
@@ -230,7 +230,7 @@ impl Mesh {
         });
     }
 
-    /// Some node that is up, as a client finds one.
+    /// Picks a random running node, as a client would.
     pub fn somebody(&self, chance: &mut ChaCha8Rng) -> Option<(u64, Replica)> {
         let state = self.state();
         let up: Vec<_> = state.nodes.iter().collect();
@@ -242,12 +242,12 @@ impl Mesh {
         self.state().nodes.get(&id).cloned()
     }
 
-    /// What a bug answers in a node's place.
+    /// Returns the response that the active mutant forges for this call, if any.
     fn forged(&self, call: PeerCall) -> Option<Bytes> {
         self.mutant?.forged(call, self.trace.micros())
     }
 
-    /// Lets the node at the other end answer, if it still lives when the message comes.
+    /// Delivers a call to the target node, if it is still running, and returns its response.
     async fn deliver(
         self: &Arc<Self>,
         to: u64,
@@ -259,14 +259,14 @@ impl Mesh {
         if let Some(forged) = self.forged(call) {
             return Some(Ok(forged));
         }
-        // In its own house: what the answer sets going ends with the node that gives it, not with
-        // the one that asked. An answer of a life that ended meanwhile was never sent.
+        // Run the handler in the target's task group, so that its work ends with the target and not
+        // with the caller. If the target stops meanwhile, no response is sent.
         let answer = house.spawn(async move { replica.answer(call, body).await }).await.ok()?;
         let answer = answer.map(|own| match self.mutant {
             Some(mutant) => mutant.garbled(call, own),
             None => own,
         });
-        // A node that has not yet installed what it was offered says nothing.
+        // The response is empty until the node has installed the checkpoint.
         if call == PeerCall::Install && answer.as_ref().is_ok_and(|answer| !answer.is_empty()) {
             *self.state().installed.entry(to).or_default() += 1;
         }
@@ -286,7 +286,7 @@ impl Mesh {
         };
         tokio::time::sleep(there).await;
         if self.at(to).is_none() {
-            // Its machine answers for a process that is down.
+            // The machine refuses the connection while its process is down.
             return Err(Unreachable::NotSent { reason: String::from("it is down") });
         }
         let answer = if self.comes_twice(call, &body) {

@@ -1,12 +1,12 @@
-//! Tier two: whole clusters of real replicas in one thread, where disk, network, clock and power
-//! are simulated and everything follows from one seed.
+//! Cluster simulation: real replicas in one thread, with simulated disk, network, clock and power,
+//! all determined by one seed.
 //!
-//! Enter at [`run`]. A run has two phases: first the `nemesis` breaks things while desks and wards
-//! work; then everything heals, all must converge within a bounded time, and the [`judges`] look at
-//! what was promised and what is there.
+//! Start at [`run`]. A run has two phases. First the `nemesis` injects faults while desks and wards
+//! send requests. Then all faults are healed, the cluster must converge within a time limit, and
+//! the checkers ([`judges`]) compare the responses with the final state.
 //!
-//! Invariants: the same seed gives the same trace, bit for bit; no task of a node that lost its
-//! power does another step; a client retries under the same request id, at any node.
+//! Invariants: the same seed gives the same trace, bit for bit; no task of a node runs after it
+//! loses power; a client retries with the same request ID, at any node.
 
 mod background;
 pub mod checkers;

@@ -1,4 +1,4 @@
-//! Bugs that can be switched on: a judge that lets one pass is no judge.
+//! Bugs that can be switched on, to test that the checkers detect them.
 
 use super::checkers::Judge;
 use super::clock::START_SECONDS;
@@ -7,39 +7,40 @@ use ledger::model::FeatureLevel;
 use replica::PeerCall;
 use std::ops::Range;
 
-/// A bug.
+/// An injectable bug in the simulated disk, network or clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Mutant {
-    /// The disk says that it has synced and has not.
+    /// The disk reports a successful sync without syncing.
     SyncsLie,
-    /// For a while followers say that they have the entries, and have thrown them away.
+    /// For a while, followers acknowledge entries that they have discarded.
     AppendsAcknowledgedUnread,
-    /// Whoever is asked says that nothing newer was committed than what one has.
+    /// Every read-index call claims that nothing newer has been committed.
     ReadsUnconfirmed,
-    /// A desk that had no answer asks again under another id.
+    /// A desk retries with a new request ID.
     RetriesUnderAnotherId,
-    /// A desk takes a lost answer for a refusal.
+    /// A desk treats a lost response as a rejection.
     LostAnswersAreRefusals,
-    /// A machine that lost its disk comes back under its old number and name.
+    /// A machine that lost its disk rejoins with its old identity.
     DiskLossHidden,
-    /// A ward counts as free what was granted after it looked.
+    /// A ward reports all its beds as free, ignoring live commitments.
     WardsOverlookCommitments,
     /// A watcher resumes one revision too late.
     WatchersSkip,
     /// A watcher resumes one revision too early.
     WatchersRepeat,
-    /// A desk says that it was told what it was not.
+    /// A desk records a different revision than the response had.
     AnswersInvented,
-    /// Every node says that it knows the newest feature level, whatever its program is.
+    /// Every node claims the newest feature level, whatever its binary supports.
     LevelsLie,
 }
 
-/// When appends are thrown away: some others were taken before, so that followers can be elected.
+/// The time range, in microseconds, in which appends are discarded. Some are accepted before it, so
+/// that followers can be elected.
 const UNREAD: Range<u64> = 3_000_000..12_000_000;
 
 impl Mutant {
-    /// All of them, within how many seeds each must be caught, and by whom: what other judges see
-    /// of it does not count.
+    /// All mutants, each with the number of seeds within which it must be caught and the checkers
+    /// that must catch it. Violations found by other checkers do not count.
     pub const ALL: [(Self, u64, &[Judge]); 11] = [
         (Self::SyncsLie, 40, &[Judge::Acknowledged, Judge::Order]),
         (Self::AppendsAcknowledgedUnread, 40, &[Judge::Acknowledged, Judge::Order]),
@@ -54,10 +55,11 @@ impl Mutant {
         (Self::LevelsLie, 20, &[Judge::Soundness]),
     ];
 
-    /// What this bug makes of a node's own answer.
+    /// Returns a node's response as this mutant modifies it.
     pub fn garbled(self, call: PeerCall, answer: Bytes) -> Bytes {
         match (self, call) {
-            // The level of a `HelloWord`, once more: of a field that comes twice the last counts.
+            // Append the level field of a `HelloWord` again: in protobuf, the last value of a field
+            // wins.
             (Self::LevelsLie, PeerCall::Hello) => {
                 let level = FeatureLevel::NEWEST.0.to_le_bytes()[0];
                 [&answer[..], &[7 << 3, level]].concat().into()
@@ -66,11 +68,11 @@ impl Mutant {
         }
     }
 
-    /// The answer that this bug gives to a call in the place of the node, if it does so many
-    /// microseconds after a run began.
+    /// Returns the response that this mutant sends instead of the node, if any, at `micros`
+    /// microseconds into the run.
     pub fn forged(self, call: PeerCall, micros: u64) -> Option<Bytes> {
         match (self, call) {
-            // An `AppendedWord` whose kind is 1, all; its clock is about right.
+            // An `AppendedWord` with kind 1 (all entries accepted) and a roughly correct clock.
             (Self::AppendsAcknowledgedUnread, PeerCall::Append) if UNREAD.contains(&micros) => {
                 let mut word = vec![0x08, 0x01, 0x20];
                 let mut clock = START_SECONDS * 1_000_000 + micros;
@@ -81,7 +83,7 @@ impl Mutant {
                 word.push(clock.to_le_bytes()[0]);
                 Some(Bytes::from(word))
             }
-            // An `IndexWord` that is confirmed, of index 0.
+            // A confirmed `IndexWord` with index 0.
             (Self::ReadsUnconfirmed, PeerCall::ReadIndex) => Some(Bytes::from_static(&[0x08, 1])),
             _ => None,
         }

@@ -1,4 +1,4 @@
-//! The little nation of a run: few places, so that everybody wants the same ones.
+//! The tiny country of a run. It has few places, so that clients contend for them.
 
 use super::clients::people::{self, institution};
 use super::clock::START_SECONDS;
@@ -9,19 +9,19 @@ use ledger::model::{
 use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService};
 use ledger::{Act, Command};
 
-/// Facilities of a run.
+/// Number of facilities.
 pub const FACILITIES: u32 = 3;
-/// Beds of each facility's ward, in the beginning.
+/// Initial number of beds in each facility's ward.
 pub const BEDS: u32 = 3;
-/// Slots of each facility's agenda.
+/// Number of slots in each facility's agenda.
 pub const SLOTS: u16 = 4;
-/// How many one slot takes.
+/// Capacity of each slot.
 pub const SLOT_CAPACITY: u8 = 2;
 
-/// The last facility's teleconsultation, whose slots follow its hours.
+/// The last facility's teleconsultation service, whose slots come from its schedule.
 pub const REMOTE: ServiceId = ServiceId(2 * FACILITIES);
 
-/// Everything that must be there before anybody asks for a place.
+/// Returns the commands that create the initial data.
 pub fn founding() -> Vec<Command> {
     let mut acts = Vec::new();
     for (number, name) in (0..).zip(["IMSS-Bienestar", "IMSS"]) {
@@ -34,12 +34,12 @@ pub fn founding() -> Vec<Command> {
     acts.into_iter().map(by_operator).chain(people::founding()).collect()
 }
 
-/// Who founds, and registers beds.
+/// Returns the operator who creates the initial data and confirms beds.
 pub fn operator() -> Author {
     Author { principal: 1, role: Role::Operator }
 }
 
-/// All places.
+/// Returns all places.
 pub fn places() -> Vec<Place> {
     let beds = (0..FACILITIES).map(|facility| Place::Bed(ward(facility)));
     let slots = (0..FACILITIES).flat_map(|facility| {
@@ -48,17 +48,17 @@ pub fn places() -> Vec<Place> {
     beds.chain(slots).collect()
 }
 
-/// A facility's ward.
+/// Returns a facility's ward.
 pub const fn ward(facility: u32) -> ServiceId {
     ServiceId(2 * facility)
 }
 
-/// The number of a facility, as its places are counted by.
+/// Returns a facility's index, by which its places are numbered.
 pub const fn facility_of(facility: FacilityId) -> u32 {
     facility.0
 }
 
-/// Whose a place is.
+/// Returns the institution that owns a place.
 pub fn institution_of(place: Place) -> InstitutionCode {
     institution(match place {
         Place::Bed(service) => service.0 / 2,
@@ -78,7 +78,7 @@ fn facility(number: u32, institution: InstitutionCode) -> Act {
     Act::PutFacility(put)
 }
 
-/// A facility's code.
+/// Returns a facility's CLUES.
 pub fn clues(facility: u32) -> Clues {
     Clues::parse(&format!("OCIMB{facility:06}")).expect("five letters, six digits")
 }

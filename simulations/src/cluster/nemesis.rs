@@ -1,4 +1,4 @@
-//! Whoever breaks things: one fault after the other, each drawn from the seed.
+//! The nemesis: injects one seeded random fault after another.
 
 use super::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_SECONDS};
 use super::machine::HEALTHY_SYNC;
@@ -15,82 +15,82 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use store::disk::Refusals;
 
-/// The faults there are.
+/// The kinds of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
-    /// A node loses its power.
+    /// A node loses power.
     PowerCut,
-    /// The leader loses its power.
+    /// The leader loses power.
     LeaderPowerCut,
-    /// All nodes lose their power at once.
+    /// All nodes lose power at once.
     Blackout,
     /// A machine is lost with its disk, and replaced by a new one.
     Loss,
-    /// A disk is put back to an older copy, while all others are there to notice it.
+    /// A disk is rolled back to an older copy, while all other nodes are up to detect it.
     OldDisk,
-    /// A process dies.
+    /// A process is killed.
     Kill,
-    /// A node loses its power while it installs a checkpoint that came from another.
+    /// A node loses power while it installs a checkpoint from a peer.
     InstallPowerCut,
-    /// A node stops as planned.
+    /// A node stops gracefully.
     Stop,
-    /// A node stops as planned, and starts with other settings than before, and perhaps with the
-    /// other program.
+    /// A node stops gracefully and restarts with different settings, and possibly the other binary
+    /// version.
     Retune,
-    /// One node after the other stops, and starts with the newer program and other settings: a
-    /// rolling upgrade, at whose end the feature level is raised.
+    /// A rolling upgrade: each node restarts with the newer binary and different settings, and then
+    /// the feature level is raised.
     Roll,
-    /// Somebody wants the feature level raised.
+    /// An operator requests a higher feature level.
     Raise,
-    /// The leader hands over.
+    /// The leader transfers leadership.
     StepDown,
-    /// A node is cut off.
+    /// A node is isolated.
     Isolate,
-    /// The leader is cut off.
+    /// The leader is isolated.
     IsolateLeader,
-    /// A node is heard, and hears nothing, or the other way round.
+    /// A node can only send, or only receive.
     OneWay,
-    /// Links between some pairs break.
+    /// Random directed links are cut.
     Tear,
-    /// All links are mended.
+    /// All links are healed.
     Mend,
-    /// Messages are lost, late, out of order and doubled.
+    /// Messages are lost, delayed, reordered and duplicated.
     Storm,
-    /// The network is well again.
+    /// Network conditions return to normal.
     Fair,
-    /// A clock jumps: seconds, hours, a year, ahead or back.
+    /// A clock jumps forwards or backwards by seconds, an hour or a year.
     ClockJump,
     /// A clock runs too fast or too slowly.
     ClockDrift,
-    /// Syncs take as long as 400 ms.
+    /// Syncs take up to 400 ms.
     SlowDisk,
     /// The disk is fast again.
     FastDisk,
     /// A disk is nearly full.
     FullDisk,
-    /// There is room again, and changes are taken.
+    /// The disk has free space again and is writable.
     Room,
     /// A sync fails.
     SyncFails,
-    /// A disk takes no more changes.
+    /// A disk becomes read-only.
     ReadOnly,
-    /// A bit of what was written turns.
+    /// A stored bit flips.
     Rot,
     /// A checkpoint is taken.
     Checkpoint,
 }
 
-/// How often a fault came.
+/// Counts of one kind of fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Struck {
-    /// How often it was planned.
+    /// Number of times it was injected.
     pub planned: u64,
-    /// How often it met something: a message on the link that was cut, a sync that was to fail, a
-    /// node that was up.
+    /// Number of times it had an effect, such as blocking a message, failing a sync or stopping a
+    /// running node.
     pub met: u64,
 }
 
-/// What there is, and how often it comes.
+/// The faults and their weights.
 const WEIGHTS: [(Fault, u32); 29] = [
     (Fault::PowerCut, 8),
     (Fault::LeaderPowerCut, 6),
@@ -123,36 +123,36 @@ const WEIGHTS: [(Fault, u32); 29] = [
     (Fault::Checkpoint, 6),
 ];
 
-/// Breaks things.
+/// The fault injector.
 pub struct Nemesis {
     chance: ChaCha8Rng,
-    /// How often each fault came.
+    /// The counts of each fault.
     pub counts: BTreeMap<Fault, Struck>,
-    /// Faults of which only the end shows whether they met anything.
+    /// Faults whose effect is known only at the end of the run.
     open: Vec<(Fault, Meets)>,
 }
 
-/// Whether a fault met something.
+/// Whether a fault had an effect.
 enum Meets {
-    /// It did.
+    /// It had an effect.
     Something,
-    /// It found nothing to break.
+    /// It had no effect.
     Nothing,
-    /// It did when a message meets the cut of this number, or a node the ambush.
+    /// It had an effect if the cut or trap with this ID was triggered.
     Cut(u64),
-    /// It did when the disk of this machine has refused more than this.
+    /// It had an effect if this machine's disk has failed more operations than these.
     Disk(u64, Refusals),
 }
 
-/// Who wants the feature level raised.
+/// The operator who raises the feature level.
 const OPERATOR: Author = Author { principal: 1, role: ledger::model::Role::Operator };
-/// How long they wait.
+/// Timeout for raising the feature level.
 const RAISE: Duration = Duration::from_secs(3);
-/// Within this all nodes that are well know who leads, and how far each of them is.
+/// Time for all healthy nodes to learn the leader and each other's progress.
 const ACQUAINTED: Duration = Duration::from_millis(1_500);
-/// Within this a node whose disk went back is found out and replaced.
+/// Time for a node with a rolled-back disk to be detected and replaced.
 const NOTICED: Duration = Duration::from_secs(5);
-/// How long a node that was told to stop may take until it is killed.
+/// How long a graceful stop may take before the node is killed.
 const STOP: Duration = Duration::from_secs(2);
 
 impl From<bool> for Meets {
@@ -162,22 +162,22 @@ impl From<bool> for Meets {
 }
 
 impl Fault {
-    /// All faults.
+    /// Returns all kinds of fault.
     pub fn all() -> impl Iterator<Item = Self> {
         WEIGHTS.into_iter().map(|(fault, _)| fault)
     }
 }
 
 impl Nemesis {
-    /// One that has done nothing yet.
+    /// Creates a nemesis that has injected nothing yet.
     pub const fn new(chance: ChaCha8Rng) -> Self {
         Self { chance, counts: BTreeMap::new(), open: Vec::new() }
     }
 
-    /// Breaks things until then.
+    /// Injects faults until `until`.
     pub async fn work(&mut self, world: &mut World, until: Instant) {
         if world.raised || world.mutant == Some(Mutant::LevelsLie) {
-            // Seldom are all there to be asked once things break.
+            // Raise the level first, because all nodes are rarely reachable once faults begin.
             self.raise(world).await;
         }
         while Instant::now() < until {
@@ -263,7 +263,7 @@ impl Nemesis {
         }
     }
 
-    /// What happens to a machine's parts.
+    /// Injects a clock or disk fault.
     fn wear(&mut self, fault: Fault, world: &mut World, id: u64) -> Meets {
         let machine = world.machine(id);
         let refused = Meets::Disk(id, machine.disk.refusals());
@@ -305,7 +305,7 @@ impl Nemesis {
         }
     }
 
-    /// Half of the cuts come while the disk writes: that is when they hurt.
+    /// Times half of the power cuts to occur during a sync, when they do the most harm.
     async fn wait_for_a_sync(&mut self, world: &mut World, id: u64) {
         if self.chance.random_ratio(1, 2) {
             for _ in 0..100 {
@@ -317,14 +317,14 @@ impl Nemesis {
         }
     }
 
-    /// Has the next node that installs a checkpoint lose its power while it does.
+    /// Makes the next node that installs a checkpoint lose power during the installation.
     fn lie_in_ambush(&mut self, world: &World) -> Meets {
         let late = Duration::from_millis(self.chance.random_range(0..=4));
         let disks = world.machines.iter().map(|(id, machine)| (*id, machine.disk.clone()));
         Meets::Cut(world.mesh.lie_in_ambush(late, disks.collect()))
     }
 
-    /// True when the node was alive.
+    /// Cuts a node's power and schedules its restart. Returns whether it was running.
     fn power_cut(&mut self, world: &mut World, id: u64) -> bool {
         let mesh = world.mesh.clone();
         let lost = world.mutant == Some(Mutant::DiskLossHidden);
@@ -336,7 +336,7 @@ impl Nemesis {
         lived
     }
 
-    /// Half of the nodes are back before anybody stands for election in their leader's place.
+    /// Schedules a restart. Half of the restarts come before an election starts.
     fn switch_on(&mut self, world: &mut World, id: u64) {
         let millis = match self.chance.random_ratio(1, 2) {
             true => self.chance.random_range(20..=400),
@@ -345,8 +345,8 @@ impl Nemesis {
         world.switch_on_in(id, Duration::from_millis(millis));
     }
 
-    /// Copies a machine's disk, and after a while puts it back to that copy. True when its node was
-    /// told that it knew more before, and was replaced.
+    /// Copies a machine's disk and later rolls it back to that copy. Returns whether the rollback
+    /// was detected and the node replaced.
     async fn put_back(&mut self, world: &mut World, id: u64) -> bool {
         world.mesh.mend();
         world.mesh.set_weather(FAIR);
@@ -362,11 +362,11 @@ impl Nemesis {
         while world.old == Some(id) && Instant::now() < until {
             wait(world, Duration::from_millis(100)).await;
         }
-        // One that cannot start yet is told later.
+        // A node that cannot start yet is detected later.
         world.old != Some(id)
     }
 
-    /// True when the node was up, and led if it had to.
+    /// Asks the leader to transfer leadership. Returns whether it was running and still the leader.
     async fn step_down(&self, world: &mut World, leader: u64) -> bool {
         let Some(replica) = world.machine(leader).replica().cloned() else { return false };
         if replica.status().role != Role::Leader {
@@ -378,7 +378,7 @@ impl Nemesis {
         true
     }
 
-    /// True when the node was up.
+    /// Stops a node gracefully and schedules its restart. Returns whether it was running.
     async fn stop(&mut self, world: &mut World, id: u64) -> bool {
         let Some(replica) = world.machine(id).replica().cloned() else { return false };
         end(world, id, &replica).await;
@@ -386,7 +386,7 @@ impl Nemesis {
         true
     }
 
-    /// True when nodes were up.
+    /// Performs a rolling upgrade. Returns whether any node was running.
     async fn roll(&mut self, world: &mut World, ids: &[u64]) -> bool {
         let mut rolled = 0;
         for id in ids {
@@ -404,7 +404,7 @@ impl Nemesis {
         rolled > 0
     }
 
-    /// True when a node was up to be asked.
+    /// Requests a higher feature level. Returns whether any node was running.
     async fn raise(&mut self, world: &mut World) -> bool {
         let Some((_, replica)) = world.mesh.somebody(&mut self.chance) else { return false };
         let before = std::mem::replace(&mut world.raised, true);
@@ -440,7 +440,7 @@ impl Nemesis {
     }
 }
 
-/// Waits, and looks after the world meanwhile.
+/// Sleeps while supervising the machines.
 async fn wait(world: &mut World, pause: Duration) {
     let until = Instant::now() + pause;
     while Instant::now() < until {
@@ -450,14 +450,14 @@ async fn wait(world: &mut World, pause: Duration) {
     }
 }
 
-/// Lets a node stop as planned; one that takes too long is killed.
+/// Stops a node gracefully, and kills it if that takes too long.
 async fn end(world: &mut World, id: u64, replica: &Replica) {
     drop(tokio::time::timeout(STOP, replica.stop()).await);
     let mesh = world.mesh.clone();
     world.machine(id).kill(&mesh);
 }
 
-/// True when the node was up.
+/// Requests a checkpoint. Returns whether the node was running.
 async fn ask_for_checkpoint(world: &mut World, id: u64) -> bool {
     let machine = world.machine(id);
     let Some(replica) = machine.replica().cloned() else { return false };

@@ -1,5 +1,5 @@
-//! Panics of this thread, in whatever task: nothing that a run does may panic, and the runtime ends
-//! such a task without a word.
+//! Counts panics on this thread. Nothing in a run may panic, but the runtime silently ends a task
+//! that does.
 
 use std::cell::Cell;
 use std::panic;
@@ -11,7 +11,7 @@ thread_local! {
 
 static HOOK: Once = Once::new();
 
-/// Counts from nothing.
+/// Installs the panic hook and resets the count.
 pub fn begin() {
     HOOK.call_once(|| {
         let former = panic::take_hook();
@@ -23,7 +23,7 @@ pub fn begin() {
     COUNT.set(0);
 }
 
-/// How many there were since.
+/// Returns the number of panics since the last reset.
 pub fn count() -> u64 {
     COUNT.get()
 }

@@ -1,75 +1,75 @@
-//! What clients asked and were told: all that the outside knows.
+//! The history of client requests and responses: everything that is visible from outside.
 
 use ledger::{Act, Applied, Digest};
 use replica::Consistency;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// One thing a client asked for. However often it was sent, it is one.
+/// One client request, however many times it was sent.
 #[derive(Clone, Debug)]
 pub struct Asked {
-    /// Who.
+    /// The client's number.
     pub client: u32,
-    /// By whom: of those who ask for a place, each asks once.
+    /// The author's principal. Each request for a place has its own.
     pub principal: u64,
-    /// What.
+    /// The requested operation.
     pub act: Act,
     /// When it was first sent, in microseconds.
     pub begun: u64,
-    /// When its answer came, and the answer; none while nobody knows.
+    /// The time of the response, and the response. `None` while the outcome is unknown.
     pub answer: Option<(u64, Applied)>,
-    /// Whether it was told that nothing was carried out, and did not ask again.
+    /// Whether the request definitely failed without effect and was not retried.
     pub denied: bool,
 }
 
 /// One read.
 #[derive(Clone, Debug)]
 pub struct Seen {
-    /// When it was asked for, in microseconds.
+    /// When it was sent, in microseconds.
     pub begun: u64,
-    /// What was wanted.
+    /// The requested consistency.
     pub want: Consistency,
-    /// What it showed.
+    /// The returned revision.
     pub revision: u64,
-    /// The state's digest there.
+    /// The state digest at that revision.
     pub digest: Digest,
-    /// On which node.
+    /// The node that served it.
     pub node: u64,
 }
 
-/// What was asked, told and seen. Clones are the same record.
+/// A handle to the client history. Clones share it.
 #[derive(Clone, Default)]
 pub struct Record(Arc<Mutex<Notes>>);
 
-/// The notes of a record.
+/// The recorded writes and reads.
 #[derive(Default)]
 pub struct Notes {
-    /// In the order of asking.
+    /// Writes, in the order they were sent.
     pub asked: Vec<Asked>,
-    /// In the order of seeing.
+    /// Reads, in the order they returned.
     pub seen: Vec<Seen>,
-    /// Requests that were answered in two ways.
+    /// Requests that got two different responses.
     pub contradicted: Vec<String>,
 }
 
 impl Record {
-    /// The notes.
+    /// Locks and returns the history.
     pub fn notes(&self) -> MutexGuard<'_, Notes> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Notes what is about to be asked; the number under which its answer is noted.
+    /// Records a request that is about to be sent. Returns its index, for recording the response.
     pub fn ask(&self, client: u32, principal: u64, act: Act, begun: u64) -> usize {
         let mut notes = self.notes();
         notes.asked.push(Asked { client, principal, act, begun, answer: None, denied: false });
         notes.asked.len() - 1
     }
 
-    /// Notes an answer.
+    /// Records a response.
     pub fn told(&self, number: usize, at: u64, applied: Applied) {
         self.notes().asked[number].answer = Some((at, applied));
     }
 
-    /// Notes that nothing was carried out, as it was told.
+    /// Records that a request definitely failed without effect.
     pub fn denied(&self, number: usize) {
         self.notes().asked[number].denied = true;
     }

@@ -1,4 +1,4 @@
-//! One run: everything from one seed.
+//! One simulation run, fully determined by its seed.
 
 use super::checkers::{Evidence, Judge, Violation, judge};
 use super::clients::citizens::CITIZENS;
@@ -30,66 +30,66 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::runtime::{Builder, RngSeed};
 
-/// What a run is made of.
+/// The parameters of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Plan {
-    /// What all chance follows from.
+    /// The RNG seed.
     pub seed: u64,
-    /// Machines.
+    /// Number of machines.
     pub nodes: u64,
-    /// How long things break.
+    /// Duration of fault injection, in simulated seconds.
     pub seconds: u64,
-    /// A bug that is switched on.
+    /// The injected bug, if any.
     pub mutant: Option<Mutant>,
     /// Whether the trace is printed.
     pub show: bool,
 }
 
-/// What a run showed.
+/// The results of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Verdict {
-    /// The hash of its trace.
+    /// The hash of the trace.
     pub hash: String,
-    /// What clients asked.
+    /// Number of client requests.
     pub asked: usize,
-    /// Commands that were agreed on.
+    /// Number of committed commands.
     pub revisions: u64,
     /// Simulated time, in seconds.
     pub seconds: u64,
-    /// How often each fault came, and met something.
+    /// How often each fault was injected and had an effect.
     pub faults: BTreeMap<Fault, Struck>,
-    /// How often each kind of thing happened.
+    /// How often each kind of activity occurred.
     pub deeds: BTreeMap<Deed, u64>,
-    /// What must not be, and was.
+    /// The violations found.
     pub violations: Vec<Violation>,
 }
 
-/// What runs until it is waited for, or ended.
+/// Handles of spawned client tasks.
 type Tasks = Vec<tokio::task::JoinHandle<()>>;
 
-/// Desks of a run.
+/// Number of desks.
 const DESKS: u32 = 5;
-/// Watchers of a run.
+/// Number of watchers.
 const WATCHERS: u32 = 2;
-/// How long healing may take until all have answers and all nodes are equal.
+/// Time limit after healing for all requests to finish and all nodes to converge.
 const HEALING: Duration = Duration::from_secs(40);
 
-/// How long all rest in the end: longer than desks hold places.
+/// Duration of the final idle phase: longer than any desk's hold.
 const REST: Duration = Duration::from_secs(15);
-/// Within how long a new leader has thought of everybody who searches.
+/// Time for a new leader to plan every searching referral.
 const SEEN: Duration = Duration::from_millis(500);
-/// Within how long whoever searches is offered a place that there is, when all is well: a worker
-/// looks at everybody again every five seconds.
+/// Time for a healthy cluster to offer a free place to a searching referral. The dispatcher replans
+/// each one every five seconds.
 const FOUND: Duration = Duration::from_secs(7);
-/// How long a checkpoint, and what follows from it, may take when nobody asks for anything else.
+/// Time limit for a checkpoint and the following purge in an idle cluster.
 const PURGE: Duration = Duration::from_secs(1);
-/// How late what falls due may happen, in microseconds: a follower hears of it after its leader.
+/// How late a timer may fire, in microseconds. A follower learns of it after its leader.
 const LATE_MICROS: u64 = 2_000_000;
 
-/// Runs.
+/// Runs one simulation.
 ///
 /// # Panics
-/// When the host gives no runtime.
+/// Panics if the runtime cannot be created.
 #[must_use]
 pub fn run(plan: Plan) -> Verdict {
     let seed = Seed(plan.seed);
@@ -150,7 +150,7 @@ async fn live(plan: Plan, seed: Seed) -> Verdict {
     let mut rested = BTreeMap::new();
     if healed.is_none() {
         rested = cover(&mut world).await;
-        // Damage that was only found now, by reading what a checkpoint covers, is mended like any.
+        // The checkpoints may have revealed corruption, so wait for recovery again.
         healed = heal(&mut world, &desks).await;
     }
     let histories = histories(&world).await;
@@ -180,8 +180,7 @@ async fn live(plan: Plan, seed: Seed) -> Verdict {
     verdict
 }
 
-/// Sets those going who ask for places and give them: desks, whose answers are waited for, and
-/// wards.
+/// Spawns the clients. Returns the tasks of the desks, which are awaited, and of the wards.
 fn serve(counter: &Counter, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     let mut desks = Tasks::new();
     for number in 0..DESKS {
@@ -201,8 +200,8 @@ fn serve(counter: &Counter, seed: Seed, until: Instant) -> (Tasks, Tasks) {
     (desks, wards)
 }
 
-/// Registers the nation. True when it is there. Most clusters whose programs are all the newest
-/// begin at its level, as `cupo cluster init` founds them.
+/// Loads the initial data, and returns whether that succeeded. Most clusters that run only the
+/// newest binary start at its feature level, as with `cupo cluster init`.
 async fn lay_the_ground(world: &World, seed: Seed) -> bool {
     let is_newest = world.raised && seed.stream("first level").random_ratio(3, 4);
     for _ in 0..50 {
@@ -221,7 +220,8 @@ async fn lay_the_ground(world: &World, seed: Seed) -> bool {
     false
 }
 
-/// Waits until every desk is done and all nodes are equal; says what did not come in time.
+/// Waits until every desk has finished and all nodes have converged. Returns a description if that
+/// times out.
 async fn heal(world: &mut World, desks: &[tokio::task::JoinHandle<()>]) -> Option<String> {
     let until = Instant::now() + HEALING;
     while Instant::now() < until {
@@ -237,9 +237,10 @@ async fn heal(world: &mut World, desks: &[tokio::task::JoinHandle<()>]) -> Optio
     Some(format!("{HEALING:?} after all was well {open} desks wait; nodes {nodes:?}"))
 }
 
-/// Nobody asks for anything any more: what falls due happens by itself. Says what did not.
+/// Runs the idle phase, in which timers must fire without client requests. Returns a description if
+/// one did not.
 async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
-    // Whoever leads by now has seen that there is no room.
+    // Let the current leader see that there is no capacity before adding some.
     tokio::time::sleep(SEEN).await;
     if let Some(replica) = world.replicas().first() {
         make_room(replica).await;
@@ -271,7 +272,7 @@ async fn rest(world: &mut World, trace: &Trace) -> Option<String> {
     None
 }
 
-/// The referrals that search although there is a place for them, with their rounds.
+/// Returns the referrals that are still searching although a place is free, with their rounds.
 fn still_wait(world: &World) -> BTreeSet<(ReferralId, u32)> {
     let replicas = world.replicas();
     let Some(view) = replicas.first().map(Replica::view) else { return BTreeSet::new() };
@@ -283,8 +284,8 @@ fn still_wait(world: &World) -> BTreeSet<(ReferralId, u32)> {
     waiting.map(|(id, referral)| (id, referral.round)).collect()
 }
 
-/// Asks every node for a checkpoint, and gives it time to purge what that covers. How each log
-/// stood before.
+/// Requests a checkpoint from every node and waits for the purge. Returns each log's status before
+/// that.
 async fn cover(world: &mut World) -> BTreeMap<u64, LogStatus> {
     let mut rested = BTreeMap::new();
     for replica in world.replicas() {
@@ -297,7 +298,7 @@ async fn cover(world: &mut World) -> BTreeMap<u64, LogStatus> {
     rested
 }
 
-/// Whether all nodes are up and show what a linearizable read shows.
+/// Returns whether all nodes are up and have reached the revision of a linearizable read.
 async fn converged(world: &World) -> bool {
     let replicas = world.replicas();
     if replicas.len() < world.machines.len() || world.operator.is_busy() {
@@ -319,35 +320,35 @@ async fn converged(world: &World) -> bool {
     true
 }
 
-/// What one node says has happened, from the beginning.
+/// One node's complete history and final state.
 pub struct History {
-    /// Which node.
+    /// The node's ID.
     pub node: u64,
-    /// Everything that happened up to there.
+    /// All events up to `revision`.
     pub events: Vec<Event>,
-    /// Up to where.
+    /// The last revision read from the journal.
     pub revision: u64,
-    /// The log's moment, when what happened was asked for.
+    /// The log's time when the history was read.
     pub moment: Moment,
-    /// The state, which may be a little further.
+    /// The state, which may be slightly ahead of the events.
     pub view: Arc<View>,
-    /// The state's digest there.
+    /// The state's digest.
     pub digest: ledger::Digest,
-    /// Its log.
+    /// The raft log's status.
     pub log: LogStatus,
-    /// When it takes checkpoints.
+    /// The node's checkpoint policy.
     pub checkpoint: CheckpointPolicy,
-    /// How many of them are on its disk.
+    /// Number of checkpoints on its disk.
     pub checkpoints: usize,
-    /// Who votes, as it knows.
+    /// The voters, according to this node.
     pub voters: Vec<u64>,
-    /// What the state breaks, if something.
+    /// The ledger invariant that the state violates, if any.
     pub violation: Option<String>,
-    /// What is not what was written, on a disk on which no bit was turned.
+    /// Integrity errors found on a disk without injected corruption.
     pub unsound: Option<Soundness>,
 }
 
-/// Every node's journal, up to one revision.
+/// Reads every running node's journal up to its current revision.
 async fn histories(world: &World) -> Vec<History> {
     let mut histories = Vec::new();
     for machine in world.machines.values() {

@@ -1,16 +1,16 @@
-//! One seed, many streams of chance.
+//! Derives independent random streams from one seed.
 
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
 use sha2::{Digest, Sha256};
 
-/// What all chance of a run follows from.
+/// The seed of all randomness in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seed(pub u64);
 
 impl Seed {
-    /// The number of one stream. Streams do not shift each other: a change in what the network
-    /// draws leaves the workload as it was.
+    /// Derives the seed of a named stream. Streams are independent: a change in the network's
+    /// random values leaves the workload unchanged.
     pub fn number(self, stream: &str) -> u64 {
         let hash = Sha256::new().chain_update(self.0.to_be_bytes()).chain_update(stream).finalize();
         let mut first = [0; 8];
@@ -18,7 +18,7 @@ impl Seed {
         u64::from_be_bytes(first)
     }
 
-    /// One stream.
+    /// Returns the RNG of a named stream.
     pub fn stream(self, stream: &str) -> ChaCha8Rng {
         ChaCha8Rng::seed_from_u64(self.number(stream))
     }

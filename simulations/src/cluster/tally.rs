@@ -1,4 +1,5 @@
-//! What happened in a run, counted by kind: a kind of thing that never happens is not judged.
+//! Coverage counters for a run. An activity that never occurs is never checked, so each kind is
+//! counted.
 
 use ledger::model::BasisKind;
 use ledger::{Act, Event, Happening, Outcome};
@@ -7,152 +8,152 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A kind of thing that happens.
+/// A kind of activity in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Deed {
-    /// Somebody read.
+    /// A client read.
     Read(Freshness, Fate),
-    /// Somebody asked for something to be carried out.
+    /// A client write.
     Write(Kind, Fate),
-    /// One node asked another.
+    /// A call between nodes.
     Call(PeerCall, Fate),
-    /// A message met a link that was cut.
+    /// A message was blocked by a cut link.
     Cut,
     /// One request was sent to two nodes at once.
     AskedTwice,
     /// A node was first seen to lead in a term.
     LeaderElected,
-    /// A leader was asked to hand over.
+    /// A leadership transfer was requested.
     HandOver(Fate),
-    /// Somebody wanted the feature level raised.
+    /// A higher feature level was requested.
     Raised(Fate),
-    /// Who votes is not who voted before.
+    /// The set of voters changed.
     MembersChanged,
-    /// A node took a checkpoint without being asked.
+    /// A node took a checkpoint on its own.
     CheckpointTaken,
-    /// A node took a checkpoint because it was asked.
+    /// A node took a checkpoint on request.
     CheckpointAsked,
-    /// A node installed a checkpoint that came from another.
+    /// A node installed a checkpoint from a peer.
     CheckpointInstalled,
-    /// The head of a log was dropped.
+    /// A log was purged.
     LogPurged,
-    /// Something crossed institutions by this kind of right.
+    /// Care crossed institutions on this kind of legal basis.
     Rested(BasisKind),
-    /// A booking waited for its person's word.
+    /// A booking awaited the patient's decision.
     Undecided,
-    /// The law refused.
+    /// A request was denied for lack of a legal basis.
     Denied,
-    /// Somebody in danger was sent to a full ward.
+    /// An emergency patient was sent to a full ward.
     Crowded,
     /// A weekly agenda gained or lost weeks.
     WeeksChanged,
 }
 
-/// What became of it.
+/// The result of a request or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fate {
-    /// It was done.
+    /// It succeeded.
     Done,
-    /// It was refused.
+    /// It was rejected.
     Refused,
-    /// Nobody knows, or nobody was told.
+    /// The outcome is unknown, or no response arrived.
     Unknown,
-    /// It came twice.
+    /// It was duplicated.
     Twice,
 }
 
-/// How true a read must be.
+/// The consistency level of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Freshness {
-    /// The truth.
+    /// A linearizable read.
     Linearizable,
-    /// One's own last word at least.
+    /// At least the client's last known revision.
     AtLeast,
-    /// Whatever is there, up to an age.
+    /// Any state up to a maximum age.
     Stale,
 }
 
-/// What clients ask for.
+/// The kinds of client write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// A place.
+    /// Hold or book a place.
     Hold,
-    /// To book what is held.
+    /// Confirm a hold.
     Confirm,
-    /// To give a hold back.
+    /// Release a hold.
     Release,
-    /// To give a booking back.
+    /// Cancel a booking.
     Cancel,
-    /// To note that a patient came.
+    /// Record an arrival.
     Arrive,
-    /// To note that a patient left.
+    /// Record a discharge.
     Discharge,
-    /// To believe a ward.
+    /// Submit a ward report.
     Report,
-    /// To register another number of beds.
+    /// Confirm a ward's number of beds.
     Capacity,
-    /// To permit something.
+    /// Grant a consent.
     Permit,
-    /// To withdraw a permission.
+    /// Revoke a consent.
     Withdraw,
-    /// To answer a question.
+    /// Answer a consent request.
     Answer,
-    /// To say what becomes of a booking.
+    /// Decide whether to keep or release a booking.
     Decide,
-    /// To order something.
+    /// Enter a judicial order.
     Order,
-    /// To vouch for an order.
+    /// Countersign a judicial order.
     Countersign,
-    /// To end an order.
+    /// End a judicial order.
     EndOrder,
-    /// To justify an emergency.
+    /// Justify an emergency.
     Justify,
-    /// To change the policy.
+    /// Change the policy.
     Policy,
-    /// To say for whom an institution answers.
+    /// Feed affiliations.
     Affiliate,
-    /// To attach what identifies a patient.
+    /// Attach an envelope.
     Attach,
-    /// To find somebody a place.
+    /// Request a referral.
     Refer,
-    /// To say how urgent it is.
+    /// Triage a referral.
     Triage,
-    /// To offer places, as the workers beside the leaders do.
+    /// Make offers, as the dispatcher does.
     Offer,
-    /// To answer an offer.
+    /// Answer an offer.
     AnswerOffer,
-    /// To say how far a patient is.
+    /// Report a referred patient's progress.
     Advance,
-    /// To ask for it no longer.
+    /// Close a referral.
     Close,
-    /// To see to a return.
+    /// Record a counter-referral.
     Return,
-    /// To say whom a ward takes in.
+    /// Set a ward's intake rules.
     Intake,
-    /// To say a clinic's hours.
+    /// Publish a schedule.
     Hours,
-    /// To open more of them.
+    /// Open more weeks of a schedule.
     Roll,
-    /// To book several visits.
+    /// Book a series of visits.
     Series,
-    /// To enter a waiting list.
+    /// Join a waiting list.
     Wait,
-    /// To leave it.
+    /// Leave a waiting list.
     Leave,
-    /// To hold a slot for who waits.
+    /// Hold a slot for a waiting patient.
     OfferSlot,
-    /// To say that a patient will come.
+    /// Confirm attendance.
     Attend,
-    /// To hold a teleconsultation in another way.
+    /// Change a teleconsultation's modality.
     Modality,
-    /// To exchange two appointments.
+    /// Exchange two appointments.
     Exchange,
 }
 
 impl Freshness {
     const ALL: [Self; 3] = [Self::Linearizable, Self::AtLeast, Self::Stale];
 
-    /// The kind of a read.
+    /// Returns the level of a read.
     pub const fn of(want: Consistency) -> Self {
         match want {
             Consistency::Linearizable => Self::Linearizable,
@@ -163,7 +164,7 @@ impl Freshness {
 }
 
 impl Kind {
-    /// What people, courts and authorities say: none of it is asked again.
+    /// Writes by citizens, courts and authorities, which are never retried.
     const SAID: [Self; 10] = [
         Self::Permit,
         Self::Withdraw,
@@ -177,7 +178,7 @@ impl Kind {
         Self::Affiliate,
     ];
 
-    /// What is said of referrals, mostly once.
+    /// Referral writes, which are mostly sent once.
     const REFERRED: [Self; 8] = [
         Self::Refer,
         Self::Triage,
@@ -189,7 +190,7 @@ impl Kind {
         Self::Intake,
     ];
 
-    /// What a clinic says.
+    /// The clinic's writes.
     const SCHEDULED: [Self; 9] = [
         Self::Hours,
         Self::Roll,
@@ -213,7 +214,7 @@ impl Kind {
         Self::Capacity,
     ];
 
-    /// The kind of an act; none of what no client asks for.
+    /// Returns the kind of an operation, or `None` if no simulated client sends it.
     pub const fn of(act: &Act) -> Option<Self> {
         Some(match act {
             Act::Hold(_) => Self::Hold,
@@ -258,7 +259,7 @@ impl Kind {
 }
 
 impl Fate {
-    /// What became of a command that was answered.
+    /// Returns the result for a command's outcome.
     pub const fn of(outcome: &Outcome) -> Self {
         match outcome {
             Outcome::Done(_) => Self::Done,
@@ -268,9 +269,9 @@ impl Fate {
 }
 
 impl Deed {
-    /// Everything that a hundred runs must show. Not among it: that beds are refused to be
-    /// registered, which nobody does; and what a network does with calls that are so few that it
-    /// may do nothing with them: when members change, and when a checkpoint is sent.
+    /// Returns the activities that a hundred runs must cover. It omits rejected bed confirmations,
+    /// which no client causes, and network faults on rare calls (membership changes and checkpoint
+    /// transfers).
     pub fn expected() -> Vec<Self> {
         let mut expected = vec![
             Self::Cut,
@@ -370,26 +371,26 @@ impl fmt::Display for Deed {
     }
 }
 
-/// Counts. Clones count together.
+/// Activity counters. Clones share the counts.
 #[derive(Clone, Default)]
 pub struct Tally(Arc<Mutex<BTreeMap<Deed, u64>>>);
 
 impl Tally {
-    /// Counts one.
+    /// Increments an activity's count.
     pub fn count(&self, deed: Deed) {
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         *counts.entry(deed).or_default() += 1;
     }
 
-    /// Counts what became of a write, if it is of a kind that clients ask for.
+    /// Counts the result of a write, if it is of a kind that clients send.
     pub fn wrote(&self, act: &Act, fate: Fate) {
         if let Some(kind) = Kind::of(act) {
             self.count(Deed::Write(kind, fate));
         }
     }
 
-    /// Counts by what right something crossed institutions, what became of rights, who was sent
-    /// where there was no room, and which agendas were published again.
+    /// Counts journal events: the legal bases of crossings, undecided bookings, denials,
+    /// overcapacity grants and republished agendas.
     pub fn rested(&self, events: &[Event]) {
         let mut agendas = BTreeSet::new();
         for event in events {
@@ -411,7 +412,7 @@ impl Tally {
         }
     }
 
-    /// All counts.
+    /// Returns all counts.
     pub fn counts(&self) -> BTreeMap<Deed, u64> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }

@@ -1,11 +1,11 @@
-//! What happened in a run, as a hash and, on demand, as lines.
+//! The trace of a run, as a hash and optionally as printed lines.
 
 use replica::Instant;
 use sha2::{Digest, Sha256};
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// The trace of a run. Clones write into the same one.
+/// The trace of a run. Clones share it.
 #[derive(Clone)]
 pub struct Trace {
     start: Instant,
@@ -14,7 +14,7 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// An empty trace that begins now, and prints its lines if it is to show them.
+    /// Creates an empty trace that starts now. If `show` is set, lines are printed to stderr.
     pub fn new(show: bool) -> Self {
         Self { start: Instant::now(), show, written: Arc::default() }
     }
@@ -31,12 +31,12 @@ impl Trace {
         written.1 += 1;
     }
 
-    /// Microseconds since the run began.
+    /// Returns the microseconds since the start of the run.
     pub fn micros(&self) -> u64 {
         u64::try_from(self.start.elapsed().as_micros()).unwrap_or(u64::MAX)
     }
 
-    /// The hash of all lines so far.
+    /// Returns the hash of all lines so far.
     pub fn hash(&self) -> String {
         let written = self.written.lock().unwrap_or_else(PoisonError::into_inner);
         let hash = written.0.clone().finalize();

@@ -1,4 +1,5 @@
-//! When all is well every node serves every kind of request, and a leader hands over when asked.
+//! Liveness check: after healing, every node must serve every kind of request, and the leader must
+//! transfer leadership on request.
 
 use super::checkers::Judge;
 use super::checkers::Violation;
@@ -11,18 +12,19 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant, Replica, Role};
 use std::time::Duration;
 
-/// Within what time a healthy cluster serves anything.
+/// Time limit for any request in a healthy cluster.
 const SOON: Duration = Duration::from_secs(2);
-/// How old a view may be that a healthy node shows without asking.
+/// Maximum staleness that a healthy node can serve locally.
 const STALE: Duration = Duration::from_secs(1);
-/// Within what time leadership passes on: the lease of the slowest settings, and the vote. A
-/// cluster whose leader only falls silent takes its followers' wait longer, 300 ms at least.
+/// Time limit for a leadership transfer: the longest lease of any settings, plus the vote. Without
+/// a transfer, the followers' election timeout would add at least 300 ms.
 const HAND_OVER: Duration = Duration::from_millis(650);
 
-/// Within what time a node sees that its disk has room again, for which it looks twice a second.
+/// Time for a node to notice that its disk has free space again. It checks twice a second.
 const ROOM_SEEN: Duration = Duration::from_secs(1);
 
-/// Tries everything at every node, before a hand-over and after it. Says what was not served.
+/// Sends every kind of request to every node, before and after a leadership transfer. Returns a
+/// violation for each failure.
 pub async fn try_everything(
     world: &mut World,
     counter: Counter,
@@ -52,7 +54,7 @@ async fn attempt(replicas: Vec<Replica>, counter: Counter, chance: ChaCha8Rng) -
     found
 }
 
-/// Asks one node for everything there is to ask.
+/// Sends a write and each kind of read to one node.
 async fn serve(replica: &Replica, visitor: &mut Visitor, counter: &Counter) -> Vec<String> {
     let node = replica.status().node.0;
     let mut found = Vec::new();
@@ -72,7 +74,7 @@ async fn serve(replica: &Replica, visitor: &mut Visitor, counter: &Counter) -> V
     found
 }
 
-/// Asks the leader to hand over.
+/// Asks the leader to transfer leadership, and returns a violation if it fails or is slow.
 async fn hand_over(replicas: &[Replica], counter: &Counter) -> Option<String> {
     let Some(leader) = replicas.iter().find(|replica| replica.status().role == Role::Leader) else {
         return Some(String::from("nobody leads"));

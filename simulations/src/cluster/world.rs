@@ -1,4 +1,4 @@
-//! The machines of a run, and what can be done to them.
+//! The machines of a run, and the operations on them.
 
 use super::checkers::{Judge, Violation};
 use super::clients::operator::{Operator, member};
@@ -19,40 +19,40 @@ use std::time::Duration;
 use store::StoreError;
 use store::disk::MemoryDisk;
 
-/// How long nodes go by what they heard of others' clocks, and a little.
+/// How long nodes use the clock readings of their peers, plus a margin.
 const CLOCKS_BELIEVED: Duration = Duration::from_secs(11);
 
-/// All machines, the network between them, and what went wrong with starting them.
+/// All machines, their network, and the violations found while supervising them.
 pub struct World {
     pub machines: BTreeMap<u64, Machine>,
     pub mesh: Arc<Mesh>,
     pub trace: Trace,
     pub mutant: Option<Mutant>,
-    /// Whether the newest feature level may be in force: from then on no program goes back.
+    /// Whether the newest feature level may be in force. From then on, no binary is downgraded.
     pub raised: bool,
-    /// Puts new machines in the place of lost ones.
+    /// The operator who replaces lost machines.
     pub operator: Operator,
     seed: Seed,
     start: Instant,
-    /// The greatest number that a machine ever had.
+    /// The highest machine ID used so far.
     newest: u64,
-    /// The machine whose disk has rotted, if one has.
+    /// The machine whose disk was corrupted, if any.
     rotten: Option<u64>,
-    /// The machine whose disk was put back to an older copy.
+    /// The machine whose disk was rolled back, if any.
     pub old: Option<u64>,
     lookout: Lookout,
-    /// When a machine that is off is to be switched on.
+    /// The scheduled start time of each stopped machine.
     pub starts: BTreeMap<u64, Instant>,
     /// When each machine's clock was last far ahead.
     ahead: BTreeMap<u64, Instant>,
     /// Whether so many clocks were far ahead at once that the log's time may have followed them.
     pub misled: bool,
-    /// What must not happen to a node, and did.
+    /// Violations found while starting and supervising nodes.
     pub complaints: Vec<Violation>,
 }
 
 impl World {
-    /// Machines that are off.
+    /// Creates a world of powered-off machines.
     pub fn new(seed: Seed, nodes: u64, trace: Trace, mutant: Option<Mutant>) -> Self {
         let mesh = Arc::new(Mesh::new(seed.stream("network"), trace.clone(), mutant));
         let lookout = Lookout::new(mesh.tally.clone());
@@ -75,30 +75,30 @@ impl World {
             complaints: Vec::new(),
         };
         (1..=nodes).for_each(|id| world.place(id));
-        // Most clusters begin with programs of two releases. Few of those get to the newest level.
+        // Most clusters start with a mix of two releases, and few of those reach the newest feature
+        // level.
         world.raised = mutant.is_none() && seed.stream("level").random_ratio(1, 3);
         let mut chance = seed.stream("programs");
         (1..=nodes).for_each(|id| world.install(id, &mut chance));
         world
     }
 
-    /// Puts one of the two programs on a machine, as of its next start.
+    /// Installs one of the two binary versions on a machine, effective from its next start.
     pub fn install(&mut self, id: u64, chance: &mut ChaCha8Rng) {
         let older = chance.random_ratio(1, 2) && !self.raised;
         self.machine(id).level = if older { FeatureLevel::FIRST } else { FeatureLevel::NEWEST };
     }
 
-    /// Puts up a new machine, with an empty disk, that is off.
+    /// Adds a powered-off machine with an empty disk.
     fn place(&mut self, id: u64) {
         let machine = Machine::new(id, self.seed, NodeClock::new(self.start));
         machine.disk.set_syncs_lie(self.mutant == Some(Mutant::SyncsLie));
         self.machines.insert(id, machine);
     }
 
-    /// A machine is lost with all that was on it, and another one comes in its place. Not while
-    /// the last one lost is being replaced or another's disk rots: whoever loses a majority has
-    /// lost.
-    /// True when it was.
+    /// Destroys a machine and schedules its replacement. Does nothing during another replacement or
+    /// while another disk is corrupt, because losing a majority is unrecoverable. Returns whether
+    /// it did.
     pub fn lose(&mut self, id: u64) -> bool {
         if self.operator.is_busy() || self.rotten.is_some_and(|rotten| rotten != id) {
             return false;
@@ -117,9 +117,9 @@ impl World {
         true
     }
 
-    /// Puts a machine's disk back to an older copy, and its node starts from it. Not while anything
-    /// else is amiss: nodes remember of each other what they heard since they started; and not a
-    /// leader's, of which they know only what it said last. True when it was.
+    /// Rolls a machine's disk back to an older copy and restarts its node. Returns whether it did.
+    /// Requires a healthy cluster, because nodes remember their peers' progress only since they
+    /// started. Skips the leader, because peers know only the progress that it last announced.
     pub fn put_back(&mut self, id: u64, copy: MemoryDisk) -> bool {
         let well = self.rotten.is_none()
             && !self.operator.is_busy()
@@ -133,10 +133,9 @@ impl World {
         true
     }
 
-    /// A bit turns in a file that is complete. Of one machine at a time: what rots on a majority is
-    /// lost. And not where a stream ends, where nothing tells rot from a write that the power
-    /// interrupted.
-    /// True when one turned.
+    /// Flips a bit in a sealed file, and returns whether it did. Only one machine is corrupted at a
+    /// time, because corruption on a majority is unrecoverable. The tail of a log is skipped,
+    /// because corruption there looks like a torn write.
     pub fn rot(&mut self, id: u64, chance: u64) -> bool {
         let rots =
             self.rotten.is_none() && !self.operator.is_busy() && self.machine(id).rot(chance);
@@ -146,17 +145,17 @@ impl World {
         rots
     }
 
-    /// Whether a bit has turned on some disk: its node may have to end itself at any time.
+    /// Returns whether any disk is corrupt. Its node may exit at any time.
     pub const fn rots(&self) -> bool {
         self.rotten.is_some()
     }
 
-    /// Whether a bit has turned on a machine's disk.
+    /// Returns whether this machine's disk is corrupt.
     pub fn is_rotten(&self, id: u64) -> bool {
         self.rotten == Some(id)
     }
 
-    /// Switches all on and founds the cluster.
+    /// Starts all machines and bootstraps the cluster.
     pub async fn found(&mut self) {
         for id in self.ids() {
             self.start(id).await;
@@ -170,22 +169,22 @@ impl World {
         }
     }
 
-    /// All machines' numbers.
+    /// Returns the IDs of all machines.
     pub fn ids(&self) -> Vec<u64> {
         self.machines.keys().copied().collect()
     }
 
-    /// A machine.
+    /// Returns the machine with this ID.
     pub fn machine(&mut self, id: u64) -> &mut Machine {
         self.machines.get_mut(&id).expect("only machines that are there are spoken of")
     }
 
-    /// The replicas that are up.
+    /// Returns the running replicas.
     pub fn replicas(&self) -> Vec<Replica> {
         self.machines.values().filter_map(|machine| machine.replica().cloned()).collect()
     }
 
-    /// Who leads, as one that leads says.
+    /// Returns a node that considers itself the leader.
     pub fn leader(&self) -> Option<u64> {
         let leads = |machine: &&Machine| {
             machine.replica().is_some_and(|replica| replica.status().role == Role::Leader)
@@ -193,7 +192,8 @@ impl World {
         self.machines.values().find(leads).map(|machine| machine.id)
     }
 
-    /// Switches a machine on. A node that cannot start from what a fault left is a complaint.
+    /// Starts a machine. Records a violation if the node cannot start from what a fault left on
+    /// disk.
     pub async fn start(&mut self, id: u64) {
         self.starts.remove(&id);
         let (mesh, trace) = (self.mesh.clone(), self.trace.clone());
@@ -207,7 +207,7 @@ impl World {
             self.complaints.push(Judge::Starts.finds(what));
         }
         match error {
-            // A fault met it on its way up: it is right not to go on.
+            // An injected fault hit the node during startup, so failing is correct.
             StartError::Store(StoreError::SyncFailed { .. }) => {
                 self.machine(id).power_cut(&mesh);
             }
@@ -220,7 +220,7 @@ impl World {
             StartError::Store(StoreError::Full { .. } | StoreError::ReadOnly { .. }) => {
                 self.machine(id).kill(&mesh);
             }
-            // It says that it must not go on: an operator puts another one in its place.
+            // The node correctly reports corruption, so the operator replaces it.
             StartError::Store(StoreError::Damaged { .. }) | StartError::Checkpoint { .. }
                 if self.rotten == Some(id) =>
             {
@@ -236,7 +236,7 @@ impl World {
         self.switch_on_in(id, Duration::from_secs(1));
     }
 
-    /// Switches on what is due, and ends what asked to be ended.
+    /// Starts machines that are due, and stops nodes that reported a fatal error.
     pub async fn supervise(&mut self) {
         self.look_at_clocks();
         let mesh = self.mesh.clone();
@@ -262,7 +262,8 @@ impl World {
         }
     }
 
-    /// Looks whether most clocks are far ahead, or were so lately that nodes may still believe it.
+    /// Records whether at least half of the clocks are far ahead, or were so recently that nodes
+    /// may still use those readings.
     fn look_at_clocks(&mut self) {
         let far = self.machines.values().filter(|machine| machine.clock.is_far_ahead());
         let now = Instant::now();
@@ -271,7 +272,8 @@ impl World {
         self.misled |= 2 * self.ahead.len() >= self.machines.len();
     }
 
-    /// A node that must not go on ends at once.
+    /// Stops a node that reported a fatal error, and records a violation if the error had no
+    /// injected cause.
     fn bury(&mut self, id: u64, fatal: &Fatal) {
         if matches!(fatal, Fatal::WentBack { .. }) && self.old == Some(id) && self.lose(id) {
             return;
@@ -283,7 +285,8 @@ impl World {
             | Fatal::Lost { .. }
             | Fatal::Task { .. }
             | Fatal::OtherIdentityKeys { .. } => true,
-            // An assertion of agreement's own failed: it ends without another word.
+            // An assertion in the consensus library failed, which ends its task without further
+            // detail.
             Fatal::Agreement { reason } => reason.contains("its task has ended"),
             Fatal::Disk { .. } | Fatal::Damaged { .. } => false,
         };
@@ -305,7 +308,7 @@ impl World {
             return;
         }
         let mesh = self.mesh.clone();
-        // What a failed sync covered is gone for good; a power cut shows it.
+        // The data of a failed sync is lost. A power cut makes that visible.
         match fatal {
             Fatal::Disk { .. } => self.machine(id).power_cut(&mesh),
             _ => self.machine(id).kill(&mesh),
@@ -313,13 +316,12 @@ impl World {
         self.switch_on_in(id, Duration::from_millis(300));
     }
 
-    /// Switches a machine on after a while.
+    /// Schedules a machine to start after `pause`.
     pub fn switch_on_in(&mut self, id: u64, pause: Duration) {
         self.starts.insert(id, Instant::now() + pause);
     }
 
-    /// Ends all nodes. Replicas know the mesh and the mesh knows them, so that neither would ever
-    /// leave memory by itself.
+    /// Stops all nodes. Replicas and the mesh reference each other, so they would otherwise leak.
     pub fn end(&mut self) {
         let mesh = self.mesh.clone();
         for machine in self.machines.values_mut() {
@@ -327,7 +329,7 @@ impl World {
         }
     }
 
-    /// Everything is well again, but for what was done.
+    /// Ends all faults. Lost and corrupted data stays as it is.
     pub fn heal(&mut self) {
         self.mesh.mend();
         self.mesh.set_weather(FAIR);
@@ -337,7 +339,7 @@ impl World {
             machine.clock.drift(0);
             machine.disk.set_capacity(None);
             machine.disk.set_read_only(false);
-            // A fault that was still to come comes no more.
+            // Cancel any pending sync failure.
             machine.disk.fail_sync_after(u64::MAX);
             machine.pace().set_sync(HEALTHY_SYNC);
         }
@@ -349,7 +351,7 @@ impl World {
     }
 }
 
-/// Whether it is the disk that refused, and not what lies on it.
+/// Returns whether the error comes from the disk itself rather than from its contents.
 const fn is_of_the_disk(error: &StoreError) -> bool {
     matches!(
         error,

@@ -1,25 +1,25 @@
-//! How much of what follows from seeds: a number of them, or as many as a time has room for.
+//! Limits of a run: a number of seeds, or as many as fit in a duration.
 
 use super::{say, seeds};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// For how long, and how much there must have been by then.
+/// A time limit, and the minimum amount of work to finish within it.
 #[derive(Clone, Copy, Debug, Default, clap::Args)]
 pub struct Bounds {
-    /// Begin nothing more after this time, such as 90s or 5m
+    /// Start no more work after this time, such as 90s or 5m
     #[arg(long = "for", value_name = "TIME", value_parser = duration)]
     lasting: Option<Duration>,
-    /// Fail when there were fewer by then
+    /// Fail if fewer than this many finished in that time
     #[arg(long, requires = "lasting", default_value_t = 1)]
     least: u64,
 }
 
-/// How many seeds.
+/// The number of seeds to run, or a time limit.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct Seeds {
-    /// How many seeds
+    /// Number of seeds
     #[arg(long, default_value_t = 100, value_parser = seeds, conflicts_with = "lasting")]
     seeds: u64,
     #[command(flatten)]
@@ -27,12 +27,12 @@ pub struct Seeds {
 }
 
 impl Bounds {
-    /// Whether one more may begin after this time.
+    /// Returns whether there is time to start more work.
     pub fn leave_time(&self, since: Instant) -> bool {
         self.lasting.is_none_or(|lasting| since.elapsed() < lasting)
     }
 
-    /// Whether there were enough; says so when there were not.
+    /// Returns whether the minimum was reached, and prints a message if not.
     pub fn are_met(&self, done: u64, what: &str) -> bool {
         let Self { lasting, least } = self;
         let met = lasting.is_none() || done >= *least;
@@ -45,9 +45,8 @@ impl Bounds {
 }
 
 impl Seeds {
-    /// Does something with each seed from one on, as many at a time as there are processors, until
-    /// it says that this is to be the last. Answers how many there were, and whether that is
-    /// enough.
+    /// Calls `go_on` for each seed starting at `from`, on all processors, until it returns false or
+    /// a limit is reached. Returns the number of seeds run and whether that is enough.
     pub fn each(&self, from: u64, go_on: impl Fn(u64) -> bool + Sync) -> (u64, bool) {
         let Self { seeds, bounds } = self;
         let (began, next, ended) = (Instant::now(), AtomicU64::new(0), AtomicBool::new(false));
@@ -75,12 +74,12 @@ impl Seeds {
     }
 }
 
-/// How much can be done at a time.
+/// Returns the number of available processors.
 pub fn processors() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// `90s`, `5m` or `1h`; more than nothing and at most a day.
+/// Parses `90s`, `5m` or `1h`, from one second to one day.
 fn duration(text: &str) -> Result<Duration, String> {
     let (number, unit) = text.split_at(text.trim_end_matches(char::is_alphabetic).len());
     let factor = match unit {

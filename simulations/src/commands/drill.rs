@@ -1,4 +1,4 @@
-//! `simulations drill`: days of the synthetic nation under every exchange.
+//! `simulations drill`: a capacity simulation of the synthetic country under every exchange mode.
 
 use super::{compared, seed};
 use crate::capacity::Surge;
@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use synthetic::ESTABLISHMENTS_MAX;
 
-/// What is drilled.
+/// Arguments of the capacity simulation.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Days to simulate
@@ -22,19 +22,19 @@ pub struct Arguments {
     /// The seed
     #[arg(long, default_value_t = 1, value_parser = seed)]
     seed: u64,
-    /// More patients in a state: STATE:TIMES:FIRST-LAST, as OC:2.5:3-5 for Oaxaca's third to fifth
-    /// day
+    /// A surge of patients in a state: STATE:TIMES:FIRST-LAST, e.g. OC:2.5:3-5 for days 3 to 5 in
+    /// Oaxaca
     #[arg(long, value_parser = surge)]
     surge: Vec<Surge>,
     /// A facility that closes on a day: CLUES:DAY
     #[arg(long, value_parser = closure)]
     close: Vec<(String, u32)>,
-    /// Where the report goes
+    /// Directory for the report
     #[arg(long)]
     to: PathBuf,
 }
 
-/// Lives through it under every exchange, and writes the report.
+/// Simulates the scenario under every exchange mode, and writes the report.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { days, facilities, scale, seed, surge, close, to } = arguments;
     let options = Options {
@@ -48,14 +48,14 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     compared(scenario(&options), to)
 }
 
-/// Establishments: each town of the nation has one, and CLUES number so many.
+/// Parses the number of facilities: at least one per town, and at most as many as CLUES can number.
 fn facilities(text: &str) -> Result<u32, String> {
     let within =
         text.parse().ok().filter(|facilities| (200..=ESTABLISHMENTS_MAX).contains(facilities));
     within.ok_or_else(|| format!("it is a number from 200 to {ESTABLISHMENTS_MAX}"))
 }
 
-/// A surge as it is written.
+/// Parses a surge.
 fn surge(text: &str) -> Result<Surge, String> {
     let how = "it is STATE:TIMES:FIRST-LAST, with the state's two letters, at most 20 times, and \
                days from 1, as OC:2.5:3-5";
@@ -73,7 +73,7 @@ fn surge(text: &str) -> Result<Surge, String> {
     }
 }
 
-/// A number with at most three decimals, in thousandths.
+/// Parses a number with at most three decimals into thousandths.
 fn permille(text: &str) -> Option<u32> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     let fits = part.len() <= 3 && part.bytes().all(|byte| byte.is_ascii_digit());
@@ -81,7 +81,7 @@ fn permille(text: &str) -> Option<u32> {
     whole.parse::<u32>().ok()?.checked_mul(1_000)?.checked_add(part.parse().ok()?)
 }
 
-/// A closure as it is written.
+/// Parses a closure.
 fn closure(text: &str) -> Result<(String, u32), String> {
     let how = "it is CLUES:DAY, with days from 1, as MCIMB000123:3";
     let (clues, day) = text.split_once(':').ok_or(how)?;

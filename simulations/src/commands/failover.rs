@@ -1,4 +1,4 @@
-//! `simulations failover`: how long nobody is booked after a leader lost its power.
+//! `simulations failover`: measures the time without bookings after the leader loses power.
 
 use super::{exit, say, seed, seeds};
 use crate::cluster::{Loss, lose_a_leader};
@@ -6,29 +6,30 @@ use replica::Election;
 use std::process::ExitCode;
 use std::time::Duration;
 
-/// How many losses, and under which election times; without any, a table of them.
+/// The number of failovers and the election timeouts. By default, a range of timeouts is compared.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Leaders lost for each row of the table
+    /// Number of failovers for each row of the table
     #[arg(long, default_value_t = 1_000, value_parser = seeds)]
     losses: u64,
     /// The first seed
     #[arg(long, default_value_t = 1, value_parser = seed)]
     from: u64,
-    /// Heartbeat, shortest and longest wait before an election, in milliseconds; the longest is
-    /// the lease as well
+    /// Heartbeat interval, and minimum and maximum election timeout, in milliseconds; the maximum
+    /// is also the lease
     #[arg(long, num_args = 3, value_names = ["HEARTBEAT", "SHORTEST", "LONGEST"],
           value_parser = clap::value_parser!(u64).range(10..=60_000))]
     election: Option<Vec<u64>>,
-    /// How long a stalling sync takes, in milliseconds
+    /// Duration of a stalled sync, in milliseconds
     #[arg(long, default_value_t = 400, value_parser = clap::value_parser!(u64).range(0..=60_000))]
     stall: u64,
-    /// Of a thousand syncs, how many stall in the rows with stalls
+    /// Syncs per thousand that stall, in the rows with stalls
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u32).range(0..=1_000))]
     stalls: u32,
 }
 
-/// Heartbeat, shortest and longest wait, in milliseconds.
+/// The default settings to compare: heartbeat, and minimum and maximum election timeout, in
+/// milliseconds.
 const CURVE: [[u64; 3]; 7] = [
     [30, 100, 150],
     [50, 150, 250],
@@ -39,7 +40,7 @@ const CURVE: [[u64; 3]; 7] = [
     [250, 1_000, 2_000],
 ];
 
-/// Prints the table; 1 when a loss was not healed.
+/// Prints the table. Exits with 1 if a cluster did not recover.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let asked = arguments.election.as_ref().map(|times| vec![[times[0], times[1], times[2]]]);
     let rows = asked.unwrap_or_else(|| CURVE.to_vec());

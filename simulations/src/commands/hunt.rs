@@ -1,4 +1,4 @@
-//! `simulations hunt`: how long a bug that was planted in this program stays unseen.
+//! `simulations hunt`: runs seeds until a mutant built into this binary is detected.
 
 use super::mutants::planted::{Tier, planted};
 use super::run::nodes_of;
@@ -10,19 +10,21 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-/// Which bug.
+/// The mutant to run.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Its name in `simulations/mutants`, whose file says which check must find it, and when
+    /// Its name in `simulations/mutants`; its file says which check must catch it, and within how
+    /// many seeds
     name: String,
 }
 
-/// How long one run may take: a hundred times what it takes on a machine with nothing else to do.
+/// Timeout of one run: a hundred times its duration on an idle machine.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// Commands of each story that is told to the ledger.
+/// Number of commands in each model test scenario.
 const COMMANDS: u64 = 1_500;
 
-/// Prints how many seeds it took and what was seen, or that nothing was; 1 when nothing was.
+/// Prints the number of seeds needed and the violation. Prints `nothing` and exits with 1 if the
+/// mutant survived.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let bugs = match planted() {
         Ok(bugs) => bugs,
@@ -51,14 +53,14 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     exit(seen.is_some())
 }
 
-/// What differs from the model in the story of this seed.
+/// Runs the model test for this seed and returns the mismatch, if any.
 fn told(seed: u64) -> Option<String> {
     let failure = model_test::run(seed, COMMANDS, None).failure?;
     Some(format!("model: {}", failure.mismatch))
 }
 
-/// What one of these judges sees in the cluster of this seed. With a bug in it a run may stand
-/// still for ever: then it is left alone, and the next seed may tell more.
+/// Runs the cluster simulation for this seed and returns a violation found by one of `judges`. A
+/// mutant can make a run hang; it is then abandoned and the next seed is tried.
 fn lived(seed: u64, judges: &[Judge]) -> Option<String> {
     let plan = Plan { seed, nodes: nodes_of(seed, 0), seconds: 20, mutant: None, show: false };
     let (verdicts, verdict) = mpsc::channel();

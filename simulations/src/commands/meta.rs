@@ -1,14 +1,14 @@
-//! `simulations meta`: the same seeds twice.
+//! `simulations meta`: checks determinism by running each seed twice.
 
 use super::run::nodes_of;
 use super::{exit, say, seed, seeds};
 use crate::cluster::{Plan, run as live};
 use std::process::ExitCode;
 
-/// Which seeds.
+/// The seeds to check.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// How many seeds
+    /// Number of seeds
     #[arg(long, default_value_t = 10, value_parser = seeds)]
     seeds: u64,
     /// The first seed
@@ -16,7 +16,7 @@ pub struct Arguments {
     from: u64,
 }
 
-/// Lives through each seed twice; 1 when one of them had two traces.
+/// Runs each seed twice. Exits with 1 if the two traces of a seed differ.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let mut same = true;
     for seed in arguments.from..arguments.from + arguments.seeds {

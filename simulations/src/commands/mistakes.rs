@@ -1,22 +1,23 @@
-//! `simulations mistakes`: the judge judged. Each wrong model, and the seed that found it out.
+//! `simulations mistakes`: tests the model test. Runs each deliberately wrong model and prints the
+//! seed that detects it.
 
 use super::{say, seeds};
 use crate::model::Mistake;
 use crate::model_test;
 use std::process::ExitCode;
 
-/// How far each mistake is looked for.
+/// Limits of the search for each model mutant.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Within how many seeds each must be found
+    /// Number of seeds within which each must be detected
     #[arg(long, default_value_t = 12, value_parser = seeds)]
     seeds: u64,
-    /// Commands of each seed's story
+    /// Number of commands in each seed's scenario
     #[arg(long, default_value_t = 3_000)]
     commands: u64,
 }
 
-/// Prints a line for each mistake; 1 when one is not found.
+/// Prints a line for each model mutant. Exits with 1 if one is not detected.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let mut all_found = true;
     for mistake in Mistake::ALL {

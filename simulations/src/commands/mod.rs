@@ -1,4 +1,4 @@
-//! The commands of the program, one file each.
+//! The subcommands, one file each.
 
 mod bounds;
 pub mod drill;
@@ -18,42 +18,41 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-/// The greatest seed to begin with, and the most seeds of one run: their sum is a number still.
+/// Maximum first seed, and maximum number of seeds, chosen so that their sum cannot overflow.
 const SEEDS_MAX: u64 = 1 << 62;
 
-/// A seed to begin with.
+/// Parses a seed.
 fn seed(text: &str) -> Result<u64, String> {
     let within = text.parse().ok().filter(|seed| *seed <= SEEDS_MAX);
     within.ok_or_else(|| format!("a seed is a number of at most {SEEDS_MAX}"))
 }
 
-/// How many seeds.
+/// Parses a number of seeds.
 fn seeds(text: &str) -> Result<u64, String> {
     seed(text).ok().filter(|seeds| *seeds > 0).ok_or_else(|| {
         format!("it is a number from 1 to {SEEDS_MAX}: without a seed nothing would be shown")
     })
 }
 
-/// Prints a line. Whoever read what was printed may have gone, as `head` does: then there is nobody
-/// to go on for.
+/// Prints a line, and exits if stdout is closed, as after `head`.
 fn tell(line: fmt::Arguments<'_>) {
     if writeln!(io::stdout(), "{line}").is_err() {
         std::process::exit(1);
     }
 }
 
-/// Prints a line, as `println` does, and ends the program quietly when nobody reads any more.
+/// Like `println`, but exits quietly if stdout is closed.
 macro_rules! say {
     ($($line:tt)*) => { $crate::commands::tell(format_args!($($line)*)) };
 }
 use say;
 
-/// The exit code of a command that found what it looked for, or did not.
+/// Returns the exit code for success or failure.
 const fn exit(good: bool) -> ExitCode {
     if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// Lives through a scenario under every exchange, writes the report, and prints its headline.
+/// Simulates a scenario under every exchange mode, writes the report, and prints its headline.
 fn compared(scenario: Result<Scenario, String>, to: &Path) -> ExitCode {
     let written = scenario.and_then(|scenario| {
         eprintln!("{}: under five exchanges, two at a time", scenario.title);

@@ -1,4 +1,4 @@
-//! `simulations model`: the ledger against the model.
+//! `simulations model`: compares the ledger with the model.
 
 use super::bounds::Seeds;
 use super::{exit, say, seed};
@@ -8,12 +8,12 @@ use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-/// Commands of a failing story that are shown, from its end.
+/// Number of commands shown from the end of a failing scenario.
 const SHOWN_MAX: usize = 12;
-/// Columns of a command that is shown: enough for all but lists of places and services.
+/// Maximum width of a shown command: enough for all but lists of places and services.
 const COLUMNS_MAX: usize = 600;
 
-/// How many stories, and how long.
+/// The number and length of the scenarios.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
@@ -21,15 +21,16 @@ pub struct Arguments {
     /// The first seed
     #[arg(long, default_value_t = 0, value_parser = seed)]
     from: u64,
-    /// Commands of each seed's story, at least
+    /// Minimum number of commands in each seed's scenario
     #[arg(long, default_value_t = 4_000)]
     commands: u64,
-    /// Whether what was never reached is no failure: a few seeds cannot reach everything
+    /// Do not fail on outcomes that were never reached; a few seeds cannot reach them all
     #[arg(long)]
     partial: bool,
 }
 
-/// Tells the stories; 1 when ledger and model differ, or when an outcome was never reached.
+/// Runs the scenarios. Exits with 1 if the ledger and the model differ, or if an outcome was never
+/// reached.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let begun = Instant::now();
     let told = Mutex::new((0, Coverage::default(), None));
@@ -58,7 +59,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     exit(is_covered(&coverage, arguments.partial) && enough)
 }
 
-/// Whether everything was reached that must be, and nothing else; says what was not.
+/// Returns whether all expected outcomes and no others were reached, and prints the exceptions.
 fn is_covered(coverage: &Coverage, partial: bool) -> bool {
     let (missing, unforeseen) = (coverage.missing(), coverage.unforeseen());
     for (act, outcome) in &unforeseen {
@@ -72,7 +73,7 @@ fn is_covered(coverage: &Coverage, partial: bool) -> bool {
     unforeseen.is_empty() && (partial || missing.is_empty())
 }
 
-/// What differs, what led to it, how to see it again, and the shortest story that shows one.
+/// Prints the mismatch, the commands before it, how to reproduce it, and a shrunk scenario.
 fn explain(failure: &Failure) {
     let Failure { seed, commands, mismatch, story } = failure;
     eprintln!("seed {seed}, {mismatch}");
@@ -82,7 +83,7 @@ fn explain(failure: &Failure) {
          --commands {commands}"
     );
     eprintln!("making it shorter …");
-    // Each shorter story may stop the ledger again; once told is enough.
+    // Each shrunk scenario may panic again, and one message is enough.
     std::panic::set_hook(Box::new(|_| {}));
     let shorter = shrink(story, None);
     if let Some(mismatch) = retell(&shorter, None) {

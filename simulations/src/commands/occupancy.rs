@@ -1,5 +1,5 @@
-//! `simulations occupancy`: what hospitals reported in 2020 and 2021, lived through again under
-//! every exchange.
+//! `simulations occupancy`: replays the occupancy that hospitals reported in 2020 and 2021 under
+//! every exchange mode.
 
 use super::{compared, seed};
 use crate::capacity::occupancy::{Beds, Options, scenario};
@@ -7,11 +7,11 @@ use calendar::LocalDate;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// What is replayed.
+/// Arguments of the replay.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Where the hospitals' files are: red_irag_hospitals.csv, red_irag_occupancy_by_hospital.csv
-    /// and clues_imss_bienestar.csv, or the same with .gz
+    /// Directory with red_irag_hospitals.csv, red_irag_occupancy_by_hospital.csv and
+    /// clues_imss_bienestar.csv, optionally as .gz
     #[arg(long)]
     data: PathBuf,
     /// The first day
@@ -20,21 +20,21 @@ pub struct Arguments {
     /// The last day
     #[arg(long, default_value = "2021-02-05", value_parser = date)]
     until: LocalDate,
-    /// Which beds
+    /// The kind of beds
     #[arg(long, value_enum, default_value = "ventilator")]
     beds: Beds,
-    /// Emergencies among a thousand patients
+    /// Emergencies per thousand patients
     #[arg(long, default_value_t = 500, value_parser = clap::value_parser!(u16).range(0..=1_000))]
     emergencies: u16,
-    /// The seed for positions, stays and answers
+    /// The seed for positions, lengths of stay and answers to offers
     #[arg(long, default_value_t = 1, value_parser = seed)]
     seed: u64,
-    /// Where the report goes
+    /// Directory for the report
     #[arg(long)]
     to: PathBuf,
 }
 
-/// Lives through it under every exchange, and writes the report.
+/// Replays the data under every exchange mode, and writes the report.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { data, from, until, beds, emergencies, seed, to } = arguments;
     let options = Options {

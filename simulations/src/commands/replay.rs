@@ -1,23 +1,23 @@
-//! `simulations replay`: one seed again.
+//! `simulations replay`: reruns one seed.
 
 use super::run::{nodes, nodes_of};
 use super::{exit, say};
 use crate::cluster::{Mutant, Plan, run as live};
 use std::process::ExitCode;
 
-/// Which seed, and what of it.
+/// The seed to rerun, and its parameters.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// The seed
     #[arg(long)]
     seed: u64,
-    /// Nodes; 0 takes as many as `run` takes
+    /// Number of nodes; 0 uses the same default as `run`
     #[arg(long, default_value_t = 0, value_parser = nodes)]
     nodes: u64,
-    /// Seconds, in the cluster's time, during which things break
+    /// Duration of fault injection, in simulated seconds
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..=3_600))]
     seconds: u64,
-    /// A bug to switch on
+    /// A mutant to switch on
     #[arg(long)]
     mutant: Option<Mutant>,
     /// Print the trace on stderr
@@ -25,7 +25,7 @@ pub struct Arguments {
     trace: bool,
 }
 
-/// Lives through the seed; 1 when a promise was broken.
+/// Runs the seed. Exits with 1 if there is a violation.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { seed, seconds, mutant, trace: show, .. } = *arguments;
     let nodes = nodes_of(seed, arguments.nodes);

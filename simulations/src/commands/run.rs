@@ -1,4 +1,4 @@
-//! `simulations run`: whole clusters, seed after seed.
+//! `simulations run`: runs cluster simulations for a range of seeds.
 
 use super::bounds::Seeds;
 use super::{exit, say, seed};
@@ -8,12 +8,13 @@ use std::process::ExitCode;
 use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-/// Violations shown of one seed.
+/// Maximum number of violations shown per seed.
 const SHOWN_MAX: usize = 5;
-/// From so many seeds on everything must have happened that can: what never does is not judged.
+/// From this many seeds on, every expected activity must have occurred, because one that never
+/// occurs is never checked.
 const EVERYTHING: u64 = 100;
 
-/// How many seeds, and of what.
+/// The seeds to run, and their parameters.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
@@ -21,15 +22,15 @@ pub struct Arguments {
     /// The first seed
     #[arg(long, default_value_t = 1, value_parser = seed)]
     from: u64,
-    /// Nodes of each cluster; 0 takes three, and five for every fourth seed
+    /// Number of nodes; 0 uses three, and five for every fourth seed
     #[arg(long, default_value_t = 0, value_parser = nodes)]
     nodes: u64,
-    /// Seconds, in the cluster's time, during which things break
+    /// Duration of fault injection, in simulated seconds
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..=3_600))]
     seconds: u64,
 }
 
-/// What all seeds showed together.
+/// Totals over all seeds.
 #[derive(Default)]
 struct Sum {
     asked: usize,
@@ -40,7 +41,7 @@ struct Sum {
     deeds: BTreeMap<Deed, u64>,
 }
 
-/// Nodes that `--nodes` may name. Below three no machine may be lost, and losing some is the point.
+/// Parses `--nodes`. A cluster needs at least three to survive the loss of a machine.
 pub fn nodes(text: &str) -> Result<u64, String> {
     match text.parse() {
         Ok(nodes @ (0 | 3..=7)) => Ok(nodes),
@@ -48,7 +49,7 @@ pub fn nodes(text: &str) -> Result<u64, String> {
     }
 }
 
-/// The nodes of a seed's cluster: as many as asked for, or for 0 the usual number.
+/// Returns the number of nodes for a seed: `asked`, or the default if it is 0.
 pub const fn nodes_of(seed: u64, asked: u64) -> u64 {
     match (asked, seed % 4) {
         (0, 0) => 5,
@@ -57,8 +58,8 @@ pub const fn nodes_of(seed: u64, asked: u64) -> u64 {
     }
 }
 
-/// Lives through the seeds; 1 when a promise was broken, or when of many seeds none showed
-/// something that must happen.
+/// Runs the seeds. Exits with 1 on a violation, or if an expected activity never occurred in many
+/// seeds.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let began = Instant::now();
     let sum = Mutex::new(Sum::default());
@@ -85,7 +86,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     exit(broken == 0 && missing.is_empty() && enough)
 }
 
-/// What broke, and how to see it again.
+/// Prints a run's violations and the command that reproduces them.
 fn explain(plan: &Plan, verdict: &Verdict) {
     let Plan { seed, nodes, seconds, .. } = plan;
     if verdict.violations.is_empty() {
@@ -116,7 +117,7 @@ impl Sum {
         }
     }
 
-    /// What happened, and how often.
+    /// Prints the counts of activities and faults.
     fn show(&self) {
         for (deed, count) in &self.deeds {
             say!("{deed:<32} {count:>9}");
@@ -127,7 +128,7 @@ impl Sum {
         }
     }
 
-    /// What must happen in many seeds, and did not.
+    /// Returns the expected activities and faults that never occurred.
     fn missing(&self) -> Vec<String> {
         let deeds = Deed::expected().into_iter().filter(|deed| !self.deeds.contains_key(deed));
         let met = |fault: &Fault| self.faults.get(fault).is_some_and(|struck| struck.met > 0);

@@ -1,4 +1,4 @@
-//! Drawing the acts of agendas.
+//! Generates agenda operations.
 
 use super::draft::Draft;
 use crate::model::Agenda;
@@ -10,7 +10,7 @@ use ledger::model::{AgendaId, AgendaShape, Moment};
 use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
 
 impl Agenda {
-    /// When its last slot begins.
+    /// Returns the start time of the last slot.
     pub(super) fn begins_last(&self) -> Moment {
         self.begins(u16::try_from(self.slots() - 1).unwrap_or(u16::MAX))
     }
@@ -23,14 +23,14 @@ impl Draft<'_> {
         match self.chance.below(10) {
             0 | 1 => self.spoil_shape(&mut shape),
             2 => self.begin_before(&mut shape),
-            // Nobody is there before the day.
+            // Start far enough ahead that an arrival is rejected as too early.
             3 => shape.start = shape.start.plus_seconds(ARRIVAL_EARLY_SECONDS_MAX),
             _ => {}
         }
         Act::PublishAgenda(PublishAgenda { service, shape })
     }
 
-    /// A few slots within the next hours.
+    /// Generates a few slots within the next hours.
     pub fn shape(&mut self) -> AgendaShape {
         let step_seconds = self.chance.one_of([60, 300, 1_200]);
         let length_seconds = self.chance.one_of([step_seconds, step_seconds / 2, 5]);
@@ -38,7 +38,7 @@ impl Draft<'_> {
         let row = u32::from(columns) * step_seconds;
         let rows = if self.chance.once_in(3) { self.chance.between(2, 3) } else { 1 } as u16;
         let row_seconds = match rows {
-            // A row that nothing follows may be given as any length.
+            // With a single row, any row length is valid.
             1 => self.chance.one_of([0, 1, step_seconds, row, 86_400]),
             _ => self.chance.one_of([row, row + step_seconds / 2, row + 3_600]),
         };
@@ -48,7 +48,7 @@ impl Draft<'_> {
         AgendaShape { start, step_seconds, length_seconds, columns, row_seconds, rows, capacity }
     }
 
-    /// Rows of days of which the first are over, one of them perhaps now.
+    /// Changes the shape to daily rows that start in the past. One of them may be in progress.
     fn begin_before(&mut self, shape: &mut AgendaShape) {
         let days = self.chance.between(1, 3);
         shape.rows = days as u16 + 1;

@@ -1,4 +1,4 @@
-//! Drawing holds, bookings and what becomes of them.
+//! Generates holds, bookings and the operations on them.
 
 use super::draft::{Draft, has_arrived, is_booked, is_held};
 use crate::model::Commitment;
@@ -40,13 +40,14 @@ impl Draft<'_> {
         })
     }
 
-    /// How urgent it is: where policy knows no emergency it makes no difference, whatever it is.
+    /// Generates an optional triage level. It has no effect unless the policy has an emergency
+    /// rule.
     fn triage(&mut self) -> Option<Triage> {
         let level = self.chance.below(12);
         u8::try_from(level).ok().and_then(Triage::from_number)
     }
 
-    /// Places to try, mostly one or two.
+    /// Generates candidate places, usually one or two.
     fn candidates(&mut self) -> Vec<Place> {
         let count = match self.chance.below(60) {
             0 => 0,
@@ -85,7 +86,7 @@ impl Draft<'_> {
         (!self.chance.once_in(5)).then(|| self.somebody())
     }
 
-    /// The fencing number of a commitment, rarely another.
+    /// Returns a commitment's fencing token, or occasionally a wrong one.
     fn fencing(&mut self, commitment: CommitmentId) -> Revision {
         let known = self.model.commitments.get(&commitment).map_or(0, |c| c.fencing.0);
         Revision(if self.chance.once_in(10) { known + 1 } else { known })
@@ -142,7 +143,8 @@ impl Draft<'_> {
         Act::Transfer(Transfer { commitment, candidates, arrival_seconds })
     }
 
-    /// Takes back what was said of a booking, mostly what is so, once that can be done.
+    /// Generates a correction that usually matches the booking's status. May raise the feature
+    /// level first.
     pub fn correct(&mut self) -> Act {
         if !self.model.level.supports(Feature::Corrections) && self.chance.once_in(4) {
             return Act::RaiseLevel(RaiseLevel { to: Feature::Corrections.level() });
@@ -156,13 +158,14 @@ impl Draft<'_> {
         Act::Correct(Correct { commitment, ended, reason: self.reason() })
     }
 
-    /// Two who lie in beds, mostly.
+    /// Generates an exchange, usually of two patients in beds.
     pub fn exchange(&mut self) -> Act {
         let lies = |c: &Commitment| has_arrived(c) && matches!(c.place, Place::Bed(_));
         Act::Exchange(Exchange { one: self.commitment(lies), other: self.commitment(lies) })
     }
 
-    /// Somebody has died; mostly that was a mistake, so that a story goes on.
+    /// Generates a death record. Most retract a death as a mistake, so that the scenario keeps its
+    /// people.
     pub fn record_death(&mut self) -> Act {
         let dead = self.model.people.iter().filter(|(_, person)| person.dead);
         let dead: Vec<PersonId> = dead.map(|(id, _)| *id).collect();

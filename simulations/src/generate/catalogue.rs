@@ -1,4 +1,4 @@
-//! Drawing the acts of the catalogue.
+//! Generates catalogue operations.
 
 use super::draft::Draft;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, SERVICES_PER_FACILITY_MAX};
@@ -18,7 +18,7 @@ const BED: ServiceKind = ServiceKind::Bed(BedType {
     ..BedType::usual(BedArea::Intensive)
 });
 
-/// The services a facility may have, and what they are.
+/// The services that a facility may have, with their kinds.
 const SERVICES: [(&str, ServiceKind); 5] = [
     ("icu", BED),
     ("ward", BED),
@@ -28,7 +28,8 @@ const SERVICES: [(&str, ServiceKind); 5] = [
 ];
 
 impl Draft<'_> {
-    /// The nation with which every story begins: first what there is, then what is free.
+    /// Generates the initial data: the catalogue in the first entry, and reports and agendas in the
+    /// second.
     pub fn founding(&mut self, first: bool) -> Vec<Command> {
         if first {
             let mut acts: Vec<Act> = ["IMB", "IMS"].map(put_institution).into();
@@ -85,7 +86,7 @@ impl Draft<'_> {
         Act::PutFacility(act)
     }
 
-    /// Whose a facility is, or was; rarely it changes hands.
+    /// Returns a facility's current institution, or occasionally a different one.
     fn owner(&mut self, clues: Clues) -> InstitutionCode {
         let known = self.model.directory.get(&clues);
         let known = known.map(|id| self.model.facilities[id].profile.institution);
@@ -111,14 +112,14 @@ impl Draft<'_> {
         PutService { beds, confirmed: self.chance.once_in(2), ..PutService::new(code, kind) }
     }
 
-    /// A code that leads somewhere, or not yet.
+    /// Generates a CLUES that may or may not be registered.
     fn clues(&mut self) -> Clues {
         let known = self.model.directory.len() as u32;
         clues(self.chance.below(known + known / 2 + 3))
     }
 
     fn alias(&mut self) -> Alias {
-        // Codes far from the others lead nowhere yet, mostly.
+        // Codes far from the others are usually not registered yet.
         let number = self.chance.below(40_000);
         let clues = if self.chance.once_in(12) { self.clues() } else { clues(1_000 + number) };
         Alias { clues, since: self.now }
@@ -141,7 +142,7 @@ impl Draft<'_> {
         Act::ReopenFacility(ReopenFacility { facility: self.facility() })
     }
 
-    /// Most often one that is closed.
+    /// Generates a reopening, usually of a closed service.
     pub fn reopen_service(&mut self) -> Act {
         let services = self.model.services.iter().filter(|(_, service)| !service.open);
         let closed: Vec<_> = services.map(|(id, _)| *id).collect();
@@ -161,28 +162,28 @@ impl Draft<'_> {
     }
 }
 
-/// An institution that is called as its code.
+/// Builds the operation that registers an institution named after its code.
 pub(super) fn put_institution(code: &str) -> Act {
     let institution = Institution::named(Text::new(code).unwrap_or_default());
     Act::PutInstitution(PutInstitution { code: institution_code(code), institution })
 }
 
-/// An institution's code.
+/// Parses an institution code.
 pub(super) fn institution_code(text: &str) -> InstitutionCode {
     InstitutionCode::parse(text).expect("it is three letters")
 }
 
-/// A facility's code by number.
+/// Returns the CLUES for a facility number.
 pub(super) fn clues(number: u32) -> Clues {
     Clues::parse(&format!("OCIMB{:06}", number % 1_000_000)).expect("it is letters and digits")
 }
 
-/// Whose each of the first facilities is.
+/// Returns the institution of one of the initial facilities.
 fn usual_institution(number: u32) -> &'static str {
     if number.is_multiple_of(2) { "IMB" } else { "IMS" }
 }
 
-/// What a catalogue says of an institution's facilities here.
+/// Returns the sample facility profile for an institution.
 pub(super) fn facility_profile(institution: &str) -> FacilityProfile {
     let profile = PutFacility::example("OCIMB000000", Vec::new()).profile;
     FacilityProfile { institution: institution_code(institution), ..profile }

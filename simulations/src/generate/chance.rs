@@ -1,15 +1,15 @@
-//! Chance from a seed: the same draws on every machine, in integers only.
+//! A seeded, integer-only RNG that gives the same values on every machine.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
 
-/// A stream of draws. `ChaCha8` is specified bit by bit, and the ways to draw from it are written
-/// here, so that a seed repeats its commands on every machine and with every library.
+/// A deterministic random stream. `ChaCha8` is fully specified and the sampling methods are
+/// implemented here, so a seed gives the same commands on every machine and library version.
 #[derive(Clone, Debug)]
 pub struct Chance(ChaCha8Rng);
 
 impl Chance {
-    /// The draws of a seed.
+    /// Creates the stream for a seed.
     #[must_use]
     pub fn new(seed: u64) -> Self {
         let mut bytes = [0; 32];
@@ -17,35 +17,35 @@ impl Chance {
         Self(ChaCha8Rng::from_seed(bytes))
     }
 
-    /// A number below `bound`; 0 for a bound of 0.
+    /// Returns a number below `bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: u32) -> u32 {
         let scaled = u64::from(self.0.next_u32()) * u64::from(bound);
         u32::try_from(scaled >> 32).unwrap_or(0)
     }
 
-    /// A number from `least` to `most`, both included.
+    /// Returns a number from `least` to `most`, inclusive.
     pub fn between(&mut self, least: u32, most: u32) -> u32 {
         least + self.below(most.saturating_sub(least).saturating_add(1))
     }
 
-    /// True once in `times`.
+    /// Returns true with a probability of one in `times`.
     pub fn once_in(&mut self, times: u32) -> bool {
         self.below(times) == 0
     }
 
-    /// One of these, all alike; `None` of none.
+    /// Picks an element uniformly, or returns `None` if the slice is empty.
     pub fn pick<T: Copy>(&mut self, from: &[T]) -> Option<T> {
         let index = self.below(u32::try_from(from.len()).unwrap_or(u32::MAX));
         from.get(index as usize).copied()
     }
 
-    /// One of these, which are not none.
+    /// Picks an element of a non-empty array uniformly.
     pub fn one_of<T: Copy, const N: usize>(&mut self, from: [T; N]) -> T {
         const { assert!(N > 0) };
         from[self.below(N as u32) as usize]
     }
 
-    /// The index of one of these weights, the heavier the more often.
+    /// Picks an index with probability proportional to its weight.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u32> + Clone) -> usize {
         let mut left = self.below(weights.clone().sum());
         for (index, weight) in weights.enumerate() {
@@ -57,7 +57,7 @@ impl Chance {
         0
     }
 
-    /// Sixty-four bits.
+    /// Returns 64 random bits.
     pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }

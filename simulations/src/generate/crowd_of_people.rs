@@ -1,5 +1,5 @@
-//! What a few commands never reach of people: as many permissions, questions, orders, links and
-//! merges as anybody may have, and as much as may rest on one permission.
+//! A stress sequence for the per-person limits that random commands never reach: consents, consent
+//! requests, orders, links, merges, and commitments per legal basis.
 
 use super::catalogue::put_institution;
 use super::people::{link, number};
@@ -22,17 +22,18 @@ use ledger::operations::{
 };
 use ledger::{Act, Command};
 
-/// The numbers of people whom a crowd needs.
+/// The first person number used by this sequence.
 const FIRST_PERSON: u64 = 1_000_000;
-/// The tokens that lead to them.
+/// The first identifier token used by this sequence.
 const FIRST_LINK: u64 = 1_000_000;
-/// Beds of the service that everybody wants.
+/// Number of beds in the ward that everyone books.
 const BEDS: u32 = 1_000;
-/// Institutions that answer for one of two, and for the other.
+/// Number of affiliations of each of two people who are then merged.
 const INSTITUTIONS: (usize, usize) = (9, 8);
 
 impl Draft<'_> {
-    /// All of it at once, under a policy that permits and asks.
+    /// Returns the whole sequence as one entry, under a policy that allows consents, orders and
+    /// consent requests.
     pub fn crowd_of_people(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let mut commands = vec![by(Role::Operator, self.permissive())];
@@ -112,7 +113,7 @@ impl Draft<'_> {
         )
     }
 
-    /// One who permits more than is kept of anybody, and then once more by an answer.
+    /// Grants more consents than a person may have, and then one more by answering a request.
     fn many_permissions(&self, bed: ServiceId) -> Vec<Command> {
         let person = number(FIRST_PERSON);
         let mut commands = vec![register(0, Standing::Registered)];
@@ -132,15 +133,15 @@ impl Draft<'_> {
         commands
     }
 
-    /// One permission on which more is to rest than may; and its person is one with another who
-    /// has permitted as much as anybody may.
+    /// Books more commitments on one consent than allowed, and merges its person into one who has
+    /// the maximum number of consents.
     fn many_on_one(&self, bed: ServiceId) -> Vec<Command> {
         let person = number(FIRST_PERSON + 1);
         let mut commands = vec![register(1, Standing::Registered)];
         commands.push(self.permission(person, Purposes::ALL));
         commands.extend(vec![take(person, bed, Terms::Book); COMMITMENTS_PER_BASIS_MAX + 1]);
         commands.push(merge(1, 0));
-        // The other one's permissions came before it.
+        // The other person's consents were granted before this one.
         let consent = ConsentId(self.model.next_consent + CONSENTS_PER_PERSON_MAX as u64);
         let (bookings, channel, witness) = (Some(Disposal::Release), Channel::App, None);
         let revoke = RevokeConsent { consent, bookings, channel, witness };
@@ -148,8 +149,8 @@ impl Draft<'_> {
         commands
     }
 
-    /// A bed of each of as many kinds as one may be asked about at once, and of one more, beside a
-    /// ward.
+    /// Adds a one-bed service of each area next to a ward: one more than a person may have open
+    /// consent requests for.
     fn kinds_of_beds(&self, ward: ServiceId) -> Vec<Command> {
         let areas = BedArea::ALL.into_iter().zip(questions(ward));
         let services = areas.map(|(area, service)| {
@@ -164,7 +165,7 @@ impl Draft<'_> {
         [Command::natural(Act::PutFacility(put))].into_iter().chain(reports).collect()
     }
 
-    /// One who is asked about a bed of each kind.
+    /// Creates a consent request for one person for each of those beds.
     fn many_questions(ward: ServiceId) -> Vec<Command> {
         let ask = |bed| hold(number(FIRST_PERSON + 2), bed);
         let registered = [register(2, Standing::Registered)];
@@ -185,7 +186,7 @@ impl Draft<'_> {
     }
 }
 
-/// The services of [`Draft::kinds_of_beds`]: they are put after the ward.
+/// Returns the services of [`Draft::kinds_of_beds`], whose IDs follow the ward's.
 fn questions(ward: ServiceId) -> impl Iterator<Item = ServiceId> {
     (1..=CONSENT_REQUESTS_PER_PERSON_MAX as u32 + 1).map(move |more| ServiceId(ward.0 + more))
 }
@@ -208,7 +209,7 @@ fn many_merges() -> Vec<Command> {
     commands
 }
 
-/// Two for whom more institutions answer, together, than may for one.
+/// Merges two people who together have more affiliations than one person may have.
 fn many_institutions() -> Vec<Command> {
     let mut commands = [7, 8].map(|at| register(at, Standing::Registered)).to_vec();
     for count in 0..INSTITUTIONS.0 + INSTITUTIONS.1 {
@@ -244,7 +245,7 @@ fn merge(duplicate: u64, into: u64) -> Command {
     Command::natural(Act::MergePersons(MergePersons { duplicate, into }))
 }
 
-/// A hold that asks where nothing permits it.
+/// Builds a hold that requests consent if there is no legal basis.
 fn hold(person: PersonId, bed: ServiceId) -> Command {
     take(person, bed, Terms::Hold { seconds: 60 })
 }

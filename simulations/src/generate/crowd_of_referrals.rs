@@ -1,5 +1,5 @@
-//! What a few commands never reach of referrals: as many as anybody may have, somebody erased of
-//! whom law did not ask yet, and an origin that closes before its patient is back.
+//! A stress sequence for referral cases that random commands never reach: the per-person limit, a
+//! person erased before any policy exists, and an origin that closes before the counter-referral.
 
 use super::referrals::decision;
 use super::{Entry, draft::Draft};
@@ -16,13 +16,13 @@ use ledger::operations::{
 use ledger::{Act, Command};
 use std::sync::Arc;
 
-/// Somebody who had themselves erased.
+/// The number of a person who is erased.
 const ERASED: u64 = 2_000_000;
-/// Somebody who is referred again and again.
+/// The number of a person who is referred repeatedly.
 const OFTEN: u64 = 2_000_001;
 
 impl Draft<'_> {
-    /// All of it, before there is a policy, and after.
+    /// Returns the whole sequence, which installs a policy partway through.
     pub fn crowd_of_referrals(&self) -> Vec<Entry> {
         let bed = ServiceId(self.model.services.len() as u32);
         let origin = FacilityId(self.model.facilities.len() as u32);
@@ -109,13 +109,13 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
     by(Role::Operator, Act::MakeOffers(offers))
 }
 
-/// The patient comes, and is discharged.
+/// Builds the commands for a patient's arrival and discharge.
 fn stay(commitment: CommitmentId) -> [Command; 2] {
     let acts = [Act::Arrive(Arrive { commitment }), Act::Discharge(Discharge { commitment })];
     acts.map(|act| by(Role::Facility, act))
 }
 
-/// A visit at the origin.
+/// Builds a counter-referral with a visit at the origin.
 fn home(referral: ReferralId, place: Place) -> Command {
     let how = Return::Visit { candidates: vec![place] };
     by(Role::Desk, Act::ReturnReferral(ReturnReferral { referral, how }))

@@ -1,5 +1,6 @@
-//! What a few commands never reach: a bound that takes hundreds, a thousand deadlines at once, a
-//! holder that does not let go. One kind to a seed, at a facility of its own.
+//! Stress sequences for cases that random commands never reach: limits in the hundreds, a thousand
+//! simultaneous deadlines, and a hold extended to its maximum. Each seed gets one kind, at a
+//! separate facility.
 
 use super::catalogue::{clues, facility_profile, put_institution};
 use super::people::number;
@@ -19,26 +20,26 @@ use ledger::operations::{
 };
 use ledger::{Act, Command};
 
-/// Of how many seeds in a row each has another crowd.
+/// Number of kinds of stress sequence. Consecutive seeds cycle through them.
 pub const KINDS: u64 = 10;
-/// The crowd that comes before there is a policy.
+/// The kind of sequence that runs before there is a policy.
 const LAWLESS: u64 = 9;
 
 pub(super) const TELE: ServiceKind = ServiceKind::Teleconsultation(Specialty(3));
 const BED: ServiceKind = ServiceKind::Bed(BedType::usual(BedArea::General));
-/// The codes of facilities that crowds need.
+/// The facility number used by stress sequences.
 const FIRST_CODE: u32 = 900_000;
-/// An institution of one patient, and the patient's number.
+/// The code of an institution with a single patient. `PATIENT` is that patient's number.
 pub(super) const OWN: &str = "ZZA";
 pub(super) const PATIENT: u64 = 2_000_000;
 
-/// The entry from which on a seed's crowd comes.
+/// Returns the entry number at which a seed's stress sequence starts.
 pub(super) const fn crowd_at(seed: u64) -> u64 {
     if seed % KINDS == LAWLESS { 3 } else { 40 }
 }
 
 impl Draft<'_> {
-    /// The entries of this seed's crowd.
+    /// Returns the entries of a seed's stress sequence.
     pub fn crowd(&mut self, seed: u64) -> Vec<Entry> {
         match seed % KINDS {
             1 => vec![self.at_once(self.crowd_of_institutions())],
@@ -59,14 +60,14 @@ impl Draft<'_> {
         Entry { moment: self.now, commands }
     }
 
-    /// More institutions than there may be.
+    /// Exceeds the limit on institutions.
     fn crowd_of_institutions(&self) -> Vec<Command> {
         let letter = |number: usize| char::from(b'A' + (number % 26) as u8);
         let codes = (0..INSTITUTIONS_MAX + 1).map(|n| format!("X{}{}", letter(n / 26), letter(n)));
         codes.map(|code| Command::natural(put_institution(&code))).collect()
     }
 
-    /// More services than a facility may have.
+    /// Exceeds the limit on services per facility.
     fn crowd_of_services(&self) -> Vec<Command> {
         let codes = 0..SERVICES_PER_FACILITY_MAX;
         let services =
@@ -75,7 +76,7 @@ impl Draft<'_> {
         [services, one_more].map(|services| Command::natural(self.facility_with(services))).into()
     }
 
-    /// More agendas than a service may have.
+    /// Exceeds the limit on agendas per service.
     fn crowd_of_agendas(&self) -> Vec<Command> {
         let tele = self.next_service();
         let mut commands =
@@ -88,7 +89,7 @@ impl Draft<'_> {
         commands
     }
 
-    /// More bulk streams than are remembered.
+    /// Exceeds the limit on remembered bulk streams.
     fn crowd_of_streams(&self) -> Vec<Command> {
         let millis = u128::from(self.now.micros() / 1_000);
         let streams = 0..=STREAMS_MAX as u128;
@@ -97,8 +98,8 @@ impl Draft<'_> {
         requests.map(|request| Command { request, ..Command::natural(Act::Tick) }).collect()
     }
 
-    /// More holds fall due at one moment than one entry handles: those left are as expired. Each is
-    /// of two beds, which end together.
+    /// Makes more holds expire at once than one entry processes. The rest must behave as expired.
+    /// Each hold has two beds, which end together.
     fn rush(&self) -> Vec<Entry> {
         let icu = self.next_service();
         let holds = EXPIRIES_PER_ENTRY_MAX + 40;
@@ -132,7 +133,7 @@ impl Draft<'_> {
         vec![self.at_once(commands), Entry { moment: due, commands: confirms.collect() }]
     }
 
-    /// A slot filled beyond its capacity, with reason, until it cannot be counted any more.
+    /// Overbooks a slot, with a reason, until its counter would overflow.
     fn beyond(&self) -> Vec<Command> {
         let tele = self.next_service();
         let mut commands =
@@ -148,8 +149,7 @@ impl Draft<'_> {
         commands
     }
 
-    /// Two slots held together and kept by extensions for as long as may be; then nobody keeps
-    /// either.
+    /// Holds two slots together, extends the hold to its maximum, and lets both expire.
     fn holder(&self) -> Vec<Entry> {
         let tele = self.next_service();
         let mut commands =
@@ -177,7 +177,7 @@ impl Draft<'_> {
         entries
     }
 
-    /// An envelope of a cancelled booking, whose agenda goes before it does.
+    /// Cancels a booking with an envelope and withdraws its agenda before the envelope is evicted.
     fn left_behind(&self) -> Vec<Entry> {
         let (person, institution) = (number(PATIENT), InstitutionCode::parse(OWN));
         let line = AffiliationLine {
@@ -225,7 +225,7 @@ impl Draft<'_> {
         ]
     }
 
-    /// A facility with one service of so many beds.
+    /// Builds a facility with one service of `beds` beds.
     pub fn big_ward(&self, beds: u32) -> PutFacility {
         facility(vec![PutService::new("icu", BED).with_beds(beds)])
     }

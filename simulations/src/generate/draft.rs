@@ -1,4 +1,4 @@
-//! What every act's drawing needs: chance, what there is, and when it is.
+//! The context shared by all operation generators: the RNG, the model and the current time.
 
 use super::{Chance, INCARNATION};
 use crate::model::{Commitment, Model};
@@ -8,7 +8,7 @@ use ledger::model::{
     ServiceId, SlotId, Status, Text,
 };
 
-/// One command being drawn.
+/// The context for generating one command.
 pub(super) struct Draft<'a> {
     pub chance: &'a mut Chance,
     pub model: &'a Model,
@@ -16,18 +16,19 @@ pub(super) struct Draft<'a> {
 }
 
 impl Draft<'_> {
-    /// The cluster's incarnation, rarely another.
+    /// Returns the cluster's incarnation, or occasionally a wrong one.
     pub fn incarnation(&mut self) -> u64 {
         INCARNATION + u64::from(self.chance.once_in(25))
     }
 
-    /// A facility, rarely one that there is not.
+    /// Picks a facility, occasionally one that does not exist.
     pub fn facility(&mut self) -> FacilityId {
         let known = self.model.facilities.len() as u32;
         FacilityId(if self.chance.once_in(20) { known } else { self.chance.below(known) })
     }
 
-    /// A service that fits, mostly; rarely any, or one that there is not.
+    /// Picks a service that usually matches `fits`, and occasionally any or one that does not
+    /// exist.
     pub fn service(&mut self, fits: impl Fn(&crate::model::Service) -> bool) -> ServiceId {
         let known = self.model.services.len() as u32;
         if self.chance.once_in(40) {
@@ -42,7 +43,7 @@ impl Draft<'_> {
         fitting.unwrap_or_else(|| ServiceId(self.chance.below(known)))
     }
 
-    /// A bed or a slot, mostly one that might be free.
+    /// Picks a bed or a slot, usually one that may be free.
     pub fn place(&mut self) -> Place {
         if self.chance.below(100) < 55 {
             return Place::Bed(self.service(|service| service.profile.kind.is_bed()));
@@ -51,7 +52,7 @@ impl Draft<'_> {
     }
 
     fn slot(&mut self) -> SlotId {
-        // The boundary case: a slot that starts at this very moment.
+        // The boundary case: a slot that starts exactly now.
         let starting = self.model.agendas.iter().find(|(_, agenda)| agenda.shape.start == self.now);
         if let Some((&agenda, _)) = starting.filter(|_| self.chance.once_in(2)) {
             return SlotId { agenda, index: 0 };
@@ -71,7 +72,8 @@ impl Draft<'_> {
         SlotId { agenda, index: self.chance.below(slots + beyond) as u16 }
     }
 
-    /// A commitment that fits, mostly; rarely any other, a forgotten one, or none.
+    /// Picks a commitment that usually matches `fits`, and occasionally another, an evicted one or
+    /// one that does not exist.
     pub fn commitment(&mut self, fits: impl Fn(&Commitment) -> bool) -> CommitmentId {
         let fitting = |fits: &dyn Fn(&Commitment) -> bool| -> Vec<CommitmentId> {
             let known = self.model.commitments.iter();
@@ -93,7 +95,7 @@ impl Draft<'_> {
         self.chance.pick(&from).unwrap_or_else(|| CommitmentId(self.chance.below(next).into()))
     }
 
-    /// Who asks: mostly whoever may.
+    /// Picks the author of an operation, usually one who is authorised.
     pub fn author(&mut self, act: &Act) -> Option<Author> {
         let owner = subject(act).and_then(|id| self.model.commitments.get(&id)?.author);
         if owner.is_some() && !self.chance.once_in(5) {
@@ -106,7 +108,8 @@ impl Draft<'_> {
         (!self.chance.once_in(6)).then_some(Author { principal, role })
     }
 
-    /// In whose name it is asked, and where: mostly rightly, and never before the level knows it.
+    /// Generates the caller context (person and facility), usually a valid one. Empty below the
+    /// feature level that supports it.
     pub fn presence(&mut self, act: &Act) -> Presence {
         if !self.model.level.supports(Feature::OwnershipChecks) {
             return Presence::default();
@@ -141,7 +144,7 @@ impl Draft<'_> {
         Presence { facility: Added(known), person: Added(person), representative }
     }
 
-    /// Mostly none; otherwise just past, now, or just ahead.
+    /// Generates a command deadline: usually none, otherwise just before, at or just after now.
     pub fn not_after(&mut self) -> Moment {
         let now = self.now.micros();
         match self.chance.below(40) {
@@ -152,14 +155,14 @@ impl Draft<'_> {
         }
     }
 
-    /// A reason; empty when nobody gave one.
+    /// Picks a reason, sometimes an empty one.
     pub fn reason<const MAX: usize>(&mut self) -> Text<MAX> {
         let reason = self.chance.one_of(["epidemia", "sin oxígeno", ""]);
         Text::new(reason).unwrap_or_default()
     }
 }
 
-/// In what role an act is asked for, where others may not.
+/// Returns a role that may perform an operation, for operations that are restricted by role.
 const fn suited(act: &Act) -> Option<Role> {
     match act {
         Act::PutPolicy(_)
@@ -195,7 +198,7 @@ const fn suited(act: &Act) -> Option<Role> {
     }
 }
 
-/// The commitment an act speaks of.
+/// Returns the commitment that an operation refers to.
 const fn subject(act: &Act) -> Option<CommitmentId> {
     match act {
         Act::Confirm(act) => Some(act.commitment),
@@ -219,17 +222,17 @@ const fn subject(act: &Act) -> Option<CommitmentId> {
     }
 }
 
-/// Whether it is a hold.
+/// Returns whether the commitment is a hold.
 pub(super) fn is_held(commitment: &Commitment) -> bool {
     commitment.status == Status::Held
 }
 
-/// Whether it is a booking whose patient has not come.
+/// Returns whether the commitment is a booking whose patient has not arrived.
 pub(super) fn is_booked(commitment: &Commitment) -> bool {
     commitment.status == Status::Booked
 }
 
-/// Whether its patient is there.
+/// Returns whether the commitment's patient has arrived.
 pub(super) fn has_arrived(commitment: &Commitment) -> bool {
     commitment.status == Status::Arrived
 }

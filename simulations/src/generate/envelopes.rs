@@ -1,4 +1,4 @@
-//! Drawing envelopes, and what is shown of people.
+//! Generates envelope and disclosure operations.
 
 use super::catalogue::clues;
 use super::draft::{Draft, is_booked};
@@ -18,7 +18,7 @@ impl Draft<'_> {
         Act::AttachEnvelope(AttachEnvelope { commitment, hash: [bytes[0]; 32], sealed, sealed_to })
     }
 
-    /// A key of the facility where a booking is, mostly.
+    /// Picks a key fingerprint, usually one of the booking's facility.
     fn key_at(&mut self, id: CommitmentId) -> Fingerprint {
         let place = self.model.commitments.get(&id).map(|booking| booking.place);
         let service = place.and_then(|place| self.model.service_of(place));
@@ -30,7 +30,7 @@ impl Draft<'_> {
         theirs.filter(|_| !any).unwrap_or_else(|| self.fingerprint())
     }
 
-    /// One of a few more than a facility has at once.
+    /// Picks a fingerprint from slightly more values than a facility can have at once.
     fn fingerprint(&mut self) -> Fingerprint {
         Fingerprint([self.chance.below(10) as u8; 8])
     }
@@ -41,7 +41,7 @@ impl Draft<'_> {
         Act::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint })
     }
 
-    /// A booking to which something is attached, mostly.
+    /// Picks a booking, often one with an envelope.
     fn enveloped(&mut self) -> CommitmentId {
         let live = |id: &CommitmentId| {
             self.model.commitments.get(id).is_some_and(|booking| booking.status.is_live())

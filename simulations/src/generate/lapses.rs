@@ -1,6 +1,5 @@
-//! Somebody whose institution will not answer for them any more on the days of their visits: they
-//! are asked what becomes of these, and say it, or say nothing; or the institution thinks better of
-//! it.
+//! A scripted sequence in which a patient's coverage ends before their visits. The patient decides
+//! about one booking and not the others, and the coverage may be renewed.
 
 use super::catalogue::{facility_profile, put_institution};
 use super::crowds::{OWN, PATIENT, TELE, facility, holding, one_slot};
@@ -17,14 +16,14 @@ use ledger::operations::{
 };
 use ledger::{Act, Command};
 
-/// Visits of the scene: one is decided, the others are not.
+/// Number of visits. One is decided, and the others are not.
 const VISITS: u64 = 3;
-/// How long somebody has to say what becomes of them, in seconds.
+/// The patient's time to decide, in seconds.
 const DECIDE_SECONDS: u32 = 60;
 
 impl Draft<'_> {
-    /// The entries of the scene; `renewed` says whether the institution answers for them again
-    /// before their time to say something is over.
+    /// Returns the sequence's entries. If `renewed` is set, the coverage is renewed before the
+    /// decision deadline.
     pub fn lapsed(&mut self, renewed: bool) -> Vec<Entry> {
         let model = self.model;
         let person = number(PATIENT);
@@ -56,7 +55,7 @@ impl Draft<'_> {
             let commitment = CommitmentId(first.0 + visit);
             Act::ReviewBooking(ReviewBooking { commitment })
         };
-        // Twice: what waits already is left as it is.
+        // Review each twice: a booking that already awaits a decision must not change.
         acts.extend((0..VISITS).chain(0..VISITS).map(review));
         let decide = DecideBooking {
             commitment: first,
@@ -76,7 +75,7 @@ impl Draft<'_> {
         ]
     }
 
-    /// A policy by which nothing but a permission lets anybody be seen elsewhere.
+    /// Builds a policy in which consent is the only legal basis.
     fn judging(&mut self) -> Act {
         let version = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let policy = Policy {
@@ -98,7 +97,7 @@ fn feed(sequence: u64, until: Day) -> Act {
     Act::FeedAffiliations(FeedAffiliations { institution, sequence, lines: vec![line] })
 }
 
-/// Each act by whom it is for.
+/// Builds a command with the role that the operation needs.
 fn told(act: Act) -> Command {
     let role = match act {
         Act::PutPolicy(_) => Role::Operator,

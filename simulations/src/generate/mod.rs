@@ -1,8 +1,8 @@
-//! Commands from a seed: a small nation, so that everything collides, and a stream of entries with
-//! weights that reach every outcome of every act.
+//! Generates commands from a seed. The country is small, so that requests collide, and the weights
+//! reach every outcome of every operation.
 //!
-//! Enter at [`Generator::entry`]. It looks at the model to know what there is to ask for; what it
-//! asks is recorded by whoever drives it, so that a story can be told again without it.
+//! Start at [`Generator::entry`]. The generator reads the model to know what exists. The caller
+//! records the entries, so that a scenario can be replayed without the generator.
 
 mod agendas;
 mod bookings;
@@ -35,28 +35,28 @@ use ledger::{Act, Command};
 use requests::Sender;
 use std::collections::VecDeque;
 
-/// When every story begins, in seconds since 1970.
+/// The start time of every scenario, in seconds since 1970.
 pub const BEGINNING_SECONDS: u64 = 1_800_000_000;
-/// The cluster's incarnation in every story.
+/// The cluster's incarnation in every scenario.
 pub const INCARNATION: u64 = 7;
-/// Entries from one scene of a person to the next, about.
+/// Mean number of entries between two scripted scenes.
 const SCENE_EVERY: u32 = 16;
-/// Entries from one usual step of a referral to the next, about.
+/// Mean number of entries between two valid referral steps.
 const STEP_EVERY: u32 = 4;
 
-/// Entries from one step of a clinic with practitioners to the next, about.
+/// Mean number of entries between two steps of a clinic with practitioners.
 const PRACTICE_EVERY: u32 = 5;
 
 /// One entry of the log.
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// The moment its leader stamped.
+    /// The timestamp that the leader assigned.
     pub moment: Moment,
-    /// Its commands in order.
+    /// The entry's commands, in order.
     pub commands: Vec<Command>,
 }
 
-/// Draws entries from a seed.
+/// Generates log entries from a seed.
 #[derive(Clone, Debug)]
 pub struct Generator {
     chance: Chance,
@@ -68,10 +68,10 @@ pub struct Generator {
     crowd_commands: u64,
 }
 
-/// How an act is drawn.
+/// A function that generates an operation.
 type Draw = fn(&mut Draft<'_>) -> Act;
 
-/// Each act's weight, and how it is drawn.
+/// Each operation's weight and generator.
 const ACTS: [(u32, Draw); 82] = [
     (12, |_| Act::Tick),
     (10, |draft| draft.put_institution()),
@@ -158,7 +158,7 @@ const ACTS: [(u32, Draw); 82] = [
 ];
 
 impl Generator {
-    /// The generator of a seed.
+    /// Creates the generator for a seed.
     #[must_use]
     pub fn new(seed: u64) -> Self {
         Self {
@@ -172,13 +172,14 @@ impl Generator {
         }
     }
 
-    /// How many commands the story's crowd takes, beside those that are drawn one by one.
+    /// Returns the number of commands in the scenario's stress sequence, in addition to those
+    /// generated one by one.
     #[must_use]
     pub const fn crowd_commands(&self) -> u64 {
         self.crowd_commands
     }
 
-    /// The next entry, for what the model says there is.
+    /// Generates the next entry from the model's current state.
     pub fn entry(&mut self, model: &Model) -> Entry {
         self.entries += 1;
         if let Some(entry) = self.queue.pop_front() {
@@ -199,7 +200,7 @@ impl Generator {
             }
         }
         let mut draft = Draft { chance: &mut self.chance, model, now: moment };
-        // Where there is no policy yet, there soon will be.
+        // Scenes are more frequent while there is no policy, so that one is soon installed.
         let soon = model.policies.is_empty();
         if draft.chance.once_in(if soon { SCENE_EVERY / 4 } else { SCENE_EVERY }) {
             self.queue = draft.scene().into();
@@ -238,7 +239,8 @@ impl Generator {
         command
     }
 
-    /// Moments stand still, crawl, leap, and often meet a deadline exactly or miss it by little.
+    /// Generates the next timestamp: unchanged, slightly or much later, and often at or near a
+    /// deadline.
     fn moment(&mut self, model: &Model) -> Moment {
         let now = model.moment.max(Moment::from_seconds(BEGINNING_SECONDS));
         let chance = &mut self.chance;
@@ -258,7 +260,7 @@ impl Generator {
         }
     }
 
-    /// When a ward was last heard of just long enough ago, or a second less or more.
+    /// Picks the time at which a ward's last report becomes too old, plus or minus a second.
     fn silence(&mut self, model: &Model, now: Moment) -> Moment {
         let wards = model.services.values().filter_map(|service| service.ward.as_ref());
         let heard: Vec<_> = wards.map(|ward| ward.heard).filter(|at| *at > Moment::ZERO).collect();
@@ -266,7 +268,7 @@ impl Generator {
         self.chance.pick(&heard).map_or(now, |heard| heard.plus_seconds(seconds).max(now))
     }
 
-    /// Just before, at, or just after something that happens by itself or by the clock.
+    /// Picks a time just before, at or just after an upcoming deadline.
     fn meeting(&mut self, model: &Model, now: Moment) -> Moment {
         let soon = now.plus_seconds(self.chance.one_of([60, 120, 600, 7_200]));
         let deadlines = model.commitments.values().map(|c| c.deadline);

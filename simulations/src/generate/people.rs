@@ -1,4 +1,5 @@
-//! Drawing people: entered, linked, merged, erased, spoken of and given credentials.
+//! Generates operations on people: registration, links, merges, erasure, affiliations and
+//! credentials.
 
 use super::catalogue::institution_code;
 use super::draft::Draft;
@@ -13,13 +14,14 @@ use ledger::operations::{
 };
 use std::num::{NonZeroU8, NonZeroU128};
 
-/// People of whom most is said: the newest, so that what is permitted meets what is wanted.
+/// Most operations use this many of the newest people, so that consents and requests concern the
+/// same ones.
 const WELL_KNOWN: usize = 6;
-/// Identifiers that lead to people.
+/// Number of distinct identifiers.
 const IDENTIFIERS: u32 = 40;
 
 impl Draft<'_> {
-    /// Somebody, mostly one of the newest; rarely somebody merged, erased or not known.
+    /// Picks a person, usually one of the newest, and occasionally a merged, erased or unknown one.
     pub fn somebody(&mut self) -> PersonId {
         let known = |only_own: bool| -> Vec<PersonId> {
             let own = |standing| !matches!(standing, Standing::Merged | Standing::Erased);
@@ -36,7 +38,7 @@ impl Draft<'_> {
         self.chance.pick(&from).unwrap_or_else(|| number(900 + u64::from(self.chance.below(3))))
     }
 
-    /// A number for somebody new, mostly one that is free.
+    /// Generates a number for a new person, usually an unused one.
     fn somebody_new(&mut self) -> PersonId {
         if self.chance.once_in(12) {
             return self.somebody();
@@ -81,7 +83,7 @@ impl Draft<'_> {
         Act::LinkPerson(LinkPerson { person: self.somebody(), link: self.link() })
     }
 
-    /// Mostly links that lead to the person: few others may be taken away.
+    /// Generates an unlink, usually of the person's own links, because others are mostly rejected.
     pub fn unlink_person(&mut self) -> Act {
         let person = self.somebody();
         let theirs = self.model.people.get(&person).map_or(&[][..], |person| &person.links);
@@ -102,7 +104,7 @@ impl Draft<'_> {
         Act::ErasePerson(ErasePerson { person: self.somebody() })
     }
 
-    /// One of the institutions that there may be.
+    /// Picks an institution code, occasionally one that is not registered.
     pub fn institution(&mut self) -> InstitutionCode {
         let rare = self.chance.once_in(15);
         institution_code(self.chance.one_of(if rare {
@@ -164,13 +166,13 @@ impl Draft<'_> {
     }
 }
 
-/// A person's number: of some the first half is the same.
+/// Returns the person number for an index. Some share their upper 64 bits.
 pub(super) fn number(count: u64) -> PersonId {
     let first = if count.is_multiple_of(3) { 0 } else { u128::from(count) << 64 };
     PersonId(NonZeroU128::MIN.saturating_add(first | u128::from(count)))
 }
 
-/// A token: every two of them begin alike.
+/// Returns the identifier token for an index. Each pair shares its upper 64 bits.
 pub(super) fn link(count: u64) -> Link {
     let token = u128::from(count / 2) << 64 | u128::from(count);
     let version = if count.is_multiple_of(7) { NonZeroU8::MAX } else { NonZeroU8::MIN };

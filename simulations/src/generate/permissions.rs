@@ -1,4 +1,4 @@
-//! Drawing what people permit and courts order, and what becomes of it.
+//! Generates consents, judicial orders and the operations on them.
 
 use super::draft::{Draft, is_booked};
 use ledger::Act;
@@ -36,7 +36,7 @@ impl Draft<'_> {
         Scope { purposes, institutions, from, until: self.until() }
     }
 
-    /// When a permission ends: soon, about when a visit begins, or long after.
+    /// Generates a consent's expiry: soon, at the start of a visit, or much later.
     fn until(&mut self) -> Moment {
         let ahead = self.model.agendas.values().map(|agenda| agenda.shape.start);
         let ahead: Vec<_> = ahead.filter(|start| *start > self.now).collect();
@@ -56,14 +56,14 @@ impl Draft<'_> {
         (channel, witness)
     }
 
-    /// Mostly a staff statement where the level allows evidence.
+    /// Generates consent evidence, usually a staff statement, if the feature level supports it.
     fn evidence(&mut self) -> Added<Evidence> {
         let one_in = if self.model.level.supports(Feature::ConsentEvidence) { 1 } else { 40 };
         let evidence = Evidence::from_number(self.chance.one_of([0, 1, 2, 3, 3, 3]));
         Added(evidence.filter(|_| self.chance.once_in(one_in)))
     }
 
-    /// Mostly a consent that fits; else any, or one that does not exist.
+    /// Picks a consent that usually matches `fits`, and otherwise any or one that does not exist.
     fn consent(&mut self, fits: fn(&Consent) -> bool) -> ConsentId {
         let any = self.chance.once_in(4);
         let all = self.model.consents.iter().filter(|(_, consent)| any || fits(consent));
@@ -99,7 +99,8 @@ impl Draft<'_> {
         })
     }
 
-    /// A number that something rests on, or is still there, or any, or none.
+    /// Picks the ID of a legal basis: one that a commitment depends on, any from `known`, or an
+    /// unused one.
     fn reference(&mut self, kind: BasisKind, known: &[u64], next: u64) -> u64 {
         let live = self.model.commitments.values().filter(|c| c.status.is_live());
         let rests = live.filter_map(|c| c.rare.basis.filter(|basis| basis.kind == kind));
@@ -196,7 +197,7 @@ impl Draft<'_> {
         let none = JustificationId(self.model.next_justification);
         let justification = self.chance.pick(&owed).filter(|_| !self.chance.once_in(8));
         let justification = justification.unwrap_or(none);
-        // Every other emergency was none.
+        // Every other emergency is declared an error.
         let reason = match justification.0 % 2 {
             0 => JustificationReason::LifeInDanger,
             _ => JustificationReason::DeclaredInError,

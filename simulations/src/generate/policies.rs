@@ -1,4 +1,4 @@
-//! Drawing versions of the policy: usual ones, ones that begin or end soon, and senseless ones.
+//! Generates policy versions: typical ones, ones whose rules start or end soon, and invalid ones.
 
 use super::draft::Draft;
 use ledger::Act;
@@ -13,7 +13,7 @@ use ledger::model::{
 };
 use ledger::operations::{EndLogins, PutCalendar, PutPolicy, RaiseLevel};
 
-/// A search that goes farther every minute.
+/// A search radius that widens every minute.
 const REACH: Reach =
     Reach { way: ByTriage([0, 0, 3_600, 600, 600]), stay: ByTriage([60; 5]), growth: 4 };
 
@@ -44,14 +44,15 @@ impl Draft<'_> {
         Act::PutPolicy(PutPolicy { replaces, policy })
     }
 
-    /// Some level that there is; it may be in force already.
+    /// Generates a raise to any existing feature level, which may already be in force.
     pub fn raise_level(&mut self) -> Act {
         let newest = FeatureLevel::NEWEST.0.into();
         let to = FeatureLevel(u16::try_from(self.chance.between(1, newest)).unwrap_or(1));
         Act::RaiseLevel(RaiseLevel { to })
     }
 
-    /// Somebody's tokens: those of few, so that they are ended again and again.
+    /// Generates a token revocation for one of a few principals, so that each is revoked
+    /// repeatedly.
     pub fn end_logins(&mut self) -> Act {
         let role = self.chance.one_of([Role::Desk, Role::Citizen, Role::Operator]);
         let principal = u64::from(self.chance.below(3));
@@ -67,7 +68,7 @@ impl Draft<'_> {
         Act::PutCalendar(PutCalendar { owner, hash })
     }
 
-    /// A version that makes sense.
+    /// Generates a valid policy.
     pub fn policy(&mut self) -> Policy {
         let kinds = [
             BasisKind::Consent,
@@ -111,7 +112,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Times of referrals, mostly short.
+    /// Generates referral time limits, usually short ones.
     fn referral_times(&mut self) -> ReferralTimes {
         let usual = ReferralTimes::usual();
         if self.chance.once_in(3) {
@@ -132,7 +133,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Times that cannot be kept.
+    /// Generates invalid referral settings.
     fn untimely(&mut self) -> ReferralTimes {
         let usual = ReferralTimes::usual();
         let own = InstitutionTimes { institution: self.institution(), within: usual.within };
@@ -161,7 +162,7 @@ impl Draft<'_> {
         }
     }
 
-    /// A rule that holds, mostly; or soon, or not for long, or for some deeds only.
+    /// Generates a rule that is usually in force, but may start soon, end soon, or omit an action.
     fn rule(&mut self, kind: BasisKind) -> Rule {
         let mut rule = if kind == BasisKind::ConsentRequest { asking() } else { rule(kind) };
         let soon = self.now.plus_seconds(self.chance.one_of([1, 60, 600]));
@@ -178,7 +179,7 @@ impl Draft<'_> {
     }
 }
 
-/// That a kind of right suffices for everything it may.
+/// Returns a rule that accepts a legal basis for every action and purpose.
 pub(super) const fn rule(basis: BasisKind) -> Rule {
     Rule {
         basis,
@@ -189,7 +190,7 @@ pub(super) const fn rule(basis: BasisKind) -> Rule {
     }
 }
 
-/// That a place is held while its person is asked.
+/// Returns the rule that allows a hold while the patient is asked for consent.
 pub(super) const fn asking() -> Rule {
     Rule { deeds: Deeds(Deed::Hold as u8), ..rule(BasisKind::ConsentRequest) }
 }
@@ -198,7 +199,8 @@ const fn cohort(born_from: u16, born_through: u16, opens: Moment) -> Cohort {
     Cohort { born_from, born_through, opens }
 }
 
-/// In danger somebody is sent to a full ward where no bed is free within this way.
+/// Returns the overcapacity rule: an emergency patient goes to a full ward if no bed is free within
+/// this travel time.
 fn beyond(way_seconds: u32, reason: &str) -> Overcapacity {
     Overcapacity { way_seconds, beds: 2, reason: Text::new(reason).unwrap_or_default() }
 }

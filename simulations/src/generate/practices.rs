@@ -1,5 +1,5 @@
-//! Commands that reach the rules on practitioners, series, groups and waiting lists, which
-//! independent random draws seldom do.
+//! Generates commands for the rules on practitioners, series, groups and waiting lists, which
+//! independent random commands rarely reach.
 
 use super::Entry;
 use super::draft::Draft;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl Draft<'_> {
-    /// One command of an operator at a clinic.
+    /// Generates one operator command at a clinic.
     pub fn practice(&mut self) -> Entry {
         let staffed = self.staffed();
         let service = self.chance.pick(&staffed).filter(|_| !self.chance.once_in(4));
@@ -71,7 +71,8 @@ impl Draft<'_> {
         Act::TransferSeries(TransferSeries { commitment, place })
     }
 
-    /// Mostly gives shapes and their sessions to a few practitioners, at times two in parallel.
+    /// Usually assigns the shapes and their sessions to practitioners, sometimes to two in
+    /// parallel.
     pub(super) fn staff(
         &mut self,
         shapes: &mut Vec<AgendaShape>,
@@ -94,8 +95,8 @@ impl Draft<'_> {
         Added(Some(Practitioners { numbers }))
     }
 
-    /// Three slots on each of the next three days, at the same hours in every service. At times the
-    /// clocks change in between.
+    /// Generates three slots on each of the next three days, at the same times in every service.
+    /// Sometimes the UTC offset changes in between.
     fn staffed_hours(&mut self) -> Act {
         // Often the second service of a facility that has practitioners.
         let staffed = self.staffed();
@@ -134,7 +135,7 @@ impl Draft<'_> {
         })
     }
 
-    /// So many neighbouring open slots of a service, or any places if it has none.
+    /// Picks `count` adjacent open slots of a service, or random places if it has none.
     fn ahead(&mut self, service: ServiceId, count: usize) -> Vec<Place> {
         let mut slots = self.model.slots_of(service);
         slots.retain(|(slot, time)| {
@@ -151,7 +152,7 @@ impl Draft<'_> {
             .map_or_else(|| (0..count).map(|_| self.place()).collect(), Vec::from)
     }
 
-    /// Mostly a patient who is booked or waiting at a service already.
+    /// Picks a patient, usually one who is already booked or waiting at the service.
     fn regular(&mut self, service: ServiceId) -> PersonId {
         let booked = self.model.commitments.values().filter(|one| {
             one.status == Status::Booked && self.model.service_of(one.place) == Some(service)
@@ -170,7 +171,7 @@ impl Draft<'_> {
         Act::Hold(Hold { legs: legs.collect(), ..Hold::plain(Vec::new(), Terms::Book, person) })
     }
 
-    /// One more visit of a booked patient, in a slot next to theirs.
+    /// Generates another visit for a booked patient, in a slot near their existing one.
     fn same_day_visit(&mut self) -> Act {
         let booked = self.model.commitments.values().filter_map(|one| match one.place {
             Place::Slot(slot) if one.status == Status::Booked => Some((slot, one.person?)),
@@ -184,7 +185,7 @@ impl Draft<'_> {
         Act::Hold(Hold::plain(candidates, Terms::Book, Some(person)))
     }
 
-    /// The services that have upcoming slots with a practitioner.
+    /// Returns the services that have upcoming slots with a practitioner.
     fn staffed(&self) -> Vec<ServiceId> {
         let agendas = self.model.agendas.values();
         let staffed =
@@ -192,7 +193,7 @@ impl Draft<'_> {
         staffed.map(|agenda| agenda.service).collect::<BTreeSet<_>>().into_iter().collect()
     }
 
-    /// Visits at one hour of two days in a row.
+    /// Generates a series at the same time on two consecutive days.
     fn regular_series(&mut self, service: ServiceId) -> Act {
         let first = self.chance.pick(&self.model.slots_of(service));
         let first = first.map_or(self.now, |(_, time)| time.start);

@@ -1,5 +1,5 @@
-//! Drawing referrals: any act of theirs, mostly one that fits; and the step that is usual next, at
-//! a moment around which something happens by itself.
+//! Generates referral operations: random ones that are usually valid, and the natural next step of
+//! a referral, often near one of its deadlines.
 
 use super::catalogue::facility_profile;
 use super::{Entry, draft::Draft};
@@ -32,7 +32,8 @@ impl Draft<'_> {
         Act::SetIntake(SetIntake { service, intake })
     }
 
-    /// A referral at one of these stages, mostly; rarely any other, a forgotten one, or none.
+    /// Picks a referral that usually matches `fits`, and occasionally another, an evicted one or
+    /// one that does not exist.
     fn referral(&mut self, fits: impl Fn(&Referral) -> bool) -> ReferralId {
         let next = self.model.next_referral;
         let known = self.model.referrals.iter();
@@ -100,7 +101,7 @@ impl Draft<'_> {
         Act::TriageReferral(self.triage_of(referral, triage))
     }
 
-    /// For who may be in danger now, now and then what was found nearer.
+    /// Generates a triage, sometimes with advice on nearer places for an emergency.
     fn triage_of(&mut self, referral: ReferralId, triage: Option<Triage>) -> TriageReferral {
         let (suggested, advised) = (self.suggestion(), self.chance.once_in(3));
         let advice = Advice(advised.then(|| self.offering(true, &[])));
@@ -122,7 +123,8 @@ impl Draft<'_> {
         Act::MakeOffers(MakeOffers { referral: id, round, offering })
     }
 
-    /// What a search might have found: for an emergency, now and then among those who said no.
+    /// Generates a search result. It sometimes includes a ward from `again` that has already
+    /// declined.
     fn offering(&mut self, urgent: bool, again: &[ServiceId]) -> Offering {
         let mode = [OfferMode::Held, OfferMode::Held, OfferMode::Invited, OfferMode::Invited];
         let notify = self.chance.once_in(if urgent { 2 } else { 20 });
@@ -220,7 +222,7 @@ impl Draft<'_> {
         Act::ReturnReferral(ReturnReferral { referral, how })
     }
 
-    /// One or two places at a facility, where it has any; now and then one that is out of use.
+    /// Picks one or two places at a facility, if it has any, and occasionally a blocked slot.
     fn places_at(&mut self, facility: Option<FacilityId>) -> Vec<Place> {
         let model = self.model;
         let here = |id: ServiceId| model.services.get(&id).map(|service| service.facility);
@@ -244,12 +246,12 @@ impl Draft<'_> {
     }
 }
 
-/// A service that is not asked.
+/// The setting of a service that accepts offers automatically.
 const AUTOMATIC: Acceptance = Acceptance::Automatic;
 
 impl Draft<'_> {
-    /// What is usual next for one of the open referrals, or a new one: in one entry, of those who
-    /// may, now or around the moment at which it falls due.
+    /// Generates an entry with the natural next step of an open referral, or a new referral, by an
+    /// authorised role. It is timestamped now or near the referral's deadline.
     pub fn referred(&mut self) -> Entry {
         let open = self.model.referrals.iter().filter(|(_, r)| r.stage.is_open());
         let open: Vec<_> = open.map(|(id, _)| *id).collect();
@@ -277,7 +279,7 @@ impl Draft<'_> {
         self.told(role, heard.chain([act]).collect())
     }
 
-    /// Whoever is offered something has been heard of.
+    /// Returns heartbeats for the facilities in an offering, so that their reports are fresh.
     fn heard(&self, offering: &Offering) -> Vec<Act> {
         let places = offering.candidates.iter();
         let services = places.filter_map(|place| self.model.service_of(*place));
@@ -296,7 +298,7 @@ impl Draft<'_> {
         };
         match (referral.stage, self.chance.below(3)) {
             _ if self.chance.once_in(40) => (Role::Operator, self.close_referral()),
-            // Some turn out to be more urgent, or less, while a facility is asked.
+            // Some patients are triaged again while an offer is open.
             (Stage::Requested, _) | (Stage::Offered, 0) => {
                 let level = self.level();
                 (Role::Desk, Act::TriageReferral(self.triage_of(id, Some(level))))
@@ -322,7 +324,7 @@ impl Draft<'_> {
     }
 }
 
-/// A decision that says this much.
+/// Builds a routing decision with `rows` rows.
 pub(super) fn decision(rows: usize) -> Decision {
     let row = Row {
         service: ServiceId(0),

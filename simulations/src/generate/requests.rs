@@ -1,4 +1,4 @@
-//! Under which id a command is sent, and commands that are sent again.
+//! Generates request IDs and retries of earlier commands.
 
 use super::draft::Draft;
 use ledger::limits::{
@@ -7,12 +7,12 @@ use ledger::limits::{
 use ledger::model::RequestId;
 use ledger::{Act, Command};
 
-/// Commands that may be sent again.
+/// Maximum number of commands stored for retries.
 const KEPT_MAX: usize = 96;
-/// Streams that are in use.
+/// Maximum number of streams in use.
 const STREAMS_KEPT_MAX: usize = 4;
 
-/// What the senders of a story remember.
+/// The commands and streams that a scenario's clients remember.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sender {
     kept: Vec<Command>,
@@ -20,7 +20,8 @@ pub(super) struct Sender {
 }
 
 impl Sender {
-    /// A command that was sent before: itself, or with another body under its id.
+    /// Sometimes returns a retry of an earlier command, either unchanged or with a different body
+    /// under the same ID.
     pub fn again(&mut self, draft: &mut Draft<'_>) -> Option<Command> {
         if self.kept.is_empty() || !draft.chance.once_in(9) {
             return None;
@@ -29,7 +30,7 @@ impl Sender {
         let mut again = self.kept[at].clone();
         match draft.chance.below(10) {
             0 => again.author = None,
-            // The deadline is not part of what makes a command itself.
+            // The deadline is not part of a command's identity.
             1 => again.not_after = draft.not_after(),
             2 => {
                 let other = draft.chance.below(self.kept.len() as u32) as usize;
@@ -41,19 +42,19 @@ impl Sender {
         Some(again)
     }
 
-    /// Keeps what may be sent again; what is kept long enough becomes an old request.
+    /// Stores a command for later retries. Those stored long enough become expired requests.
     pub fn sent(&mut self, command: &Command) {
         if command.request == RequestId::Natural {
             return;
         }
         if self.kept.len() == KEPT_MAX {
-            // The first eighth stays for long, so that old ids come again.
+            // Keep the oldest eighth, so that old IDs are retried too.
             self.kept.remove(KEPT_MAX / 8);
         }
         self.kept.push(command.clone());
     }
 
-    /// The id of a new command.
+    /// Generates the ID of a new command.
     pub fn request(&mut self, draft: &mut Draft<'_>) -> RequestId {
         let crowded = draft.model.requests.streams.len() >= STREAMS_MAX;
         if crowded && draft.chance.once_in(2) {
@@ -90,7 +91,8 @@ impl Sender {
     }
 }
 
-/// A UUIDv7 made about now; rarely too early, too far ahead, at an edge of either, or none.
+/// Generates a UUIDv7 for about now. Occasionally it is too old, too far ahead, at either limit, or
+/// not version 7.
 fn uuid(draft: &mut Draft<'_>) -> u128 {
     let now = draft.now.micros() / 1_000;
     let day = REQUEST_SECONDS * 1_000;

@@ -1,5 +1,6 @@
-//! Short scenes of one person: something permits a place of another institution, or seems to; then
-//! something changes; then somebody goes on. What chance alone would take long to bring together.
+//! Short scripted scenes for one person: a legal basis allows a cross-institution booking, or
+//! appears to; then the basis changes; then someone acts on the booking. Random commands would
+//! rarely combine these steps.
 
 use super::people::number;
 use super::policies::{asking, rule};
@@ -16,11 +17,11 @@ use ledger::operations::{
 };
 use ledger::{Act, Command};
 
-/// What a scene is about, and what was told of it so far.
+/// The state of a scene and its entries so far.
 struct Scene {
     person: PersonId,
     place: Place,
-    /// When a permission ends that is too short.
+    /// The expiry of a consent that is too short.
     soon: Moment,
     hold: CommitmentId,
     consent: ConsentId,
@@ -30,15 +31,15 @@ struct Scene {
     /// The revision of the next command.
     next: u64,
     fencing: Revision,
-    /// Whether something was to be attached.
+    /// Whether an envelope was attached.
     enveloped: bool,
-    /// When the next command comes.
+    /// The timestamp of the next command.
     moment: Moment,
     entries: Vec<Entry>,
 }
 
 impl Draft<'_> {
-    /// The entries of a scene.
+    /// Generates the entries of a scene.
     pub fn scene(&mut self) -> Vec<Entry> {
         let model = self.model;
         let mut scene = Scene {
@@ -67,7 +68,7 @@ impl Draft<'_> {
         scene.entries
     }
 
-    /// Who it is about, and what permits something.
+    /// Sets up the person, the policy and a legal basis.
     fn permitted(&mut self, scene: &mut Scene) {
         let person = scene.person;
         let soon = self.chance.once_in(4);
@@ -102,7 +103,7 @@ impl Draft<'_> {
         }
     }
 
-    /// A version of the policy with these rules.
+    /// Adds a policy version with these rules.
     fn rules(&mut self, scene: &mut Scene, rules: Vec<Rule>, person_required: Moment) {
         let usual = self.policy();
         let replaces = (scene.policies > 0).then_some(PolicyVersion(scene.policies));
@@ -130,7 +131,7 @@ impl Draft<'_> {
         }
     }
 
-    /// What permitted it is gone, or not enough, or something else permits it.
+    /// Adds a change that ends, weakens or replaces the legal basis.
     fn changed(&mut self, scene: &mut Scene) {
         let later = self.now.plus_seconds(3_600);
         let (channel, witness) = (Channel::App, None);
@@ -139,12 +140,12 @@ impl Draft<'_> {
         match self.chance.below(15) {
             0..3 => scene.revoked(disposal),
             14 => {
-                // What only one officer has seen takes the place of what permitted it.
+                // Replace the consent with an order that is not countersigned.
                 scene.ordered(everything(self.now));
                 scene.revoked(disposal);
             }
             12 | 13 => {
-                // What lasts until soon only takes the place of what lasted.
+                // Replace the consent with one that expires soon.
                 let until = scene.soon;
                 scene.granted(Scope { until, ..everything(self.now) });
                 scene.revoked(None);
@@ -179,7 +180,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Somebody goes on.
+    /// Adds a follow-up operation on the commitment.
     fn gone_on(&mut self, scene: &mut Scene) {
         let (commitment, fencing, person) = (scene.hold, scene.fencing, scene.person);
         if scene.enveloped && self.chance.once_in(2) {
@@ -212,7 +213,7 @@ impl Draft<'_> {
     }
 }
 
-/// A permission of everything from now on, for long.
+/// Returns a long-lasting scope for all purposes, starting now.
 fn everything(now: Moment) -> Scope {
     Scope {
         purposes: Purposes::ALL,
@@ -223,7 +224,7 @@ fn everything(now: Moment) -> Scope {
 }
 
 impl Scene {
-    /// One more command, in an entry of its own.
+    /// Adds a command in its own entry.
     fn tell(&mut self, role: Option<Role>, act: Act) {
         let author = role.map(|role| Author { principal: 1, role });
         self.say(author, act);

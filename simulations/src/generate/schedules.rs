@@ -1,4 +1,4 @@
-//! Drawing the acts of clinics.
+//! Generates scheduling operations.
 
 use super::draft::Draft;
 use ledger::Act;
@@ -15,7 +15,7 @@ use ledger::operations::{
 use std::sync::Arc;
 
 impl Draft<'_> {
-    /// An act of clinics, or now and then the level that it waits for.
+    /// Generates a scheduling operation, or occasionally raises the feature level that these need.
     pub fn scheduling(&mut self, draw: fn(&mut Self) -> Act) -> Act {
         if self.model.level < FeatureLevel::NEWEST && self.chance.once_in(60) {
             let levels = [Feature::Schedules.level(), FeatureLevel::NEWEST].map(|one| one.0.into());
@@ -30,7 +30,8 @@ impl Draft<'_> {
         let (version, horizon, mut shapes) = self.laid_out(service);
         let mut sessions = self.sessions(&shapes);
         let practitioners = self.staff(&mut shapes, &mut sessions);
-        // Other slots come from other hours: by those a repeated request is known.
+        // Give different slots a different schedule, because a repeated request is recognised by
+        // its schedule.
         let [horizon_days, release_minute] = [(); 2].map(|()| self.chance.bits() as u16);
         let schedule = Schedule { horizon_days, release_minute, ..Schedule::default() };
         let timetable = Arc::new(Timetable { schedule, horizon, version, ..Timetable::default() });
@@ -111,7 +112,7 @@ impl Draft<'_> {
         Act::SetModality(SetModality { commitment, modality: self.chance.one_of(Modality::ALL) })
     }
 
-    /// Mostly two appointments of one service.
+    /// Generates an exchange, usually of two appointments of one service.
     pub fn exchange_hours(&mut self) -> Act {
         let service = self.clinic();
         let mut slots = self.model.slots_of(service);
@@ -122,7 +123,7 @@ impl Draft<'_> {
         Act::Exchange(Exchange { one, other })
     }
 
-    /// One slot, which may have begun.
+    /// Generates a booking of one slot, which may have started.
     pub fn book_in_session(&mut self) -> Act {
         let service = self.clinic();
         let slot = self.chance.pick(&self.model.slots_of(service));
@@ -130,7 +131,7 @@ impl Draft<'_> {
         Act::Hold(Hold::plain(vec![place], Terms::Book, self.person()))
     }
 
-    /// A teleconsultation, with a slot of any service at its time.
+    /// Generates a teleconsultation together with an overlapping slot of any service.
     pub fn book_sides(&mut self) -> Act {
         let service =
             self.service(|one| matches!(one.profile.kind, ServiceKind::Teleconsultation(_)));
@@ -145,7 +146,7 @@ impl Draft<'_> {
         Act::Hold(hold)
     }
 
-    /// One of several that were booked together goes to other slots of its service.
+    /// Generates a transfer of one booking of a group to other slots of its service.
     pub fn move_sides(&mut self) -> Act {
         let commitment = self.commitment(|one| one.status == Status::Booked && one.joint.count > 1);
         let place = self.model.commitments.get(&commitment).map(|one| one.place);
@@ -157,15 +158,15 @@ impl Draft<'_> {
         Act::Transfer(Transfer { commitment, candidates, arrival_seconds: 0 })
     }
 
-    /// The facility of the slot that an act asks for first.
+    /// Returns the facility of the first slot that an operation requests.
     pub fn counter(&self, act: &Act) -> Option<FacilityId> {
         let Act::Hold(hold) = act else { return None };
         let Place::Slot(slot) = hold.legs.first()?.candidates.first()? else { return None };
         Some(self.model.services[&self.model.agendas.get(&slot.agenda)?.service].facility)
     }
 
-    /// Often a session for each of these. The first may be at its hundredth slot, which a single
-    /// no-show overbooks.
+    /// Often generates a session for each shape. The first may be at its hundredth slot, where a
+    /// single no-show allows overbooking.
     fn sessions(&mut self, shapes: &[AgendaShape]) -> Added<Sessions> {
         let one_in = if !self.model.level.supports(Feature::Quotas) { 20 } else { 2 };
         if !self.chance.once_in(one_in) {
@@ -196,7 +197,7 @@ impl Draft<'_> {
         Added(Some(Sessions { list, overbooking: self.chance.one_of([0, 1, 20, 255]) }))
     }
 
-    /// Mostly a service that has slots ahead.
+    /// Picks a service, usually one with upcoming slots.
     pub(super) fn clinic(&mut self) -> ServiceId {
         let ahead = self.model.agendas.values().filter(|agenda| agenda.begins_last() > self.now);
         let known: Vec<_> = ahead.map(|agenda| agenda.service).collect();
@@ -204,7 +205,7 @@ impl Draft<'_> {
         one.unwrap_or_else(|| self.service(|service| service.ward.is_none()))
     }
 
-    /// Mostly somebody who waits, and where.
+    /// Picks a service and a person, usually one who is on its waiting list.
     pub(super) fn waiter(&mut self) -> (ServiceId, PersonId) {
         let services = self.model.services.iter();
         let known: Vec<_> = services
@@ -214,7 +215,8 @@ impl Draft<'_> {
         one.unwrap_or_else(|| (self.clinic(), self.somebody()))
     }
 
-    /// Most of the slots that a service has or had, some with other room, and a few new ones.
+    /// Generates a slot layout: most of a service's existing slots, sometimes with a different
+    /// capacity, and a few new ones.
     fn laid_out(&mut self, service: ServiceId) -> (Revision, Horizon, Vec<AgendaShape>) {
         let known = self.model.services.get(&service).and_then(|one| one.timetable.as_ref());
         let version = known.map_or(0, |known| known.version.0) + u64::from(self.chance.once_in(10));
@@ -240,7 +242,8 @@ impl Draft<'_> {
         (Revision(version), Horizon { until, next, offsets: Vec::new() }, AgendaShape::of(slots))
     }
 
-    /// A few rows that a service has and a new one, each in most of its next weeks.
+    /// Generates weekly rows from a few of a service's existing rows and a new one, each in most of
+    /// the next weeks.
     fn weeks(&mut self, service: ServiceId) -> Vec<AgendaShape> {
         let had = self.model.agendas.values().filter(|one| one.service == service);
         let had = had.map(|one| one.shape).filter(|shape| shape.columns < 9).take(2);

@@ -1,4 +1,4 @@
-//! Drawing what wards say: true, early, late, twice, backwards and wrong.
+//! Generates ward reports: correct, early, late, duplicate, regressing and invalid ones.
 
 use super::{INCARNATION, draft::Draft};
 use crate::model::Ward;
@@ -12,7 +12,7 @@ impl Draft<'_> {
         Act::Heartbeat(Heartbeat { facility: self.facility(), incarnation: self.incarnation() })
     }
 
-    /// The acknowledgement of an end that waits for it, mostly.
+    /// Generates an acknowledgement, usually of an ended commitment that awaits one.
     pub fn acknowledge(&mut self) -> Act {
         let waits = |ward: &Ward| !ward.awaiting_return().is_empty();
         let service = self.service(|service| service.ward.as_ref().is_some_and(waits));
@@ -33,7 +33,7 @@ impl Draft<'_> {
         let said = ward.and_then(|ward| ward.statement);
         if let (Some(said), true) = (said, self.chance.once_in(3)) {
             match self.chance.below(6) {
-                // The same numbers again, under a new number of the report.
+                // Repeat the same counts with a new sequence number.
                 0..3 => {
                     report.beds = said.beds;
                     report.available = said.available;
@@ -57,7 +57,7 @@ impl Draft<'_> {
         Act::Report(report)
     }
 
-    /// When a ward counted: now, not long ago, or at the edge of what can be.
+    /// Generates a census time: now, recently, or at the limit of the allowed skew.
     fn counted(&mut self, service: ServiceId) -> Moment {
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
         let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.heard));
@@ -77,7 +77,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Somebody walks through a ward and counts, or sees that all is as it was.
+    /// Generates a manual bed count, or a confirmation that nothing has changed.
     pub fn count_beds(&mut self) -> Act {
         let service = self.service(|service| service.profile.kind.is_bed());
         let mut report = self.truthful_report(service);
@@ -91,7 +91,7 @@ impl Draft<'_> {
         Act::CountBeds(CountBeds { service, beds, available, counted })
     }
 
-    /// A report that contradicts nothing.
+    /// Generates a consistent report.
     pub fn truthful_report(&mut self, service: ServiceId) -> Report {
         let blank = Ward::default();
         let ward = self.model.services.get(&service).and_then(|s| s.ward.as_ref());
@@ -134,7 +134,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Some of the newest commitments a ward does not hold yet.
+    /// Picks some of the newest commitments as not yet accounted for.
     fn exceptions(&mut self, accounted_through: u64) -> Vec<u64> {
         if !self.chance.once_in(2) {
             return Vec::new();

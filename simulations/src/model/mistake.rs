@@ -1,123 +1,124 @@
-//! Wrong models, to judge the judge: each errs in one point, and must be found out.
+//! Model mutants, which test the model test: each makes the model wrong in one respect and must be
+//! detected.
 
-/// One point in which a model errs.
+/// A deliberate error in the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mistake {
-    /// A hold lives on at its deadline instead of ending with it.
+    /// A hold is still live at its deadline.
     HoldOutlivesDeadline,
-    /// A report's watermark accounts for one commitment less than it names.
+    /// A report's watermark accounts for one commitment too few.
     WatermarkOffByOne,
-    /// A report accounts for its exceptions too.
+    /// A report also accounts for its exceptions.
     ExceptionsOverlooked,
-    /// An accounted commitment's bed comes back when it ends, before the ward says so.
+    /// An accounted commitment's bed becomes free when it ends, before the ward confirms that.
     AccountedComesBack,
-    /// A place that was given back stays so beside a newer report.
+    /// A returned bed still counts after a newer report.
     ReturnOutlivesReport,
-    /// A report with the last one's number is believed again.
+    /// A report with the last one's sequence number is applied again.
     ReportRepeated,
-    /// A repeated number counts as news.
+    /// A report with unchanged counts refreshes the ward's report time.
     RepetitionIsNews,
-    /// An old count is as new as the report that tells it.
+    /// An old census counts as being as fresh as the report that carries it.
     OldCountIsNews,
-    /// A ward is silent a second too early.
+    /// A ward's report becomes stale a second too early.
     SilentTooEarly,
-    /// An extension leaves the fencing number as it was.
+    /// An extension keeps the fencing token.
     FencingStays,
-    /// A command at its sender's deadline is too late.
+    /// A command exactly at its deadline is rejected as too late.
     TooLateTooEarly,
-    /// The same id with another body has the first body's answer.
+    /// A request ID reused with a different body gets the first response.
     ReuseAnswered,
-    /// A refusal is not remembered under its request's id.
+    /// A rejection is not cached under its request ID.
     RefusalForgotten,
     /// A request exactly as old as the window is too old.
     WindowTooShort,
-    /// Two legs of a command each find the same last place.
+    /// Two items of one command can both take the last free place.
     LegsOverlooked,
     /// A blocked slot is granted.
     BlockOverlooked,
-    /// A slot can be taken at the moment at which it begins.
+    /// A slot can be taken at the instant it starts.
     BegunTooLate,
-    /// A bed whose patient is overdue is free again.
+    /// A bed becomes free when its patient is overdue.
     OverdueFreesBed,
-    /// Who was overdue before policy said for how long stays so for ever.
+    /// A booking that was overdue before the policy set a limit never ends.
     OverdueForEver,
-    /// A cancellation leaves those granted together.
+    /// A cancellation does not cancel the rest of its group.
     CancelledAlone,
-    /// The codes of a merged facility lead nowhere new.
+    /// The codes of a merged facility are not redirected.
     MergedCodesStay,
-    /// An ended commitment is forgotten a second too late.
+    /// An ended commitment is evicted a second too late.
     ForgottenTooLate,
-    /// A transfer gives the old place up before it looks for the new one.
+    /// A transfer releases the old place before it looks for the new one.
     TransferFreesFirst,
-    /// A consent that was withdrawn permits what it did before.
+    /// A revoked consent still authorises requests.
     RevokedConsentCounts,
-    /// A consent that has run out lets its patient in.
+    /// An expired consent still authorises an arrival.
     ExpiredCountsAtArrival,
-    /// An order that only one officer has seen permits something.
+    /// An order takes effect without a countersignature.
     UncountersignedCounts,
-    /// A rule of the policy holds before its day.
+    /// A policy rule applies before its start date.
     PolicyDateIgnored,
-    /// A booking that waits for its person's word waits for ever.
+    /// A booking that awaits the patient's decision never times out.
     UndecidedNeverDue,
-    /// What somebody permitted does not follow them when they are merged.
+    /// A person's consents are lost in a merge.
     MergeLosesConsents,
-    /// A hold that asks its person is confirmed before they have answered.
+    /// A hold is confirmed while its consent request is unanswered.
     UnansweredConfirmed,
-    /// A proposal for an earlier round of a referral is heard.
+    /// A proposal for an earlier round of a referral is applied.
     StaleProposalHeard,
-    /// What was found beforehand is not offered.
+    /// The advice sent with a referral is ignored.
     AdviceForgotten,
     /// The first acceptance leaves the other offers open.
     LostOffersStayOpen,
-    /// A service that refused or was silent is asked again.
+    /// A service that declined or did not answer gets another offer.
     RefusalAskedAgain,
-    /// A rule set's level counts although a human's is more urgent.
+    /// A suggested triage level overrides a more urgent manual one.
     SuggestionLowers,
-    /// Who becomes more urgent goes on waiting for the answers to their offers.
+    /// A referral that becomes more urgent keeps waiting for its open offers.
     UrgentWaits,
-    /// Somebody is given two places of a kind.
+    /// A patient's referrals get two places of the same kind.
     HoardingAllowed,
-    /// Somebody is granted a second hold of a kind.
+    /// A patient is granted a second hold of the same kind.
     SecondHoldAllowed,
-    /// Who is discharged is owed no return to the origin.
+    /// A discharge does not require a counter-referral.
     NothingOwed,
-    /// A referral whose booking is lost is over instead of searched for again.
+    /// A referral that loses its booking is closed instead of searching again.
     LostPlaceCloses,
-    /// A service that does not answer although it has room keeps its good name.
+    /// A service that ignores an offer despite free capacity keeps its reliability.
     SilenceForgiven,
-    /// A referral that is over keeps its booking.
+    /// A closed referral keeps its booking.
     ClosedKeepsPlace,
-    /// A ward's last places are given to other institutions' people.
+    /// A ward's reserved beds are given to other institutions' patients.
     ReserveOverlooked,
-    /// What is searched for somebody does not follow them when they are merged.
+    /// A person's referrals are lost in a merge.
     MergeLosesReferrals,
-    /// A search is called late a second too late.
+    /// A search is escalated a second too late.
     EscalatedTooLate,
-    /// A bed does not wait longer for a patient who has departed.
+    /// A bed's deadline is not extended when the patient departs.
     DepartedOverdue,
-    /// A service that takes whatever fits is asked all the same.
+    /// A service with automatic acceptance must still answer offers.
     RuleOverlooked,
-    /// Somebody is there days before their appointment.
+    /// An arrival is accepted days before the appointment.
     ArrivedBeforeTheDay,
-    /// Who comes after has the place to which another was invited.
+    /// A lower-priority request takes a place with a pending invitation.
     InvitedOvertaken,
-    /// A facility that said yes in vain was silent.
+    /// A facility whose acceptance failed counts as not having answered.
     YesUnheard,
-    /// Who lies in a bed, or has died, is looked for all the same.
+    /// The search continues for a patient who has been admitted or has died.
     SoughtForEver,
-    /// Somebody has two places of one slot.
+    /// A patient gets two places in one slot.
     SlotTwiceAllowed,
-    /// What was recorded by mistake stays, whatever is answered.
+    /// A correction is acknowledged but not applied.
     CorrectionForgotten,
-    /// A place is taken for somebody who has died.
+    /// A place is granted for a patient who has died.
     DeadBooked,
-    /// Somebody is given a second bed, or a second visit at one time, by accident.
+    /// A patient is given a second bed, or two overlapping visits, without asking for it.
     ClashAllowed,
-    /// The next week of a shift is an agenda of its own.
+    /// The next week of a shift gets a separate agenda.
     WeekNotContinued,
-    /// A weekly agenda keeps the rows at its end that nobody needs.
+    /// A weekly agenda keeps unneeded rows at its end.
     WeeksNotCut,
-    /// A weekly agenda is forgotten whole with its first week.
+    /// A weekly agenda is evicted entirely with its first week.
     WeeksForgotten,
     /// A practitioner can have patients in two services at once.
     PractitionerOverlooked,
@@ -126,7 +127,7 @@ pub enum Mistake {
 }
 
 impl Mistake {
-    /// All of them.
+    /// All model mutants.
     pub const ALL: [Self; 60] = [
         Self::HoldOutlivesDeadline,
         Self::WatermarkOffByOne,

@@ -1,7 +1,7 @@
-//! The model: what the ledger's contract says, in the most obvious way. Everything is counted by
-//! going through everything, every time; nothing is shared with the ledger but its words.
+//! The reference model: the ledger's contract, implemented as simply as possible. It recomputes
+//! everything by full scans and shares only domain types with the ledger.
 //!
-//! Enter at [`Model::apply`].
+//! Start at [`Model::apply`].
 
 mod bookings;
 mod catalogue;
@@ -38,84 +38,85 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The whole state, as plain maps.
 #[derive(Clone, Debug, Default)]
 pub struct Model {
-    /// The moment of the last entry.
+    /// The timestamp of the last entry.
     pub moment: Moment,
     /// The revision of the last command.
     pub revision: Revision,
-    /// The same, without a command that is being applied.
+    /// The revision of the last completed command, excluding one that is being applied.
     finished: Revision,
     /// The cluster's incarnation.
     pub incarnation: u64,
-    /// The highest feature level that was ever raised.
+    /// The feature level in force.
     pub level: FeatureLevel,
     /// The revision at which the catalogue last changed.
     pub catalogue_revision: Revision,
     /// Institutions by code.
     pub institutions: BTreeMap<InstitutionCode, Institution>,
-    /// Where each code leads.
+    /// The facility for each CLUES, including aliases.
     pub directory: BTreeMap<Clues, FacilityId>,
-    /// Facilities by number.
+    /// Facilities by ID.
     pub facilities: BTreeMap<FacilityId, Facility>,
-    /// Services by number.
+    /// Services by ID.
     pub services: BTreeMap<ServiceId, Service>,
-    /// Agendas by number.
+    /// Agendas by ID.
     pub agendas: BTreeMap<AgendaId, Agenda>,
-    /// The next agenda's number.
+    /// The next agenda ID.
     pub next_agenda: u32,
-    /// Commitments by number: live ones, and those that ended not long ago.
+    /// Live and recently ended commitments, by ID.
     pub commitments: BTreeMap<CommitmentId, Commitment>,
-    /// The next commitment's number.
+    /// The next commitment ID.
     pub next_commitment: u64,
-    /// Ended commitments that are remembered, in the order in which they ended.
+    /// The retained ended commitments, in the order they ended.
     pub ended: Vec<CommitmentId>,
-    /// How many have ended since the beginning.
+    /// Total number of commitments that have ended.
     pub ended_count: u64,
-    /// Everybody who was ever entered, by number.
+    /// Every person ever registered, by person number.
     pub people: BTreeMap<PersonId, Person>,
-    /// Who acts for whom, as it was recorded.
+    /// The recorded representations: who may act for which person.
     pub representations: Vec<Representation>,
-    /// Where the institutions' feeds stand.
+    /// The progress of each institution's affiliation feed.
     pub feeds: BTreeMap<InstitutionCode, Feed>,
-    /// Credentials that are void, by the day on which they would have run out.
+    /// Revoked credentials, ordered by their original expiry day.
     pub voided: BTreeSet<(Day, PersonId, u16)>,
-    /// Every version of the policy, the first one first.
+    /// All policy versions, oldest first.
     pub policies: Vec<Policy>,
-    /// Permissions by number.
+    /// Consents by ID.
     pub consents: BTreeMap<ConsentId, Consent>,
-    /// The next permission's number.
+    /// The next consent ID.
     pub next_consent: u64,
-    /// Judicial orders by number.
+    /// Judicial orders by ID.
     pub orders: BTreeMap<OrderId, Order>,
-    /// The next order's number.
+    /// The next order ID.
     pub next_order: u64,
-    /// What people are asked, by number.
+    /// Open consent requests by ID.
     pub asked: BTreeMap<ConsentRequestId, ConsentRequest>,
-    /// The next question's number.
+    /// The next consent request ID.
     pub next_consent_request: u64,
-    /// Emergencies that must be justified, by number.
+    /// Pending justifications of emergencies, by ID.
     pub owed: BTreeMap<JustificationId, Justification>,
-    /// The next justification's number.
+    /// The next justification ID.
     pub next_justification: u64,
-    /// Envelopes by their booking.
+    /// Envelopes by booking.
     pub envelopes: BTreeMap<CommitmentId, Envelope>,
-    /// Referrals by number: open ones, and those that were closed not long ago.
+    /// Open and recently closed referrals, by ID.
     pub referrals: BTreeMap<ReferralId, Referral>,
-    /// The next referral's number.
+    /// The next referral ID.
     pub next_referral: u64,
-    /// Whose tokens were ended, and when.
+    /// The time at which each author's tokens were revoked.
     pub logins: BTreeMap<Author, Moment>,
-    /// The calendars that have an address.
+    /// The shared calendar feeds.
     pub calendars: BTreeMap<CalendarOwner, Calendar>,
-    /// What was asked before.
+    /// The deduplication state of earlier requests.
     pub requests: Requests,
-    /// Who asks the command that is being carried out.
+    /// The author of the command being applied.
     author: Option<Author>,
-    /// Where they work, and in whose name they ask.
+    /// The caller context of that command: the author's facility and the person they act for.
     presence: Presence,
     mistake: Option<Mistake>,
 }
 
-/// Makes the match: acts that are handed to a function as they are, and then the others.
+/// Builds the dispatch `match`: first the operations that go straight to a method, then the
+/// remaining arms.
 macro_rules! acts {
     ($model:ident, $act:ident, { $($name:ident $how:ident,)* } $($others:tt)*) => {
         match $act {
@@ -126,13 +127,13 @@ macro_rules! acts {
 }
 
 impl Model {
-    /// A model of an empty ledger, which errs in one point if it is told to.
+    /// Creates a model of an empty ledger, optionally with one deliberate error.
     #[must_use]
     pub fn new(incarnation: u64, mistake: Option<Mistake>) -> Self {
         Self { incarnation, mistake, ..Self::default() }
     }
 
-    /// Applies one entry: what is due happens first, then each command in order.
+    /// Applies one entry: first the timers that are due, then each command in order.
     pub fn apply(&mut self, moment: Moment, commands: &[Command]) -> Vec<Applied> {
         self.moment = moment;
         self.forget_requests(commands.len());
@@ -219,7 +220,7 @@ impl Model {
             Act::Exchange(act) => self.exchange(*act),
             Act::EndLogins(act) => self.end_logins(act.author),
             Act::PutCalendar(act) => self.put_calendar(act.owner, act.hash),
-            // What is told and handed out changes nothing.
+            // Audit records of reads and exports change no state.
             Act::Tell(act) => self.who(act.person).map(|_| Done::Plain),
             Act::HandOut(act) => self.hand_out(act.extract),
             Act::ReadList(_) => Ok(Done::Plain),
@@ -256,7 +257,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// What is over makes room, the two oldest first.
+    /// Revokes an author's tokens. Also evicts up to two expired revocations, oldest first.
     fn end_logins(&mut self, of: Author) -> Result<Done, Refusal> {
         if !self.author.is_some_and(|asks| asks == of || asks.role == Role::Operator) {
             return Err(Refusal::RoleMissing);
@@ -277,7 +278,7 @@ impl Model {
     }
 }
 
-/// The first level whose programs can read an act.
+/// Returns the lowest feature level that supports an operation.
 const fn level_of(act: &Act) -> u16 {
     match act {
         Act::CancelSeries(_) | Act::TransferSeries(_) => 9,

@@ -1,4 +1,4 @@
-//! How many places are free, counted by going through everything; and taking and leaving them.
+//! Free capacity, computed by full scans, and granting and ending commitments.
 
 use super::{Agenda, Commitment, Mistake, Model, Ward};
 use ledger::Refusal;
@@ -9,17 +9,17 @@ use ledger::model::{
 };
 use std::collections::BTreeMap;
 
-/// Every place there is, and how many may be granted there.
+/// The free capacity of every place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FreePlaces {
-    /// Beds that may be granted by service, and commitments without room.
+    /// For each ward: the number of free beds, and of commitments without a bed.
     pub beds: BTreeMap<ServiceId, (u32, u32)>,
-    /// Places by agenda and slot.
+    /// The free capacity of each slot, by agenda.
     pub slots: BTreeMap<AgendaId, Vec<u8>>,
 }
 
 impl Model {
-    /// The free places of the whole nation.
+    /// Returns the free capacity of all places.
     #[must_use]
     pub fn free_places(&self) -> FreePlaces {
         let mut taken: BTreeMap<SlotId, u64> = BTreeMap::new();
@@ -44,9 +44,9 @@ impl Model {
         }
     }
 
-    /// Beds of a service that may be granted now, and commitments for which there is no room:
-    /// what the ward counted free and gave back since, less beds that no operator confirmed, less
-    /// what that count does not know of.
+    /// Returns a ward's number of free beds and of commitments without a bed. Free beds are those
+    /// reported or returned since, minus unconfirmed beds and minus commitments that the report
+    /// does not account for.
     #[must_use]
     pub fn beds_at(&self, service: ServiceId) -> (u32, u32) {
         let Some(ward) = self.services.get(&service).and_then(|s| s.ward.as_ref()) else {
@@ -94,17 +94,17 @@ impl Model {
         u8::try_from((agenda.room(index) as u64).saturating_sub(taken)).unwrap_or(u8::MAX)
     }
 
-    /// Live commitments at a place.
+    /// Returns the number of live commitments at a place.
     #[must_use]
     pub fn live_count_at(&self, place: Place) -> usize {
         self.commitments.values().filter(|c| c.place == place && c.status.is_live()).count()
     }
 
-    /// Whether one more may be granted here, beside those that the same command takes.
-    /// `beyond` skips the question whether there is room, and no other.
+    /// Checks that one more commitment may be granted at a place, in addition to those of the same
+    /// command. `beyond` skips the capacity check, but not the basic validity checks.
     ///
     /// # Errors
-    /// The refusal that a hold of this place alone would meet.
+    /// Returns the rejection that a hold of this place alone would get.
     pub fn room(&self, place: Place, together: &[Place], beyond: bool) -> Result<(), Refusal> {
         self.room_for(Booker::default(), place, together, beyond)
     }
@@ -167,7 +167,7 @@ impl Model {
         let seen = agenda.served.iter().filter(|index| begun && **index == slot.index).count();
         let free = self.free_of(agenda, slot.index, (taken + seen) as u64);
         let room = beyond || usize::from(free) > beside;
-        // A slot's commitments are counted in a byte, even beyond its capacity.
+        // A slot's commitments are counted in a byte, even over capacity.
         let countable = taken + beside < usize::from(u8::MAX);
         if !room || !countable {
             return Err(Refusal::Taken);
@@ -180,8 +180,8 @@ impl Model {
         if is_busy { Err(Refusal::PractitionerBusy) } else { Ok(()) }
     }
 
-    /// The first of these places that has room and is lawful, and by what right; otherwise the
-    /// reason the asker can do most with.
+    /// Returns the index and legal basis of the first candidate that passes `judge`. Otherwise
+    /// returns the rejection that is most useful to the caller.
     pub(super) fn first_lawful(
         &self,
         candidates: &[Place],
@@ -219,7 +219,8 @@ impl Model {
         Err(reasons.into_iter().next().unwrap_or(Refusal::Taken))
     }
 
-    /// When a booking here falls due: a bed waits for its patient, a slot ends with its agenda.
+    /// Returns a new booking's deadline. A bed waits for its patient for a limited time; a slot's
+    /// booking ends with its agenda.
     pub(super) fn booking_deadline(&self, place: Place, arrival_seconds: u32) -> Moment {
         match place {
             Place::Slot(_) => Moment::MAX,
@@ -243,8 +244,8 @@ impl Model {
         id
     }
 
-    /// The end of a commitment adds nothing to what a ward said: it is not subtracted any more, or
-    /// comes back with the ward's next word.
+    /// Ends a commitment. This never adds to a ward's reported beds: the commitment is either no
+    /// longer subtracted, or its bed returns when the ward next reports or acknowledges it.
     pub(super) fn end(&mut self, id: CommitmentId, ending: Ending) {
         let now = self.moment;
         let Some(commitment) = self.commitments.get_mut(&id) else { return };
@@ -271,7 +272,7 @@ impl Model {
     }
 }
 
-/// Whether it is the law that refuses.
+/// Returns whether a rejection is for lack of a legal basis.
 pub(super) const fn is_unlawful(refusal: &Refusal) -> bool {
     matches!(
         refusal,

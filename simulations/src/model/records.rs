@@ -1,4 +1,4 @@
-//! What the model remembers, as plain structs: nothing is counted in advance.
+//! The model's records, as plain structs without precomputed counts.
 
 use ledger::model::{
     AgendaShape, Alias, Attendance, Author, BedCount, Claim, Clues, CommitmentId, EnvelopeKey,
@@ -11,141 +11,142 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A facility.
 #[derive(Clone, Debug)]
 pub struct Facility {
-    /// Its code now.
+    /// The current CLUES.
     pub clues: Clues,
-    /// What the catalogue says of it.
+    /// The catalogue profile.
     pub profile: FacilityProfile,
-    /// Whether it takes part.
+    /// Whether it is open, closed or merged.
     pub status: FacilityStatus,
-    /// Its other codes, oldest first.
+    /// Its other CLUES codes, oldest first.
     pub aliases: Vec<Alias>,
     /// Its services by code.
     pub services: BTreeMap<ServiceCode, ServiceId>,
-    /// To which keys envelopes for it may be sealed, the newest last.
+    /// The keys that envelopes for it may be sealed to, newest last.
     pub envelope_keys: Vec<EnvelopeKey>,
 }
 
 /// A service.
 #[derive(Clone, Debug)]
 pub struct Service {
-    /// Where it is offered.
+    /// The facility that offers it.
     pub facility: FacilityId,
-    /// Its code there.
+    /// Its code within the facility.
     pub code: ServiceCode,
-    /// What it is.
+    /// The catalogue profile.
     pub profile: ServiceProfile,
-    /// Whether it takes part.
+    /// Whether it is open.
     pub open: bool,
-    /// Whom it takes in.
+    /// Its intake rules.
     pub intake: Intake,
-    /// How far its word has held.
+    /// Its reliability record.
     pub trust: Trust,
-    /// Its beds, when its places are beds.
+    /// Its ward, if it is a bed service.
     pub ward: Option<Ward>,
-    /// Its hours.
+    /// Its schedule.
     pub timetable: Option<Timetable>,
-    /// Who waits for an appointment.
+    /// Its waiting list.
     pub waiters: Vec<Waiter>,
-    /// How many came, and how many did not.
+    /// Its counts of fulfilled visits and no-shows.
     pub attendance: Attendance,
 }
 
 /// The beds of a service.
 #[derive(Clone, Debug, Default)]
 pub struct Ward {
-    /// How many there are, and who says so.
+    /// The number of beds, and whether it is proposed or confirmed.
     pub registered: Registered,
     /// The last report.
     pub statement: Option<Statement>,
-    /// What it claimed beyond what is confirmed.
+    /// A reported number of beds above the confirmed one.
     pub claim: Option<Claim>,
-    /// When there was news last; never, from when its service is closed until it reports again.
+    /// The time of the last fresh report or heartbeat. Zero from the service's closure until it
+    /// reports again.
     pub heard: Moment,
-    /// When its beds were counted last, since that is kept.
+    /// The time of the last census, at feature levels that record it.
     pub counted: Option<Moment>,
     /// The number of the newest commitment.
     pub last_number: u64,
-    /// The newest commitment's number when the ward last had room to spare.
+    /// The newest commitment's number when the ward last had free beds.
     pub eased_through: u64,
-    /// Patients of whom the last report contradicts what was said of their arrival.
+    /// Number of patients whose arrival status contradicts the last report.
     pub contradicted: u32,
-    /// Commitments that the statement accounts for and that ended since.
+    /// Commitments that the last report accounts for and that have ended since.
     pub ended_since: BTreeSet<u64>,
-    /// Those of them whose bed the ward has said to be free again.
+    /// Those of them whose bed the ward has acknowledged as free.
     pub given_back: BTreeSet<u64>,
 }
 
-/// What a ward said.
+/// A ward's report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Statement {
-    /// The report's number.
+    /// The report's sequence number.
     pub sequence: u64,
-    /// The beds it counted.
+    /// The bed counts.
     pub beds: BedCount,
-    /// Places it counted as free and usable.
+    /// Number of free and usable beds.
     pub available: u32,
-    /// It had every commitment in mind up to this number …
+    /// The watermark: the report accounts for all commitments up to this number.
     pub accounted_through: u64,
-    /// … except these.
+    /// Commitments up to the watermark that the report does not account for.
     pub exceptions: BTreeSet<u64>,
-    /// Where somebody counted by hand: up to which one the ward's last report had in mind.
+    /// For a manual count: the watermark of the ward's last regular report.
     pub reported_through: Option<u64>,
 }
 
 /// A published block of slots.
 #[derive(Clone, Debug)]
 pub struct Agenda {
-    /// Of which service.
+    /// The service that it belongs to.
     pub service: ServiceId,
-    /// When the slots are.
+    /// The layout of its slots.
     pub shape: AgendaShape,
-    /// Those out of use.
+    /// The blocked slots.
     pub blocked: BTreeSet<u16>,
-    /// Those closed by hand whose time the hours have left.
+    /// Manually closed slots whose time is no longer in the schedule.
     pub closed: BTreeSet<u16>,
     /// Its quotas and overbooking.
     pub sessions: Option<Sessions>,
-    /// The slot of each visit that took place.
+    /// The slot of each fulfilled visit.
     pub served: Vec<u16>,
-    /// Those of them that its hours no longer have.
+    /// Blocked slots that the schedule no longer has.
     pub dropped: BTreeSet<u16>,
-    /// How many of its rows are forgotten, if it has one for each week.
+    /// For a weekly agenda, the number of rows that were evicted.
     pub weeks_over: Option<u16>,
     /// The practitioner of each slot that has one.
     pub practitioners: BTreeMap<u16, u32>,
 }
 
-/// A hold or a booking, live or ended not long ago.
+/// A live or recently ended hold or booking.
 #[derive(Clone, Debug)]
 pub struct Commitment {
-    /// Where.
+    /// The held or booked place.
     pub place: Place,
-    /// Its number in its ward; 0 for a slot.
+    /// Its number in its ward, or 0 for a slot.
     pub number: u64,
-    /// Where it stands.
+    /// Its status.
     pub status: Status,
-    /// Those granted with it.
+    /// Its position in the group that was granted together.
     pub joint: Joint,
-    /// Whether its patient should have come by now.
+    /// Whether the patient is overdue.
     pub overdue: bool,
     /// The revision of its last grant or extension.
     pub fencing: Revision,
-    /// When it falls due; when it ended, once it has.
+    /// Its deadline or, once it has ended, the time it ended.
     pub deadline: Moment,
     /// When it was granted.
     pub granted: Moment,
-    /// How long its bed waits once booked.
+    /// How long the bed waits for the patient once booked, in seconds.
     pub arrival_seconds: u32,
-    /// For whom.
+    /// The patient.
     pub person: Option<PersonId>,
-    /// Who asked.
+    /// The author of the request.
     pub author: Option<Author>,
-    /// Basis, reasons and origin.
+    /// Optional data: legal basis, reasons and origin.
     pub rare: Rare,
 }
 
 impl Ward {
-    /// Whether the ward had this commitment in mind when it counted.
+    /// Returns whether the ward's last report accounts for the commitment with this number.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
         self.statement.as_ref().is_some_and(|said| {
@@ -153,13 +154,14 @@ impl Ward {
         })
     }
 
-    /// Commitments that it counted, that ended since, and whose bed it has not set free.
+    /// Returns the accounted commitments that have ended and whose beds the ward has not
+    /// acknowledged as free.
     #[must_use]
     pub fn awaiting_return(&self) -> BTreeSet<u64> {
         self.ended_since.difference(&self.given_back).copied().collect()
     }
 
-    /// Forgets what the ward said, and with it what was said beside it.
+    /// Clears the last report and the returns recorded since.
     pub fn unsay(&mut self) {
         self.statement = None;
         self.ended_since.clear();
@@ -168,7 +170,7 @@ impl Ward {
 }
 
 impl Commitment {
-    /// All that were granted with it, itself among them.
+    /// Returns the IDs of its whole group, including itself.
     #[must_use]
     pub fn together(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let first = id.0 - u64::from(self.joint.index);

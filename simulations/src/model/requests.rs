@@ -1,4 +1,4 @@
-//! What was asked before: the same request has one answer.
+//! Request deduplication: a retried request gets its original response.
 
 use super::{Applied, Mistake, Model};
 use ledger::limits::{
@@ -9,50 +9,51 @@ use ledger::model::{Author, Moment, RequestId, is_uuid_v7, uuid_millis};
 use ledger::{Act, Command, Outcome, Refusal};
 use std::collections::BTreeMap;
 
-/// Requests that an entry forgets at least, when there are as many to forget.
+/// Minimum number of expired requests that an entry evicts, if there are that many.
 const FORGOTTEN_MIN: usize = 64;
-/// Receipts that a stream keeps at least.
+/// Minimum number of cached responses per stream.
 const WINDOW_MIN: u64 = 1_024;
-/// A stream's last use is noted to the minute.
+/// Resolution of a stream's last-use time, in seconds.
 const USE_SECONDS: u64 = 60;
 
-/// A request that was answered.
+/// A request and its cached response.
 #[derive(Clone, Debug)]
 pub struct Remembered {
-    /// What was asked.
+    /// The requested operation.
     pub act: Act,
-    /// By whom.
+    /// The request's author.
     pub author: Option<Author>,
-    /// What it was answered, and where in the log.
+    /// The response and its revision.
     pub answer: Applied,
 }
 
 /// A bulk stream.
 #[derive(Clone, Debug)]
 pub struct Stream {
-    /// The lowest sequence that may still be asked about.
+    /// The lowest sequence number that may still be retried.
     pub first: u64,
     /// When it was last used, to the minute.
     pub used: Moment,
-    /// What was answered, by sequence.
+    /// The cached responses, by sequence number.
     pub answered: BTreeMap<u64, Remembered>,
 }
 
-/// All requests that are remembered.
+/// All deduplication state.
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
-    /// By id.
+    /// Individual requests, by ID.
     pub unique: BTreeMap<u128, Remembered>,
-    /// Ids made before this are refused, in milliseconds since 1970.
+    /// IDs created before this time are rejected, in milliseconds since 1970.
     pub floor_millis: u64,
-    /// Bulk streams by id.
+    /// Bulk streams by ID.
     pub streams: BTreeMap<u128, Stream>,
-    /// Unknown streams made before this are refused, in milliseconds since 1970.
+    /// Unknown streams created before this time are rejected, in milliseconds since 1970.
     pub stream_floor_millis: u64,
 }
 
 impl Model {
-    /// What the request was answered before, or why it may not be asked at all.
+    /// Returns the cached response of a retried request, `None` for a new one, or the reason why
+    /// its ID is rejected.
     pub(super) fn answered(&self, command: &Command) -> Result<Option<Applied>, Refusal> {
         let known = match command.request {
             RequestId::Natural => return Ok(None),
@@ -111,7 +112,7 @@ impl Model {
         }
     }
 
-    /// Requests made before this many milliseconds since 1970 are too old.
+    /// Returns the start of the deduplication window, in milliseconds since 1970.
     fn window_millis(&self) -> u64 {
         (self.moment.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000)
     }
@@ -132,8 +133,8 @@ impl Model {
         }
     }
 
-    /// A stream has a window of sequences; it slides by at most two receipts with each new one, and
-    /// is narrower while there are many streams.
+    /// Caches a response in a stream. The stream's window slides by at most two entries per new
+    /// one, and is narrower when there are many streams.
     fn remember_in_stream(&mut self, stream: u128, sequence: u64, remembered: Remembered) {
         let now = self.moment;
         let streams = self.requests.streams.len() as u64 + 1;
@@ -154,7 +155,7 @@ impl Model {
         }
     }
 
-    /// Forgets old requests, oldest first, and the one stream that was not used for longest.
+    /// Evicts expired requests, oldest first, and the least recently used stream if it has expired.
     pub(super) fn forget_requests(&mut self, commands: usize) {
         let window = self.window_millis();
         let old = self.requests.unique.keys().copied().take_while(|id| uuid_millis(*id) < window);
@@ -167,7 +168,7 @@ impl Model {
         }
     }
 
-    /// Whether nobody used some stream for longer than this.
+    /// Returns whether some stream has been unused for longer than `seconds`.
     fn is_unused(&self, seconds: u64) -> bool {
         let longest = self.requests.longest_unused();
         longest
@@ -180,8 +181,8 @@ impl Requests {
         self.streams.len() >= STREAMS_MAX
     }
 
-    /// Of several unused for as long the youngest: the floor that refuses its return must rise to
-    /// it in any case.
+    /// Returns the least recently used stream. A tie goes to the newest, because the floor must
+    /// rise to its ID in any case.
     fn longest_unused(&self) -> Option<u128> {
         let streams = self.streams.iter().rev();
         streams.min_by_key(|(_, stream)| stream.used).map(|(id, _)| *id)

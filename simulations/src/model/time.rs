@@ -1,4 +1,4 @@
-//! What happens by itself as time passes.
+//! Timers: what happens as time passes.
 
 use super::{Mistake, Model};
 use ledger::limits::{
@@ -9,7 +9,7 @@ use ledger::model::{
     Status,
 };
 
-/// What falls due; at the same moment in this order.
+/// A timer. Timers with the same deadline fire in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Due {
     Commitment(CommitmentId),
@@ -21,8 +21,8 @@ enum Due {
 }
 
 impl Model {
-    /// Carries out what is due, a bounded number of things with each entry, and forgets what ended
-    /// long ago, more of it than the entry can end.
+    /// Fires due timers, up to a limit per entry, and evicts commitments that ended long ago. It
+    /// can evict more than the entry can end.
     pub(super) fn time_passes(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             match self.first_due().filter(|(moment, _)| self.is_due(*moment)) {
@@ -56,7 +56,8 @@ impl Model {
         }
     }
 
-    /// What ended is remembered for longer once it can be corrected.
+    /// Returns how long ended commitments are retained. This is longer at feature levels with
+    /// corrections.
     fn ended_seconds(&self) -> u64 {
         if self.level.0 < 3 { ENDED_SECONDS } else { CORRECTION_SECONDS }
     }
@@ -82,7 +83,7 @@ impl Model {
         due.filter(|(moment, _)| *moment < Moment::MAX).min()
     }
 
-    /// When something happens by itself next.
+    /// Returns the time of the next timer.
     #[must_use]
     pub fn next_due(&self) -> Option<Moment> {
         let oldest = self.ended.first().map(|id| self.commitments[id].deadline);
@@ -92,8 +93,8 @@ impl Model {
         first.into_iter().chain(endless).chain(forgotten).min()
     }
 
-    /// The newest of those who have been overdue since before policy said how long they may be, and
-    /// until when they may be from now on.
+    /// Returns the newest booking that was overdue before the policy set a limit, and its new
+    /// deadline.
     fn endless(&self) -> Option<(CommitmentId, Moment)> {
         let seconds = self.policies.last()?.overdue_seconds.0?;
         let late = self
@@ -111,8 +112,8 @@ impl Model {
         endless.is_some()
     }
 
-    /// A hold ends with all that were granted with it; a bed's patient is overdue, and still
-    /// counted until policy has them stay away.
+    /// Handles a commitment's deadline. A hold expires with its group. A bed booking becomes
+    /// overdue and keeps its bed until the policy makes it a no-show.
     fn commitment_due(&mut self, id: CommitmentId) {
         let Some(commitment) = self.commitments.get_mut(&id) else { return };
         if commitment.status == Status::Held {
@@ -132,8 +133,8 @@ impl Model {
         together.into_iter().for_each(|one| self.end(one, Ending::Expired));
     }
 
-    /// An agenda, or a week of one, that is long over ends one of its bookings at a time, the
-    /// newest first, and then goes.
+    /// Handles an agenda, or one week of it, that is long past: ends one booking per call, newest
+    /// first, and then evicts it.
     fn agenda_due(&mut self, id: AgendaId) {
         let (row, shape) = (self.agendas[&id].next_over(), self.agendas[&id].shape);
         let over = |place| matches!(place, Place::Slot(slot) if slot.index / shape.columns <= row);

@@ -1,4 +1,4 @@
-//! What wards say: reports, heartbeats, acknowledgements, and how many beds there are.
+//! Ward reports, heartbeats, acknowledgements and confirmed bed counts.
 
 use super::{Commitment, Mistake, Model, Statement, Ward};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, EXCEPTIONS_MAX};
@@ -7,12 +7,12 @@ use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Rep
 use ledger::{Bound, Done, Refusal};
 
 impl Ward {
-    /// What the ward said since its service was last closed.
+    /// Returns the last report, if there has been one since the service was last closed.
     pub(super) fn counting(&self) -> Option<&Statement> {
         if self.heard == Moment::ZERO { None } else { self.statement.as_ref() }
     }
 
-    /// An operator vouches for this many beds.
+    /// Sets the number of beds that an operator has confirmed.
     pub(super) fn confirm(&mut self, beds: u32) {
         self.registered = Registered::Confirmed(beds);
         if self.claim.is_some_and(|claim| claim.beds <= beds) {
@@ -66,7 +66,8 @@ impl Model {
         Ok(self.take_report(act, None))
     }
 
-    /// Nobody counted tomorrow, or before the last count, but for five minutes between clocks.
+    /// Rejects a census time in the future or before the last census, allowing five minutes of
+    /// clock skew.
     fn can_have_counted(&self, service: ServiceId, counted: Moment) -> Result<(), Refusal> {
         let ward = self.services.get(&service).and_then(|service| service.ward.as_ref());
         let last = ward.map_or(Moment::ZERO, |ward| ward.counted.unwrap_or(ward.heard));
@@ -77,7 +78,8 @@ impl Model {
         }
     }
 
-    /// Somebody counted who has no numbers: everybody who had come by then is in a bed.
+    /// Applies a manual count, which has no watermark: all patients who had arrived by then count
+    /// as in a bed.
     pub(super) fn count_beds(&mut self, act: &CountBeds) -> Result<Done, Refusal> {
         let ward = self.open_service(act.service)?.ward.clone().ok_or(Refusal::WrongKind)?;
         let counted = act.counted.unwrap_or(self.moment);
@@ -178,9 +180,9 @@ impl Model {
         self.change_ward(act.service, |ward| ward.contradicted = contradicted);
     }
 
-    /// Patients who are there and not in the report, or beyond the beds it calls taken; and those
-    /// in it who are overdue, for whom neither an empty bed is set aside nor a stranger's bed is
-    /// left over.
+    /// Returns the number of patients who contradict a report: arrived ones that it omits or that
+    /// exceed its occupied beds, and overdue ones who seem to be in a bed because no empty one is
+    /// set aside for them.
     fn contradicted(&self, said: &Report) -> u32 {
         let here = |c: &&Commitment| c.place == Place::Bed(said.service) && c.status.is_live();
         let (counted, missed): (Vec<_>, Vec<_>) =
@@ -245,7 +247,7 @@ impl Model {
     }
 }
 
-/// What in a report contradicts itself.
+/// Returns the way in which a report is inconsistent, if any.
 fn contradiction(act: &Report) -> Option<Bound> {
     let beds = &act.beds;
     let physical = [beds.free, beds.occupied, beds.dirty, beds.cleaning, beds.out_of_order];

@@ -1,4 +1,4 @@
-//! A ledger from the records of another, through the same door as a checkpoint's.
+//! Rebuilds a ledger from another one's records, through the same API that restores checkpoints.
 
 use ledger::model::{
     AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
@@ -6,10 +6,10 @@ use ledger::model::{
 };
 use ledger::{Ledger, RestoreError, Restorer};
 
-/// The ledger that a checkpoint of this one restores.
+/// Returns the ledger that a checkpoint of this one would restore.
 ///
 /// # Errors
-/// When its records make no ledger.
+/// Fails if the records do not form a valid ledger.
 pub fn restored(ledger: &Ledger) -> Result<Ledger, RestoreError> {
     let mut records = Restorer::new(&ledger.meta());
     for (code, institution) in ledger.institutions() {

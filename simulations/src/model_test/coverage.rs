@@ -1,47 +1,47 @@
-//! Which outcomes of which acts were reached.
+//! Tracks which outcomes of which operations were reached.
 
 use super::possible::{IMPOSSIBLE, possible, seldom};
 use ledger::{Act, Outcome, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-/// An act and what became of it, by name.
+/// The names of an operation and an outcome.
 pub type Pair = (String, String);
 
-/// How often each outcome of each act was reached.
+/// How often each outcome of each operation was reached.
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
     reached: BTreeMap<Pair, u64>,
 }
 
 impl Coverage {
-    /// Counts an outcome; `repeated` when it is the answer to an earlier command of the same id.
+    /// Counts an outcome. `repeated` means that it is the cached response of a retried request.
     pub fn count(&mut self, act: &Act, outcome: &Outcome, repeated: bool) {
         let ending = if repeated { "Repeated".to_owned() } else { ending(outcome) };
         *self.reached.entry((name(act), ending)).or_default() += 1;
     }
 
-    /// Adds what another run reached.
+    /// Adds the counts of another run.
     pub fn add(&mut self, other: &Self) {
         for (pair, count) in &other.reached {
             *self.reached.entry(pair.clone()).or_default() += count;
         }
     }
 
-    /// How many pairs can be reached, and how many of them were.
+    /// Returns the number of required pairs, and how many of them were reached.
     #[must_use]
     pub fn summary(&self) -> (usize, usize) {
         let possible = possible();
         (possible.len(), possible.iter().filter(|pair| self.reached.contains_key(pair)).count())
     }
 
-    /// Pairs that can be reached and were not.
+    /// Returns the required pairs that were not reached.
     #[must_use]
     pub fn missing(&self) -> BTreeSet<Pair> {
         possible().into_iter().filter(|pair| !self.reached.contains_key(pair)).collect()
     }
 
-    /// Pairs that were reached although nothing says that they can be.
+    /// Returns the pairs that were reached but are not listed as possible.
     #[must_use]
     pub fn unforeseen(&self) -> BTreeSet<Pair> {
         let (possible, seldom) = (possible(), seldom());
@@ -51,7 +51,8 @@ impl Coverage {
 }
 
 impl fmt::Display for Coverage {
-    /// A line for each act and outcome with how often it was reached, then what cannot be.
+    /// Writes a line with the count of each operation and outcome, followed by the unreachable
+    /// ones.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for pair in possible() {
             let count = self.reached.get(&pair).copied().unwrap_or_default();
@@ -64,7 +65,7 @@ impl fmt::Display for Coverage {
     }
 }
 
-/// What became of a command, by name; a bound that was met stands after a colon.
+/// Returns an outcome's name. An exceeded limit follows after a colon.
 fn ending(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Done(done) => name(done),
@@ -77,7 +78,7 @@ fn ending(outcome: &Outcome) -> String {
     }
 }
 
-/// The name of an enum's variant: its first word, and nothing that it holds is looked at.
+/// Returns the name of an enum variant, without formatting its fields.
 fn name(of: &impl fmt::Debug) -> String {
     struct Word(String);
     impl fmt::Write for Word {
@@ -88,7 +89,7 @@ fn name(of: &impl fmt::Debug) -> String {
         }
     }
     let mut word = Word(String::new());
-    // It ends in an error where the name does.
+    // The writer returns an error at the end of the name, to stop formatting.
     let _ = fmt::write(&mut word, format_args!("{of:?}"));
     word.0
 }

@@ -1,6 +1,6 @@
-//! Tier one: the ledger against the model, command by command, from a seed.
+//! The model test: compares the ledger with the model, command by command, on seeded scenarios.
 //!
-//! Enter at [`run`].
+//! Start at [`run`].
 
 mod checkpoint;
 mod compare;
@@ -16,32 +16,32 @@ pub use story::{Judge, Mismatch};
 use crate::generate::{Entry, Generator};
 use crate::model::{Mistake, Model};
 
-/// What one seed's story came to.
+/// The result of one seed's scenario.
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// Commands carried out.
+    /// Number of commands applied.
     pub commands: u64,
-    /// What they reached.
+    /// The outcomes that they reached.
     pub coverage: Coverage,
-    /// The first difference, with the story that led to it.
+    /// The first mismatch, with the scenario that led to it.
     pub failure: Option<Failure>,
 }
 
-/// A difference between ledger and model, and what led to it.
+/// A mismatch between the ledger and the model, and the scenario that led to it.
 #[derive(Clone, Debug)]
 pub struct Failure {
     /// The seed.
     pub seed: u64,
-    /// How many commands the run asked for.
+    /// Number of commands that were requested for the run.
     pub commands: u64,
-    /// What differs, and where.
+    /// The mismatch.
     pub mismatch: Mismatch,
-    /// All entries up to it.
+    /// All entries up to the mismatch.
     pub story: Vec<Entry>,
 }
 
-/// Tells the story of a seed, this many commands long and its crowd, to ledger and model alike. A
-/// mistake makes the model wrong, to judge the judge.
+/// Applies a seed's scenario of `commands` commands, plus its stress sequence, to both the ledger
+/// and the model. `mistake` makes the model wrong, to test the comparison itself.
 #[must_use]
 pub fn run(seed: u64, commands: u64, mistake: Option<Mistake>) -> Report {
     let mut generator = Generator::new(seed);
@@ -61,7 +61,7 @@ pub fn run(seed: u64, commands: u64, mistake: Option<Mistake>) -> Report {
     Report { commands: judge.commands(), coverage: judge.coverage(), failure }
 }
 
-/// Where the same story goes wrong when it is told again, if it does.
+/// Replays a recorded scenario and returns its mismatch, if any.
 #[must_use]
 pub fn retell(story: &[Entry], mistake: Option<Mistake>) -> Option<Mismatch> {
     let mut judge = Judge::new(mistake);
@@ -70,7 +70,7 @@ pub fn retell(story: &[Entry], mistake: Option<Mistake>) -> Option<Mismatch> {
 }
 
 impl Model {
-    /// The model with which every story begins.
+    /// Returns the model's initial state for every scenario.
     #[must_use]
     pub fn at_the_beginning(mistake: Option<Mistake>) -> Self {
         Self::new(crate::generate::INCARNATION, mistake)

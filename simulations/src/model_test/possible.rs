@@ -1,56 +1,59 @@
-//! Which outcomes an act can have, from the documentation of the acts; and which it cannot here.
+//! The outcomes that each operation can have according to its documentation, and those that the
+//! model test cannot reach.
 
 use super::coverage::Pair;
 use std::collections::BTreeSet;
 
-/// What any command can meet before its act is asked.
+/// Outcomes that any command can have before its operation runs.
 const ANY: &str = "Repeated RequestTooOld RequestFromFuture RequestMalformed RequestReused TooLate";
-/// What any command can meet too, in the few minutes of a story in which all streams are in use:
-/// enough to be demanded of one act.
+/// An outcome that any command can have while all streams are in use. That lasts only minutes of a
+/// scenario, so it is required of just one operation.
 const CROWDED: &str = "TooManyStreams";
-/// What is said of a hold.
+/// Rejections of operations on a hold.
 const HELD: &str = "UnknownCommitment Forgotten OtherPerson NotYours FencingMismatch Expired \
                     AlreadyReleased AlreadyCancelled AlreadyEnded AlreadyArrived AlreadyBooked \
                     OfReferral";
-/// What is said of a booking.
+/// Rejections of operations on a booking.
 const BOOKED: &str = "UnknownCommitment Forgotten OtherPerson NotYours Expired AlreadyReleased \
                       AlreadyCancelled AlreadyEnded NotBooked";
-/// The refusals that few bookings of a series meet.
+/// Rejections that few bookings of a series get.
 const BOOKED_SELDOM: &str = "Forgotten OtherPerson Expired AlreadyReleased AlreadyCancelled \
                              AlreadyEnded NotBooked AlreadyArrived";
-/// What is said of a place.
+/// Rejections of a place.
 const ROOM: &str = "UnknownService FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                     NeverReported StaleFacility Taken UnknownAgenda UnknownSlot SlotBegun Blocked \
                     SlotTwice";
-/// What is said of a place that was offered: there was such a one then.
+/// Rejections of an offered place, which is known to have existed.
 const ROOM_OF_OFFERS: &str = "FacilityClosed ServiceClosed WrongKind CapacityUnconfirmed \
                               NeverReported StaleFacility Taken UnknownAgenda SlotBegun Blocked \
                               SlotTwice";
-/// What is said of a service that ought to take part.
+/// Rejections of a service that must be open.
 const OPEN: &str = "UnknownService FacilityClosed ServiceClosed";
 
-/// What is said of a service that ought to have appointments, and of acts that came with hours.
+/// Rejections of a service that must have appointments, and of scheduling operations.
 const CLINIC: &str = "UnknownService FacilityClosed ServiceClosed WrongKind UpgradeUnfinished";
-/// What is said of an act about two people.
+/// Rejections of operations on two people.
 const OF_TWO: &str = "UpgradeUnfinished RoleMissing UnknownPerson";
-/// What is said of the hold by which another act takes a slot; it is demanded of `Hold` itself.
+/// Rejections of the hold through which another operation takes a slot. They are required only of
+/// `Hold` itself.
 const OF_ITS_HOLD: &str = "PersonErased UnknownPerson NotYetLawful NotCountersigned PersonDied \
                            PersonMissing PermissionTooShort RoleMissing OutOfBounds:PerBasis";
-/// What slots meet that are sent again when they are over, or to a service full of agendas.
+/// Rejections of slots that are resent after they have ended, or sent to a service with too many
+/// agendas.
 const LAID_OUT: &str = "OutOfBounds:AgendaTime CatalogueFull:Agendas";
 
-/// What is said of a referral.
+/// Rejections of operations on a referral.
 const REFERRAL: &str = "UnknownReferral Forgotten ReferralClosed";
 
-/// What the law may have against a deed, and what it asks of its person.
+/// Rejections by the legal-basis check, including those about the patient.
 const LAW: &str = "PersonErased UnknownPerson NeedsPermission NotYetLawful NotCountersigned";
-/// What is said of how somebody speaks.
+/// Rejections of the channel or caller that records a patient's decision.
 const HEARD: &str = "RoleMissing WitnessMissing OtherPerson";
-/// What is said of a scope.
+/// Rejections of a scope.
 const SCOPE: &str = "OutOfBounds:Purposes OutOfBounds:ScopeInstitutions OutOfBounds:ScopeTime \
                      UnknownInstitution";
 
-/// Each act with its own outcomes; a bound stands after a colon.
+/// Each operation with its outcomes. A limit follows after a colon.
 const ACTS: &[(&str, &[&str])] = &[
     ("Tick", &["Plain", CROWDED]),
     ("PutInstitution", &["Plain CatalogueFull:Institutions"]),
@@ -314,7 +317,7 @@ const ACTS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// What the acts name and a story here cannot reach, with the reason.
+/// Documented outcomes that the model test cannot reach, with the reason.
 pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
     ("(each)", "Internal", "a check that always holds; only a fault in the ledger shows it"),
     ("(each)", "UpgradeUnfinished", "few acts and fields ask for more than the first level"),
@@ -332,11 +335,10 @@ pub const IMPOSSIBLE: [(&str, &str, &str); 14] = [
     ("ReleaseEnvelope", "PersonErased, UnknownPerson", "who is in no register has no envelope"),
 ];
 
-/// What can be reached, and is too seldom to be demanded of a million commands: few patients are
-/// there to be returned, and of those few meet a refusal that others meet often; few bookings that
-/// are nobody's in particular move to another institution; and few places are kept by a right that
-/// no longer suffices while their person is not being asked, or are offered to who has one there.
-/// And few say that a visit is over which is days ahead.
+/// Outcomes that are reachable but too rare to require in a million commands. Examples: rejections
+/// of counter-referrals, of which there are few; anonymous transfers to another institution; holds
+/// whose legal basis has become insufficient; offers to a patient who already has that slot; and
+/// visits fulfilled days early.
 const SELDOM: &[(&str, &str)] = &[
     ("Represent", "PersonErased PersonDied OutOfBounds:Representatives"),
     ("EndRepresentation", "PersonErased OtherPerson"),
@@ -385,7 +387,7 @@ const SELDOM: &[(&str, &str)] = &[
     ("TransferSeries", "UnknownCommitment UnknownAgenda UnknownSlot WrongKind NeedsPermission"),
 ];
 
-/// Every act and outcome that may be reached and need not.
+/// Returns the pairs of operation and outcome that may be reached but are not required.
 #[must_use]
 pub fn seldom() -> BTreeSet<Pair> {
     let others = ACTS.iter().filter(|(_, lists)| !lists.contains(&CROWDED));
@@ -400,7 +402,7 @@ pub fn seldom() -> BTreeSet<Pair> {
         .collect()
 }
 
-/// Every act and outcome that can be reached, often enough to be demanded.
+/// Returns the pairs of operation and outcome that must be reached.
 #[must_use]
 pub fn possible() -> BTreeSet<Pair> {
     let all = ACTS

@@ -1,4 +1,4 @@
-//! Making a failing story short: whatever can be left out while something still differs is.
+//! Shrinks a failing scenario by removing every command that is not needed for a mismatch.
 
 use super::retell;
 use crate::generate::Entry;
@@ -6,35 +6,35 @@ use crate::model::Mistake;
 use ledger::model::{Moment, RequestId};
 use ledger::{Act, Command};
 
-/// Stories told at most in each way of making one shorter, so that it ends soon.
+/// Maximum number of replays per shrinking strategy, to bound the time.
 const TELLINGS_MAX: usize = 2_000;
 
-/// The story without the commands it can do without: what is left still shows a difference, be it
-/// another one. A command is silenced first: a tick in its place keeps the revisions, by which
-/// holders name what is theirs. Then the ticks go that can.
+/// Returns a smaller scenario that still has a mismatch, though possibly a different one. Commands
+/// are first replaced by ticks, which preserves the revisions used as fencing tokens. Then the
+/// unneeded ticks are removed.
 #[must_use]
 pub fn shrink(story: &[Entry], mistake: Option<Mistake>) -> Vec<Entry> {
     let silenced = reduce(apart(story), Way::Silence, mistake);
     together(&reduce(silenced, Way::LeaveOut, mistake))
 }
 
-/// The commands of a story that do more than let time pass.
+/// Returns the number of commands in a scenario that are not plain ticks.
 #[must_use]
 pub fn telling(story: &[Entry]) -> usize {
     let commands = story.iter().flat_map(|entry| &entry.commands);
     commands.filter(|command| !is_silent(command)).count()
 }
 
-/// How commands are taken out of a story.
+/// A way of taking commands out of a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Way {
-    /// A tick takes their place.
+    /// Replace them with ticks.
     Silence,
-    /// Nothing does.
+    /// Remove them.
     LeaveOut,
 }
 
-/// A command with the entry it was in: those of one entry stay in one.
+/// A command with its original entry. Commands of one entry stay together.
 #[derive(Clone, Debug)]
 struct Told {
     entry: usize,
@@ -71,7 +71,7 @@ fn reduce(mut told: Vec<Told>, way: Way, mistake: Option<Mistake>) -> Vec<Told> 
     }
 }
 
-/// The story without these commands; `None` when that is the story as it is.
+/// Returns the scenario without the commands in `range`, or `None` if that changes nothing.
 fn without(told: &[Told], range: std::ops::Range<usize>, way: Way) -> Option<Vec<Told>> {
     if way == Way::LeaveOut {
         return Some(told[..range.start].iter().chain(&told[range.end..]).cloned().collect());
@@ -106,7 +106,7 @@ fn together(told: &[Told]) -> Vec<Entry> {
     entries.map(entry).collect()
 }
 
-/// How many commands it takes until something differs, if it does.
+/// Returns the number of commands up to the first mismatch, if there is one.
 fn failing(told: &[Told], mistake: Option<Mistake>) -> Option<usize> {
     let story = together(told);
     let mismatch = retell(&story, mistake)?;

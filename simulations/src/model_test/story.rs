@@ -1,4 +1,4 @@
-//! One story being told to ledger and model, and everything that is compared on the way.
+//! Applies one scenario to the ledger and the model, and compares them along the way.
 
 use super::checkpoint::restored;
 use super::compare;
@@ -9,17 +9,18 @@ use ledger::{Applied, Event, Happening, Ledger};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// Entries from one comparison of every record to the next.
+/// Number of entries between two comparisons of all records.
 const WHOLE_EVERY: u64 = 64;
-/// Entries from one checkpoint to the next; from each the story goes on with the restored ledger.
+/// Number of entries between two checkpoints. After each, the scenario continues with the restored
+/// ledger.
 const CHECKPOINT_EVERY: u64 = 256;
 
-/// A difference between ledger and model.
+/// A difference between the ledger and the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mismatch {
-    /// The entry at which it showed, from 0.
+    /// Index of the entry at which it was detected.
     pub entry: u64,
-    /// What differs.
+    /// A description of the difference.
     pub what: String,
 }
 
@@ -29,7 +30,7 @@ impl fmt::Display for Mismatch {
     }
 }
 
-/// Tells one story to ledger and model, and compares.
+/// Applies entries to the ledger and the model, and compares the results.
 #[derive(Debug)]
 pub struct Judge {
     ledger: Ledger,
@@ -42,7 +43,7 @@ pub struct Judge {
 }
 
 impl Judge {
-    /// A judge before the first entry.
+    /// Creates a checker with an empty ledger and model.
     #[must_use]
     pub fn new(mistake: Option<Mistake>) -> Self {
         Self {
@@ -56,29 +57,29 @@ impl Judge {
         }
     }
 
-    /// The model as it stands.
+    /// Returns the current model.
     #[must_use]
     pub const fn model(&self) -> &Model {
         &self.model
     }
 
-    /// Commands carried out so far.
+    /// Returns the number of commands applied so far.
     #[must_use]
     pub const fn commands(&self) -> u64 {
         self.commands
     }
 
-    /// What was reached so far.
+    /// Returns the outcomes reached so far.
     #[must_use]
     pub fn coverage(self) -> Coverage {
         self.coverage
     }
 
-    /// Tells one entry to both and compares what they say: outcomes and free places always, every
-    /// record now and then.
+    /// Applies one entry to both. Always compares outcomes and free capacity, and periodically all
+    /// records.
     ///
     /// # Errors
-    /// The first difference.
+    /// Returns the first difference.
     pub fn judge(&mut self, entry: &Entry) -> Result<(), Mismatch> {
         let at = self.entries;
         self.entries += 1;
@@ -89,10 +90,10 @@ impl Judge {
         judged.map_err(|what| Mismatch { entry: at, what })
     }
 
-    /// Compares every record at the end of a story.
+    /// Compares all records at the end of a scenario.
     ///
     /// # Errors
-    /// The first difference.
+    /// Returns the first difference.
     pub fn last_look(&mut self) -> Result<(), Mismatch> {
         let at = self.entries;
         self.look().and_then(|()| self.restore()).map_err(|what| Mismatch { entry: at, what })
@@ -120,7 +121,7 @@ impl Judge {
         self.count_events()
     }
 
-    /// Every grant and every end is told once.
+    /// Checks that every grant and every end has exactly one event.
     fn count_events(&mut self) -> Result<(), String> {
         for event in &self.events {
             match event.happening {

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# Three nodes in three network namespaces whose links are cut and rate-limited under load, and an
-# outside checker: `tests/network.rs`, which runs this and is run by it. `check.sh TEST` runs another
-# test among them, and `check.sh probe` only checks that the namespaces can be set up.
+# Runs three nodes in separate network namespaces, cuts and rate-limits their links under load, and
+# checks the result from outside. `tests/network.rs` calls this script, which reruns that test inside
+# the namespaces. `check.sh TEST` runs another test there, and `check.sh probe` only checks that the
+# namespaces can be set up.
 #
-# Needs Linux with user and network namespaces that may be made here, bridges and tbf in its kernel,
-# and iproute2. Where that is not so it says what is missing and ends with 77: nothing was checked.
-# Longer: CUPO_SECONDS=300. The same again: CUPO_SEED=N.
+# Needs Linux with permission to create user and network namespaces, kernel support for bridges and
+# tbf, and iproute2. Otherwise it prints what is missing and exits with 77 (skipped). For a longer
+# run set CUPO_SECONDS=300; to reproduce a run set CUPO_SEED=N.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 
@@ -32,12 +33,12 @@ if [ "${1:-}" != inside ]; then
     exec unshare -Urnm --kill-child --fork bash "$0" inside "$(realpath "$tests")" "$test"
 fi
 
-# Names of namespaces are files here, and gone with this process.
+# Named namespaces are files under /run. A private tmpfs makes them disappear with this process.
 said=$(mount -t tmpfs tmpfs /run 2>&1) || not_here "no mounts: $said"
 mkdir -p /run/netns
 
-# Servers without TLS listen on loopback addresses only. These lie on wires all the same: the kernel is
-# told to route them, and that only 127.0.0.1 is this machine's own.
+# Servers without TLS listen only on loopback addresses. To use such addresses on veth links, make the
+# kernel route them and treat only 127.0.0.1 as local.
 own_loopback() {
     ip link set lo up
     ip address del 127.0.0.1/8 dev lo

@@ -1,5 +1,5 @@
-//! Nodes on machines of their own, as far as the network goes: wires that are pulled, that carry
-//! one way only, and that are too narrow.
+//! Runs each node in its own network namespace and injects faults: links that are down, one-way or
+//! throttled.
 
 use crate::support::cluster::turn;
 use crate::support::program::root;
@@ -11,28 +11,28 @@ use std::net::Ipv4Addr;
 use std::process::Command;
 use std::time::Duration;
 
-/// How long the wires are bad in the normal run; `CUPO_SECONDS` asks for more.
+/// Default duration of fault injection, in seconds. Set `CUPO_SECONDS` for more.
 const SECONDS: u64 = 7;
 
-/// What nobody has: what is sent there is lost without a word.
+/// An unused MAC address. Frames sent to it are dropped silently.
 const NOBODY: &str = "02:00:00:00:00:99";
 
-/// What befalls wires.
+/// A network fault.
 #[derive(Clone, Copy, Debug)]
 enum Fault {
-    /// A node's wire is pulled: neither peers nor callers reach it.
+    /// The node's link is down: neither peers nor clients can reach it.
     Pulled { node: usize },
-    /// What one node sends to another is lost without a word.
+    /// Packets from one node to another are dropped silently.
     OneWay { from: usize, to: usize },
-    /// What two nodes send each other is lost.
+    /// Packets between two nodes are dropped in both directions.
     Between { one: usize, other: usize },
-    /// What a node sends is lost, except to callers.
+    /// Packets from the node to its peers are dropped. Clients are not affected.
     Mute { node: usize },
-    /// What is sent to a node waits for a narrow wire, and is lost where it would wait too long.
+    /// Traffic to the node is rate-limited, and packets that would queue too long are dropped.
     Narrow { node: usize, kilobits: u32 },
 }
 
-/// Kinds of faults.
+/// Number of fault kinds.
 const KINDS: u8 = 5;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -45,7 +45,8 @@ async fn whatever_befalls_the_wires_what_was_acknowledged_is_there_once() {
     .await;
 }
 
-/// Has `check.sh` run the test of this name again, among namespaces; there it tells its story.
+/// Reruns the test named `test` inside network namespaces through `check.sh`. Inside them, runs
+/// `story`.
 pub async fn among_namespaces(test: &'static str, story: impl Future<Output = ()>) {
     if std::env::var_os("CUPO_NETWORK").is_some() {
         return story.await;
@@ -63,7 +64,8 @@ pub async fn among_namespaces(test: &'static str, story: impl Future<Output = ()
     assert!(out.contains(" 1 passed"), "there is no test {test}\n{out}");
 }
 
-/// The files of three servers at these addresses, each of which runs in its namespace.
+/// Writes the configuration of three servers at the given addresses, each set to run in its own
+/// namespace.
 pub async fn machines(host: fn(usize) -> Ipv4Addr) -> Cluster {
     let mut cluster = Cluster::files_on(host).await;
     for (nth, node) in cluster.nodes.iter_mut().enumerate() {
@@ -73,7 +75,7 @@ pub async fn machines(host: fn(usize) -> Ipv4Addr) -> Cluster {
     cluster
 }
 
-/// The story itself, among namespaces.
+/// Runs the scenario. Must be called inside the namespaces.
 async fn tell() {
     let story = Story::drawn(SECONDS, "tests/network/check.sh");
     let mut cluster = machines(|nth| Ipv4Addr::new(127, 77, 0, nth as u8 + 1)).await;
@@ -86,7 +88,7 @@ async fn tell() {
         tokio::time::sleep(Duration::from_millis(chance.random_range(0..800))).await;
         fault
     };
-    // Each fault has ended before the next one begins: nothing is left to be healed.
+    // Each fault ends before the next one starts, so there is nothing to heal.
     story.tell(&mut cluster, KINDS, befall, || {}).await;
 }
 
@@ -128,7 +130,7 @@ impl Fault {
         }
     }
 
-    /// From where to where everything is lost.
+    /// Returns the `(from, to)` directions in which all packets are dropped.
     fn lost(self) -> Vec<(usize, usize)> {
         match self {
             Self::OneWay { from, to } => vec![(from, to)],
@@ -139,12 +141,12 @@ impl Fault {
     }
 }
 
-/// Pulls a node's wire, or plugs it in.
+/// Sets a node's link up or down.
 fn wire(node: usize, how: &str) {
     run(&format!("ip link set to{} {how}", node + 1));
 }
 
-/// Runs a command of words without spaces in them.
+/// Runs a command whose arguments contain no spaces.
 fn run(command: &str) {
     let words: Vec<&str> = command.split(' ').collect();
     let output = Command::new(words[0]).args(&words[1..]).output().expect("iproute2 is there");

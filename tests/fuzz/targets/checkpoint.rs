@@ -1,4 +1,4 @@
-//! Any bytes as a checkpoint's numbers and chunks: a ledger that keeps its own rules, or an error.
+//! Fuzzes checkpoint restoration: any bytes must give a consistent ledger or an error.
 
 #![no_main]
 
@@ -6,7 +6,8 @@ use libfuzzer_sys::fuzz_target;
 use replica::checkpoint::Restoration;
 
 fuzz_target!(|input: &[u8]| {
-    // Parts, each after two bytes of its length: first the numbers, then chunks.
+    // The input is a sequence of parts, each with a two-byte length prefix: first the checkpoint's
+    // metadata, then its chunks.
     let mut parts = Vec::new();
     let mut rest = input;
     while let Some((length, after)) = rest.split_first_chunk::<2>() {

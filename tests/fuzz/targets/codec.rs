@@ -1,5 +1,5 @@
-//! Any bytes as what lies in the log and the journal. What can be read is read back the same, and
-//! the ledger takes or refuses it.
+//! Fuzzes the codecs of the log and the journal. Anything that decodes must round-trip, and the
+//! ledger must apply or reject it.
 
 #![no_main]
 
@@ -11,7 +11,7 @@ use replica::codec::{
     encode_entry, encode_events,
 };
 
-/// Carries commands out on an empty ledger. An entry has at least one.
+/// Applies commands to an empty ledger. A log entry has at least one command.
 fn carry_out(moment: Moment, commands: &[Command]) {
     if commands.is_empty() {
         return;
@@ -34,7 +34,7 @@ fuzz_target!(|input: &[u8]| {
             }
         }
         1 => {
-            // Several commands one after the other: each two bytes of length, then itself.
+            // A sequence of commands, each with a two-byte length prefix.
             let mut commands = Vec::new();
             let mut rest = bytes;
             while let Some((length, after)) = rest.split_first_chunk::<2>() {

@@ -1,5 +1,5 @@
-//! Any bytes as the small files of a node's directory: the identity, and a checkpoint's manifest
-//! and pack.
+//! Fuzzes the small files of a node's directory: the identity, and a checkpoint's manifest and
+//! pack.
 
 #![no_main]
 

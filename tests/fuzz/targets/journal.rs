@@ -1,5 +1,5 @@
-//! A journal whose bytes were changed anywhere: what it still tells is what was written, or it says
-//! that it is damaged.
+//! Fuzzes a journal with arbitrary corruption: it must return only what was written, or report
+//! corruption.
 
 #![no_main]
 
@@ -32,7 +32,7 @@ fuzz_target!(|input: &[u8]| {
         disk.corrupt(&file, offset, change[3]).expect("the file is there");
     }
     let Ok(journal) = open() else { return };
-    // Whatever it says is verified: it never tells what was not written.
+    // Reads are verified, so the journal never returns data that was not written.
     drop(journal.reader().verify());
     for (batch, payload) in journal.reader().read_from(1).zip(&written) {
         let Ok(batch) = batch else { return };

@@ -1,5 +1,4 @@
-//! A log whose bytes were changed anywhere: it opens and reads what it has, or says that it is
-//! damaged.
+//! Fuzzes a log with arbitrary corruption: it must open and read its entries, or report corruption.
 
 #![no_main]
 
@@ -15,7 +14,7 @@ fn open(disk: &MemoryDisk) -> Result<Log, StoreError> {
     Log::open(Arc::new(disk.clone()), "log", &OPTIONS)
 }
 
-/// Writes what the bytes say.
+/// Performs the log operations that the script bytes encode.
 fn write(disk: &MemoryDisk, script: &[u8]) -> Result<(), StoreError> {
     let mut log = open(disk)?;
     let mut next = 1;

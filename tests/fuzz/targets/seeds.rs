@@ -1,4 +1,4 @@
-//! Writes examples of what is right, for the fuzzer to begin with: `seeds DIRECTORY`.
+//! Writes valid examples as the fuzzer's seed corpus: `seeds DIRECTORY`.
 
 use ledger::operations::{Hold, Leg, PublishAgenda, PutFacility, PutInstitution, PutService, Terms};
 use ledger::model::{AgendaId, AgendaShape, BedArea, BedType, Institution, InstitutionCode, Moment, Place, ServiceId, ServiceKind, SlotId, Specialty, Text};
@@ -13,7 +13,7 @@ fn text<const BYTES: usize>(text: &str) -> Text<BYTES> {
     Text::new(text).expect("a short text")
 }
 
-/// A nation of one hospital, and one place booked.
+/// Returns operations that create one hospital and book one slot.
 fn acts() -> Vec<Act> {
     let code = InstitutionCode::parse("IMB").expect("three letters");
     let bed = BedType { ventilator: true, ..BedType::usual(BedArea::General) };

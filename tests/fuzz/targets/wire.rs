@@ -1,4 +1,5 @@
-//! Any bytes as any public message: a ledger word, or an error that names its field.
+//! Fuzzes the conversion of public messages: any bytes must give a ledger type, or an error that
+//! names its field.
 
 #![no_main]
 

@@ -1,4 +1,4 @@
-// A citizen's app in a browser, which calls by gRPC-Web from another site.
+// A patient's browser app that makes cross-origin gRPC-Web calls.
 
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
@@ -12,7 +12,7 @@ function requestId(): string {
   return `${time.slice(0, 8)}-${time.slice(8)}-7${crypto.randomUUID().slice(15)}`;
 }
 
-/** Finds and books an appointment, reads a stream, and asks for what is not a citizen's. */
+/** Finds and books an appointment, reads a stream, and makes a call that citizens may not make. */
 export async function visit(baseUrl: string, token: string) {
   const transport = createGrpcWebTransport({ baseUrl });
   const login = { headers: { authorization: `Bearer ${token}` } };

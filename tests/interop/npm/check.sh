@@ -1,8 +1,8 @@
 #!/bin/sh
-# Programs from npm against a demo: buf lints the messages, a gRPC-Web client books in a browser,
-# the manual's streaming example resumes there with a new token,
-# dpop proves a key, oidc-provider signs a clerk in, and standardwebhooks checks reminders.
-# Needs Node.js 20, a package index, chromium (or CHROMIUM), and the built program (cargo build).
+# Tests npm clients and tools against a demo: buf lints the protos, a gRPC-Web client books from a
+# browser, the manual's streaming example resumes with a new token, dpop proves possession of a key,
+# oidc-provider signs a clerk in, and standardwebhooks verifies reminders. Needs Node.js 20, a
+# package index, chromium (or CHROMIUM), and the built binary (cargo build).
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)

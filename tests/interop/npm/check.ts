@@ -1,4 +1,4 @@
-// Starts a demo and a browser, and has other people's programs call it. Run by check.sh.
+// Starts a demo and a browser, and calls the demo through third-party libraries. Run by check.sh.
 
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
@@ -27,13 +27,13 @@ const env = { XDG_CONFIG_HOME: process.cwd(), CUPO_LANG: "en", CUPO_CLUSTER: "de
 const cupo = (words: string) =>
   promisify(execFile)(program, words.split(" "), { env, timeout: 120_000 });
 
-/** Has a server listen on a free port, and gives its address. */
+/** Starts a server on a free port and returns its address. */
 async function listen(server: Server): Promise<string> {
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** Waits until a program says something. */
+/** Waits until a process's output matches `wanted`, and returns the match. */
 function says(output: Readable | null, wanted: RegExp): Promise<string> {
   assert(output);
   let said = "";
@@ -95,7 +95,7 @@ async function proveAKey() {
   const issue = "token issue --keys demo/logins/token-keys.toml --for desk:77 --bound-to app.jwk";
   const token = (await cupo(issue)).stdout.trim();
   const session = connect(node);
-  /** Why a call is refused; nothing if it is not. */
+  /** Returns the error message of a call, or an empty string if it succeeds. */
   const refusal = async (headers: Record<string, string>) => {
     const call = session.request(headers);
     if (headers[":method"] === "POST") call.end(Buffer.alloc(5));
@@ -125,7 +125,7 @@ function emptySite(): Promise<string> {
   return listen(createServer((_, answer) => answer.end("<!doctype html>")));
 }
 
-/** A hospital's provider, whose staff all work in its wards. */
+/** A hospital's OIDC provider. All its users are ward staff. */
 function provider(issuer: string, clues: string): Provider {
   return new Provider(issuer, {
     clients: [
@@ -210,8 +210,8 @@ const ended = once(demo, "exit");
 process.on("exit", () => demo.kill());
 await says(demo.stdout, /kill -9/);
 const node = `http://${/127\.0\.0\.1:\d+/.exec(readFileSync(env.CUPO_CLUSTER, "utf8"))}`;
-// The provider's pages ask for fonts from elsewhere. Requests are not intercepted for that: the
-// browser would then skip its questions before a call to another site.
+// The provider's pages load external fonts. Block them by host resolution, because intercepting
+// requests would make the browser skip CORS preflights.
 const args = ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
 const browser = await chromium.launch({ executablePath, args });
 try {

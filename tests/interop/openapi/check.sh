@@ -1,7 +1,7 @@
 #!/bin/sh
-# Calls every path of /openapi.json with what fits its description and what does not, against a demo:
-# `check.sh [SECONDS]`. No answer may be an error of the server or one that the description does not
-# know. Needs python3 with venv, a package index, and the built program (cargo build).
+# Calls every path of /openapi.json on a demo with valid and invalid input: `check.sh [SECONDS]`.
+# Fails on any server error or undocumented response. Needs python3 with venv, a package index, and
+# the built binary (cargo build).
 set -eu
 seconds=${1:-180}
 
@@ -36,7 +36,7 @@ for _ in $(seq 120); do
 done
 address=$(grep -o '127\.0\.0\.1:[0-9]*' "$work/demo/cluster.toml" | head -n 1)
 
-# Who changes which servers there are takes the demo apart, and streams do not end by themselves.
+# Skip membership changes, which would break the demo, and streams, which never end.
 cd "$work"
 "$venv/bin/schemathesis" run "http://$address/openapi.json" --max-time "$seconds" \
     --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance \

@@ -158,7 +158,7 @@ def main() -> None:
     person = patiently(lambda: admit(people, consents))
     booking = book(bookings, place, person)
 
-    # Another node says the same.
+    # Another node returns the same booking.
     others = services(second)[1]
     get = others.request("GetBooking", name=booking)
     get.consistency.linearizable = True

@@ -1,7 +1,7 @@
 #!/bin/sh
-# A client in another language, against a demo: `check.sh [SCRIPT [FACILITIES]]`. check.py finds, holds
-# and confirms through reflection, with no code made from proto/; picture.py draws the README's picture.
-# Needs python3 with venv, a package index, and the built program (cargo build).
+# Runs a Python client against a demo: `check.sh [SCRIPT [FACILITIES]]`. check.py searches, holds and
+# confirms through gRPC reflection, with no code generated from proto/; picture.py draws the README's
+# map. Needs python3 with venv, a package index, and the built binary (cargo build).
 set -eu
 script=${1:-check.py}
 facilities=${2:-64}
@@ -32,7 +32,7 @@ fi
 "$venv/bin/ruff" check --quiet --no-cache --line-length 100 "$here/check.py"
 "$venv/bin/mypy" --strict --allow-untyped-calls --cache-dir "$work/types" "$here/check.py"
 
-# The demo founds a cluster and a nation, and keeps both going while it is asked.
+# The demo bootstraps a cluster with synthetic data and runs while the script calls it.
 "$cupo" --lang en demo --facilities "$facilities" --rate 5 --for 120s --data "$work/demo" \
     >"$work/demo.log" 2>&1 &
 demo=$!

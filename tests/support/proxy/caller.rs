@@ -1,10 +1,10 @@
-//! Which process of this machine has the other end of a connection.
+//! Finds the local process at the other end of a connection.
 
 use std::fs;
 use std::net::SocketAddr;
 
-/// The process among these which connected from `peer` to `here`: its place in the list. None once
-/// it has gone.
+/// Returns the index in `processes` of the process that connected from `peer` to `here`, or `None`
+/// if it has exited.
 pub(super) fn find(peer: SocketAddr, here: SocketAddr, processes: &[u32]) -> Option<usize> {
     let socket = format!("socket:[{}]", inode(peer, here)?);
     processes.iter().position(|process| {
@@ -15,7 +15,7 @@ pub(super) fn find(peer: SocketAddr, here: SocketAddr, processes: &[u32]) -> Opt
     })
 }
 
-/// The system's number of the socket that lies at one address and is connected to the other.
+/// Returns the inode of the socket with these local and remote addresses.
 fn inode(local: SocketAddr, remote: SocketAddr) -> Option<u64> {
     let (local, remote) = (as_listed(local)?, as_listed(remote)?);
     let sockets = fs::read_to_string("/proc/net/tcp").ok()?;
@@ -27,8 +27,7 @@ fn inode(local: SocketAddr, remote: SocketAddr) -> Option<u64> {
     sockets.lines().skip(1).find_map(columns)
 }
 
-/// An address as the system lists it: the bytes of the host in the machine's order, all in
-/// hexadecimal.
+/// Formats an address as `/proc/net/tcp` does: hexadecimal, with the host in native byte order.
 fn as_listed(address: SocketAddr) -> Option<String> {
     let SocketAddr::V4(address) = address else { return None };
     let host = u32::from_ne_bytes(address.ip().octets());

@@ -1,4 +1,4 @@
-//! What the links between nodes are like, each way by itself.
+//! The conditions of the directed links between nodes.
 
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
@@ -6,21 +6,21 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
 
-/// What one link does to the bytes on it.
+/// The faults applied to one directed link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Condition {
-    /// How long a piece is under way at most; each draws its own time.
+    /// Maximum delay of a chunk. Each chunk gets its own random delay.
     pub delay_max: Duration,
-    /// Bytes a second, where there is a bound.
+    /// Rate limit in bytes per second, if any.
     pub rate: Option<u32>,
-    /// Nothing passes: it waits, as what is sent again and again does. Whoever connects is let in,
-    /// and never heard.
+    /// Whether the link is blocked. Data waits, as with TCP retransmission, and new connections are
+    /// accepted but not forwarded.
     pub held: bool,
-    /// How often connections on it were torn in the middle of a message.
+    /// Reset counter. Incrementing it resets the link's connections in the middle of a message.
     pub torn: u32,
 }
 
-/// All links between some nodes.
+/// All directed links between a set of nodes.
 #[derive(Clone)]
 pub struct Links {
     nodes: usize,
@@ -28,7 +28,7 @@ pub struct Links {
     chance: Arc<Mutex<StdRng>>,
 }
 
-/// One link, one way, as one connection finds it.
+/// One connection's view of a directed link.
 #[derive(Clone)]
 pub(super) struct Link {
     at: usize,
@@ -38,19 +38,19 @@ pub(super) struct Link {
 }
 
 impl Links {
-    /// Good links among so many nodes.
+    /// Creates healthy links between `nodes` nodes.
     pub(super) fn new(nodes: usize, seed: u64) -> Self {
         let conditions = Arc::new(watch::Sender::new(vec![Condition::default(); nodes * nodes]));
         Self { nodes, conditions, chance: Arc::new(Mutex::new(StdRng::seed_from_u64(seed))) }
     }
 
-    /// Changes one link, one way.
+    /// Changes the condition of one directed link.
     pub fn change(&self, from: usize, to: usize, change: impl FnOnce(&mut Condition)) {
         let at = from * self.nodes + to;
         self.conditions.send_modify(|conditions| change(&mut conditions[at]));
     }
 
-    /// Makes all links good again.
+    /// Clears all faults.
     pub fn heal(&self) {
         self.conditions.send_modify(|conditions| {
             for one in conditions {
@@ -59,7 +59,7 @@ impl Links {
         });
     }
 
-    /// Waits until something can pass both ways, as a handshake must.
+    /// Waits until both directions are unblocked, as a handshake requires.
     pub(super) async fn passable(&self, from: usize, to: usize) {
         let (up, down) = (from * self.nodes + to, to * self.nodes + from);
         let mut conditions = self.conditions.subscribe();
@@ -67,7 +67,7 @@ impl Links {
         open.expect("the links are there as long as this");
     }
 
-    /// One link for one connection.
+    /// Returns a view of a link for a new connection.
     pub(super) fn link(&self, from: usize, to: usize) -> Link {
         let at = from * self.nodes + to;
         let conditions = self.conditions.subscribe();
@@ -77,31 +77,31 @@ impl Links {
 }
 
 impl Link {
-    /// What it is like now.
+    /// Returns the current condition.
     pub fn condition(&self) -> Condition {
         self.conditions.borrow()[self.at]
     }
 
-    /// How long the next piece is under way.
+    /// Returns a random delay for the next chunk.
     pub fn delay(&self) -> Duration {
         let most = self.condition().delay_max;
         let mut chance = self.chance.lock().unwrap_or_else(PoisonError::into_inner);
         most.mul_f64(chance.random_range(0.3..=1.0))
     }
 
-    /// Whether the connection was torn since it began.
+    /// Returns whether the link was reset since the connection was opened.
     pub fn is_torn(&self) -> bool {
         self.condition().torn != self.torn_before
     }
 
-    /// Waits until something can pass, or the connection is torn.
+    /// Waits until the link is unblocked or reset.
     pub async fn passable(&mut self) {
         let (at, before) = (self.at, self.torn_before);
         let open = self.conditions.wait_for(|all| !all[at].held || all[at].torn != before).await;
         drop(open);
     }
 
-    /// Waits until the connection is torn.
+    /// Waits until the link is reset.
     pub async fn torn(&mut self) {
         let (at, before) = (self.at, self.torn_before);
         drop(self.conditions.wait_for(|all| all[at].torn != before).await);

@@ -1,7 +1,7 @@
-//! Links between the nodes, on which bytes are delayed, held back, thinned out or torn.
+//! A proxy between the nodes that can delay, block, throttle or reset their connections.
 //!
-//! Members know each other by the addresses of a proxy. It finds out which node calls, so that each
-//! of the six links has a condition of its own: a cut can be one-way.
+//! Members know each other by proxy addresses. The proxy identifies the calling node, so each of
+//! the six directed links has its own condition and a partition can be one-way.
 
 mod caller;
 mod link;
@@ -15,7 +15,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 
-/// Links open for traffic, until this is dropped.
+/// A running proxy. Dropping it closes all connections.
 pub struct Proxy {
     /// The conditions of all links.
     pub links: Links,
@@ -23,7 +23,8 @@ pub struct Proxy {
 }
 
 impl Proxy {
-    /// Listens where the members of this cluster believe their peers to be. Its nodes run.
+    /// Listens on the addresses by which the cluster's members know each other. The nodes must be
+    /// running.
     pub async fn before(cluster: &Cluster, seed: u64) -> Self {
         let links = Links::new(cluster.nodes.len(), seed);
         let processes: Vec<u32> = cluster.nodes.iter().map(|node| node.process()).collect();
@@ -39,13 +40,13 @@ impl Proxy {
     }
 }
 
-/// Takes connections to one node. They end with the listener.
+/// Accepts connections to one node. They are closed when this task ends.
 async fn listen(listener: TcpListener, real: u16, to: usize, processes: Vec<u32>, links: Links) {
     let mut under_way = JoinSet::new();
     loop {
         let (near, peer) = listener.accept().await.expect("there are descriptors left");
         let here = listener.local_addr().expect("it is bound");
-        // Whoever is gone already needs no link.
+        // Skip the connection if the caller has already exited.
         let Some(from) = caller::find(peer, here, &processes) else { continue };
         let links = links.clone();
         under_way.spawn(async move {
@@ -58,10 +59,10 @@ async fn listen(listener: TcpListener, real: u16, to: usize, processes: Vec<u32>
     }
 }
 
-/// Carries bytes both ways until both have said their last, or the connection is torn.
+/// Relays bytes in both directions until both are closed or the connection is reset.
 async fn carry(near: TcpStream, far: TcpStream, from: usize, to: usize, links: Links) {
     for end in [&near, &far] {
-        // Delay is the links' business, not the sockets'.
+        // Only the link's condition should add delay, not Nagle's algorithm.
         drop(end.set_nodelay(true));
     }
     let (mut near_in, mut near_out) = near.into_split();
@@ -70,14 +71,14 @@ async fn carry(near: TcpStream, far: TcpStream, from: usize, to: usize, links: L
         let up = pump::run(&mut near_in, &mut far_out, links.link(from, to));
         let down = pump::run(&mut far_in, &mut near_out, links.link(to, from));
         tokio::pin!(up, down);
-        // One that has said everything one way may go on the other; a torn one ends both ways.
+        // After a clean close of one direction, the other continues. A reset ends both.
         tokio::select! {
             end = &mut up => end == End::Torn || down.await == End::Torn,
             end = &mut down => end == End::Torn || up.await == End::Torn,
         }
     };
     if torn {
-        // What is closed like this is reset, not finished.
+        // A zero linger time makes the close send RST instead of FIN.
         for end in [&near_out, &far_out] {
             drop(end.as_ref().set_zero_linger());
         }

@@ -1,4 +1,4 @@
-//! Carries bytes one way, as the link allows.
+//! Copies bytes in one direction, subject to the link's condition.
 
 use super::link::Link;
 use std::time::Duration;
@@ -7,28 +7,28 @@ use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
-/// Bytes of a piece at most.
+/// Maximum chunk size in bytes.
 const PIECE_BYTES: usize = 16 << 10;
 
-/// Pieces under way: beyond them whoever sends is held back, as by a full pipe.
+/// Maximum number of chunks in flight. Beyond it, the sender gets backpressure.
 const PIECES_MAX: usize = 64;
 
-/// How one way ended.
+/// How one direction ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
-    /// Everything was said.
+    /// The sender closed it cleanly.
     Said,
-    /// The connection broke in the middle.
+    /// The connection was reset or broke.
     Torn,
 }
 
-/// Some bytes, and when they arrive.
+/// A chunk of bytes and its delivery time.
 struct Piece {
     bytes: Vec<u8>,
     due: Instant,
 }
 
-/// Carries everything from one end to the other.
+/// Copies all bytes from `from` to `to`.
 pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link: Link) -> End {
     let (send, receive) = mpsc::channel(PIECES_MAX);
     let reading = read(from, send, link.clone());
@@ -40,7 +40,7 @@ pub(super) async fn run(from: &mut OwnedReadHalf, to: &mut OwnedWriteHalf, link:
     }
 }
 
-/// Takes pieces in until there are no more.
+/// Reads chunks until the end of the stream.
 async fn read(from: &mut OwnedReadHalf, send: mpsc::Sender<Piece>, link: Link) {
     let mut bytes = vec![0; PIECE_BYTES];
     while let Ok(count @ 1..) = from.read(&mut bytes).await {
@@ -51,7 +51,7 @@ async fn read(from: &mut OwnedReadHalf, send: mpsc::Sender<Piece>, link: Link) {
     }
 }
 
-/// Gives pieces out in order, each when it is due and the link is open.
+/// Writes chunks in order, each once it is due and the link is unblocked.
 async fn write(mut receive: mpsc::Receiver<Piece>, to: &mut OwnedWriteHalf, mut link: Link) -> End {
     loop {
         let piece = tokio::select! {
@@ -65,7 +65,7 @@ async fn write(mut receive: mpsc::Receiver<Piece>, to: &mut OwnedWriteHalf, mut 
         };
         tokio::time::sleep_until(due).await;
         if link.is_torn() {
-            // Half of a message arrives.
+            // Deliver half of the chunk before the reset.
             drop(to.write_all(&bytes[..bytes.len() / 2]).await);
             return End::Torn;
         }

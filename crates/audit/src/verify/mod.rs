@@ -1,4 +1,4 @@
-//! Judging an export, from front to back, in memory for one batch.
+//! Verifies an export in one pass, holding one batch in memory at a time.
 
 use crate::chain::{Hash, chain};
 use crate::events;
@@ -11,28 +11,29 @@ use crate::limits::TEXT_BYTES_MAX;
 use crate::tree::leaf;
 use std::io::Read;
 
-/// What an export that holds says.
+/// The summary of a valid export.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// What it says of itself.
+    /// The export's header.
     pub header: Header,
-    /// Where the journal stands behind the last batch, signed.
+    /// The signed head after the last batch.
     pub head: SignedHead,
-    /// Batches in the export.
+    /// The number of batches in the export.
     pub batches: u64,
-    /// Events in them.
+    /// The number of events in those batches.
     pub events: u64,
-    /// Signed heads in it, all of which hold.
+    /// The number of signed heads, all of them verified.
     pub heads: u64,
 }
 
-/// Verifies an export: every checksum, every link of the chain, the order of revisions and moments,
-/// every signed head against the tree over the batches before it, and that nothing is missing at
-/// either end. With `trusted` keys, one of them must have signed; without any the export vouches
-/// for itself under the key that it names, which the caller then compares by other means.
+/// Verifies an export: every checksum, every link of the chain, the order of revisions and
+/// timestamps, every signed head against the tree over the preceding batches, and that nothing is
+/// missing at either end. If `trusted` is not empty, one of its keys must have signed the export.
+/// Otherwise the export is checked against the key in its header, which the caller must
+/// authenticate by other means.
 ///
 /// # Errors
-/// What is wrong and where, or why it cannot be read.
+/// The problem and its location, or a read error.
 pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyError> {
     let mut frames = match Frames::new(input) {
         Ok(frames) => frames,
@@ -52,13 +53,13 @@ pub fn verify(input: impl Read, trusted: &[[u8; 32]]) -> Result<Report, VerifyEr
     }
 }
 
-/// Where a problem is, from how far everything before it holds.
+/// Locates a problem, based on how far verification had succeeded.
 fn locate(problem: Problem, offset: u64, journey: Option<&Journey>) -> Finding {
     let Some(journey) = journey else {
         return Finding { problem, offset, batch: None, first: 1, last: None };
     };
     if let Problem::Head | Problem::Signature | Problem::Stranger = problem {
-        // What was signed last still holds; something behind it does not.
+        // Everything up to the last valid signature is verified, so the problem is after it.
         let (first, last) = (journey.vouched + 1, Some(journey.at.revision));
         return Finding { problem, offset, batch: None, first, last };
     }
@@ -66,15 +67,15 @@ fn locate(problem: Problem, offset: u64, journey: Option<&Journey>) -> Finding {
     Finding { problem, offset, batch, first: journey.at.revision + 1, last: journey.last }
 }
 
-/// How far the reading has come.
+/// The progress of a verification.
 struct Journey {
     at: Base,
     batches: u64,
     heads: u64,
-    /// Up to which revision a signature vouches.
+    /// The last revision covered by a valid signature.
     vouched: u64,
     newest: Option<SignedHead>,
-    /// Whether a batch is being looked at, and its last revision once that is known.
+    /// Whether the current frame is a batch. `last` is its last revision, once known.
     in_batch: bool,
     last: Option<u64>,
 }
@@ -104,7 +105,7 @@ fn go<R: Read>(
         last: None,
     });
     loop {
-        // A frame whose bytes were changed is most likely a batch, and is counted as one.
+        // A corrupt frame is most likely a batch, so it is reported as one.
         (journey.in_batch, journey.last) = (journey.at.revision < header.last, None);
         let kind = frames.advance()?;
         journey.in_batch = kind == Kind::Batch;
@@ -138,7 +139,7 @@ impl Journey {
         let (last, content) = content.split_first_chunk().ok_or(Problem::Frame)?;
         let (head, payload) = content.split_first_chunk::<32>().ok_or(Problem::Frame)?;
         let (first, last) = (u64::from_le_bytes(*first), u64::from_le_bytes(*last));
-        // The file's own word for it; the chain says below whether it is true.
+        // This is only the file's claim. The chain check below verifies it.
         self.last = Some(last).filter(|last| *last >= first && first == self.at.revision + 1);
         if first != self.at.revision.wrapping_add(1) || last < first {
             return Err(Problem::Gap);

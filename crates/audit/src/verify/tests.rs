@@ -1,4 +1,4 @@
-//! Exports that hold, and exports that somebody or something changed.
+//! Tests valid, corrupt and tampered exports.
 
 use super::*;
 use crate::export;
@@ -9,7 +9,7 @@ use proptest::prelude::*;
 
 const PER_BATCH: u64 = 3;
 
-/// A batch of three revisions with one event each.
+/// Returns a batch of three revisions with one event each.
 fn payload(first: u64) -> Vec<u8> {
     let mut bytes = vec![8, 1, 16, u8::try_from(first).expect("small"), 25];
     bytes.extend((1_000 + first).to_le_bytes());
@@ -24,8 +24,8 @@ fn signer() -> Signer {
     Signer::new(&[5; 32])
 }
 
-/// An export of so many batches after so many others, with a head every `per_head`, and where each
-/// of its batches begins.
+/// Builds an export of `count` batches that follow `before` earlier ones, with a head every
+/// `per_head`. Also returns the offset of each batch.
 fn export(before: u64, count: u64, per_head: u64) -> (Vec<u8>, Vec<usize>) {
     export_of(before, count, per_head, &payload)
 }
@@ -92,7 +92,7 @@ fn finding(bytes: &[u8]) -> Finding {
     }
 }
 
-/// Makes a frame's checksum fit its content again, as somebody with time would.
+/// Recomputes a frame's checksum, as an attacker would.
 fn seal(bytes: &mut [u8], start: usize) {
     let length = u32::from_le_bytes(bytes[start..start + 4].try_into().expect("four"));
     let content = start + PREFIX_BYTES;
@@ -149,7 +149,7 @@ fn what_was_changed_with_its_checksum_is_found_by_the_chain() {
 
 #[test]
 fn what_was_changed_with_all_hashes_is_found_by_the_next_signature() {
-    // The forger writes history anew from batch 5 on, but has no key but his own.
+    // The attacker rewrites history from batch 5 on, but does not have the node's key.
     let forged = |first: u64| {
         let mut bytes = payload(first);
         if first == 13 {
@@ -159,7 +159,7 @@ fn what_was_changed_with_all_hashes_is_found_by_the_next_signature() {
     };
     let (honest, _) = export(0, 9, 3);
     let (forgery, _) = export_of(0, 9, 3, &forged);
-    // All his batches, with the signed heads of the honest export.
+    // Combine the forged batches with the signed heads of the genuine export.
     let (mut bytes, mut at) = (forgery.clone(), MAGIC.len());
     while at < bytes.len() {
         let length = u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four")) as usize;
@@ -199,7 +199,7 @@ fn an_export_that_ends_early_or_late_is_found() {
     assert_eq!(finding(&whole[..starts[2]]).problem, Problem::Short);
     let longer = [whole.as_slice(), b"x"].concat();
     assert_eq!(finding(&longer).problem, Problem::Long);
-    // A batch left out altogether, checksums and all.
+    // A whole batch frame is removed.
     let gap = [&whole[..starts[0]], &whole[starts[1]..]].concat();
     assert_eq!((finding(&gap).problem, finding(&gap).first), (Problem::Gap, 1));
 }
@@ -234,7 +234,7 @@ proptest! {
             prop_assert_eq!(found.problem, Problem::Foreign);
             return Ok(());
         }
-        // The frame that was touched, and no other, is named.
+        // The finding points to exactly the modified frame.
         let rest = &bytes[found.offset as usize..];
         prop_assert!(rest.len() >= at - found.offset as usize);
         if let Some(batch) = starts.iter().rposition(|start| *start <= at) {

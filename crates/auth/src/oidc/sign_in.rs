@@ -1,5 +1,5 @@
-//! Signing in once, in a browser (RFC 7636) or on a machine without one (RFC 8628), and staying
-//! signed in.
+//! The OpenID Connect client: browser sign-in with PKCE (RFC 7636), the device flow (RFC 8628) and
+//! token refresh.
 
 use crate::http_client::Web;
 use crate::limits::{CODE_PATIENCE, POLL_PAUSE, PROVIDER_ERROR_CHARACTERS_MAX};
@@ -10,8 +10,8 @@ use serde::de::DeserializeOwned;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// An institution's OpenID Connect provider, asked by a program that it knows by name. It keeps
-/// whoever calls it waiting: a server asks it on a thread that may block.
+/// A client of an institution's OpenID Connect provider. Its methods block, so a server must call
+/// them on a blocking thread.
 #[derive(Debug)]
 pub struct Provider {
     web: Web,
@@ -28,36 +28,36 @@ struct Endpoints {
     revocation_endpoint: Option<String>,
 }
 
-/// What a person is asked to do in a browser, on any machine.
+/// A device authorization response: the code that the user confirms in a browser on any machine.
 #[derive(Debug, Deserialize)]
 pub struct Invitation {
     device_code: Secret,
     user_code: String,
     verification_uri: String,
-    /// The same with the code in it, where the provider offers that.
+    /// The verification URL with the code included, if the provider offers one.
     verification_uri_complete: Option<String>,
     expires_in: u64,
     interval: Option<u64>,
 }
 
-/// What a provider gives to somebody who signed in.
+/// The tokens that a provider issues after sign-in.
 #[derive(Debug, Deserialize)]
 pub struct Tokens {
-    /// What proves to a cluster who they are.
+    /// The access token, presented to the cluster.
     #[serde(rename = "access_token")]
     pub access: Secret,
-    /// What the provider gives another one for.
+    /// The refresh token, exchanged for a new access token.
     #[serde(rename = "refresh_token")]
     pub refresh: Option<Secret>,
 }
 
-/// Why nobody is signed in.
+/// The reason why sign-in failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.texts().en)]
 pub enum SignInError {
-    /// The provider cannot be asked, or answers something else.
+    /// The provider is unreachable or sent an unexpected response.
     Unanswered(Texts<String>),
-    /// The provider offers no sign-in from another machine.
+    /// The provider does not support the device flow.
     NoCodes {
         /// The provider.
         issuer: String,
@@ -67,14 +67,14 @@ pub enum SignInError {
         /// The provider.
         issuer: String,
     },
-    /// The provider refused.
+    /// The provider rejected the request.
     Refused {
         /// The provider.
         issuer: String,
-        /// Its word for it, and what it adds.
+        /// The provider's error code and description.
         error: String,
     },
-    /// Nobody confirmed in time.
+    /// The user did not confirm the code in time.
     Expired,
 }
 
@@ -89,7 +89,7 @@ impl SignInError {
         Self::Refused { issuer: issuer.to_owned(), error }
     }
 
-    /// In Spanish and in English.
+    /// Returns the message in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -110,10 +110,10 @@ enum Answer<T> {
 }
 
 impl Provider {
-    /// Finds out where the provider of this name is asked, by a program that it knows as `client`.
+    /// Discovers the endpoints of an issuer, for use with the client id `client`.
     ///
     /// # Errors
-    /// It does not answer, or calls itself otherwise.
+    /// If the provider does not respond, or reports a different issuer name.
     pub fn find(issuer: &str, client: &str) -> Result<Self, SignInError> {
         let found = || {
             let web = Web::new(None, issuer)?;
@@ -123,12 +123,12 @@ impl Provider {
         found().map_err(SignInError::Unanswered)
     }
 
-    /// Begins to sign somebody in: they confirm a code in a browser. The scope is the provider's
-    /// word for what is asked for; some also want to be told for which service (`resource`).
-    /// PKCE is always sent: Keycloak can require it, and other providers must ignore it.
+    /// Starts the device flow, in which the user confirms a code in a browser. Some providers need
+    /// the target service (`resource`) in addition to the scope. PKCE is always sent: Keycloak can
+    /// require it, and other providers must ignore it.
     ///
     /// # Errors
-    /// The provider refuses, or does not do that.
+    /// If the provider rejects the request or does not support the device flow.
     pub fn invite(
         &self,
         scope: &str,
@@ -144,10 +144,10 @@ impl Provider {
         self.given(self.ask(address, form)?)
     }
 
-    /// Waits until the code is confirmed, and gets the tokens.
+    /// Polls until the code is confirmed, and returns the tokens.
     ///
     /// # Errors
-    /// It was refused, or not confirmed in time.
+    /// If the request is rejected or not confirmed in time.
     pub fn await_tokens(
         &self,
         invitation: &Invitation,
@@ -168,26 +168,26 @@ impl Provider {
                 Ok(Answer::Refused { error, .. }) if error == "slow_down" => pause += POLL_PAUSE,
                 Ok(Answer::Refused { error, .. }) if error == "expired_token" => break,
                 Ok(answer) => return self.given(answer),
-                // A provider that is away for a moment is asked again, later.
+                // Back off and retry if the provider is temporarily unavailable.
                 Err(error) => (failure, pause) = (error, pause * 2),
             }
         }
         Err(failure)
     }
 
-    /// Where a browser signs in.
+    /// Returns the URL of the provider's sign-in page.
     ///
     /// # Errors
-    /// The provider offers no such page.
+    /// If the provider has none.
     pub fn page(&self) -> Result<&str, SignInError> {
         let page = self.endpoints.authorization_endpoint.as_deref();
         page.ok_or_else(|| SignInError::NoPage { issuer: self.issuer.clone() })
     }
 
-    /// The tokens for the code with which a browser came back to `redirect`.
+    /// Exchanges the authorization code that a browser brought to `redirect` for tokens.
     ///
     /// # Errors
-    /// The provider refuses, or does not answer.
+    /// If the provider rejects it or does not respond.
     pub fn redeem(
         &self,
         [code, verifier, redirect]: [&str; 3],
@@ -199,19 +199,19 @@ impl Provider {
         self.given(self.ask(&self.endpoints.token_endpoint, form)?)
     }
 
-    /// New tokens for somebody who signed in before.
+    /// Exchanges a refresh token for new tokens.
     ///
     /// # Errors
-    /// The provider refuses, and they sign in again; or it does not answer.
+    /// If the provider does not respond, or rejects the token so that the user must sign in again.
     pub fn renew(&self, refresh: &str) -> Result<Tokens, SignInError> {
         let form = vec![("grant_type", "refresh_token"), ("refresh_token", refresh)];
         self.given(self.ask(&self.endpoints.token_endpoint, form)?)
     }
 
-    /// Has the provider forget what it gives new tokens for, where it offers that (RFC 7009).
+    /// Revokes a refresh token, if the provider supports that (RFC 7009).
     ///
     /// # Errors
-    /// It does not answer.
+    /// If the provider does not respond.
     pub fn forget(&self, refresh: &str) -> Result<(), SignInError> {
         let Some(address) = &self.endpoints.revocation_endpoint else { return Ok(()) };
         let form = [("token", refresh), ("client_id", &self.client)];
@@ -225,7 +225,7 @@ impl Provider {
     ) -> Result<Answer<T>, SignInError> {
         form.push(("client_id", &self.client));
         let text = self.web.post(address, &form).map_err(SignInError::Unanswered)?;
-        // The parser's complaint could repeat a token.
+        // The parser's error message could contain a token.
         let strange = |_| SignInError::Unanswered(t!("auth-no-answer", address));
         serde_json::from_str(text.reveal()).map_err(strange)
     }
@@ -242,20 +242,20 @@ impl Provider {
 }
 
 impl Invitation {
-    /// Where they go.
+    /// Returns the URL that the user must open.
     #[must_use]
     pub fn address(&self) -> String {
         printable(self.verification_uri_complete.as_ref().unwrap_or(&self.verification_uri))
     }
 
-    /// What they type there.
+    /// Returns the code that the user must enter.
     #[must_use]
     pub fn code(&self) -> String {
         printable(&self.user_code)
     }
 }
 
-/// What somebody else wrote, without what would move a terminal about.
+/// Removes control characters from untrusted text, so that it is safe to print.
 fn printable(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_control()).collect()
 }

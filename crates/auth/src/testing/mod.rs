@@ -1,4 +1,4 @@
-//! An issuer for tests: it signs in every way, and whatever it is told.
+//! A test issuer that signs arbitrary claims with any supported algorithm.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,10 +12,10 @@ use ring::signature::{
 };
 use serde_json::{Value, json};
 
-/// What it calls itself.
+/// The test issuer's name.
 pub const ISSUER: &str = "https://login.example/realms/staff";
 
-/// A key with its published half.
+/// A signing key pair.
 pub enum Signer {
     Rsa(RsaKeyPair),
     Ecdsa(EcdsaKeyPair, &'static str),
@@ -27,7 +27,7 @@ pub fn encoded(bytes: impl AsRef<[u8]>) -> String {
 }
 
 impl Signer {
-    /// A key that is used nowhere else.
+    /// Returns an RSA key that is used only in tests.
     pub fn rsa() -> Self {
         Self::Rsa(RsaKeyPair::from_pkcs8(include_bytes!("rsa.der")).expect("it is one"))
     }
@@ -51,7 +51,7 @@ impl Signer {
         Self::Ed25519(Ed25519KeyPair::from_seed_unchecked(&[seed; 32]).expect("32 bytes"))
     }
 
-    /// What is published of it.
+    /// Returns the public key as a JWK.
     pub fn published(&self, id: &str) -> Value {
         let mut jwk = match self {
             Self::Rsa(pair) => {
@@ -72,7 +72,7 @@ impl Signer {
         jwk
     }
 
-    /// A token with this header and these claims, whatever they say.
+    /// Signs a token with this header and these claims, valid or not.
     pub fn token(&self, header: &Value, claims: &Value) -> String {
         let message = format!("{}.{}", encoded(header.to_string()), encoded(claims.to_string()));
         let signature = self.sign(header["alg"].as_str(), message.as_bytes());
@@ -95,7 +95,7 @@ impl Signer {
     }
 }
 
-/// What a good access token of a referral desk's clerk says, from now on for an hour.
+/// Returns the claims of a valid one-hour access token for a referral desk clerk.
 pub fn clerk() -> Value {
     let now = get_current_timestamp();
     json!({

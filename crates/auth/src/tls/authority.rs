@@ -1,4 +1,5 @@
-//! A cluster's own small authority: a directory with its key, what it issued and what it revoked.
+//! A cluster's built-in certificate authority (CA): a directory with its key, issued certificates
+//! and revocation list.
 
 use crate::tls::files::{self, Problem};
 use crate::{Certificate, Certified, FileError, Void};
@@ -16,25 +17,25 @@ use std::time::Duration;
 use uuid::Uuid;
 use webpki::{BorrowedCertRevocationList, EndEntityCert};
 
-/// The authority's certificate: everybody needs it.
+/// The CA certificate, needed by every node and client.
 const CERTIFICATE: &str = "authority.pem";
-/// Its key: nobody else may have it.
+/// The CA's private key.
 const KEY: &str = "authority.key";
-/// The list of what it revoked: every node needs it.
+/// The revocation list, needed by every node.
 const REVOKED: &str = "revoked.pem";
-/// The directory with every certificate that it issued: what is not known cannot be revoked.
+/// The directory with a copy of every issued certificate, which is needed to revoke it.
 const ISSUED: &str = "issued";
 
 const DAY: Duration = Duration::from_secs(86_400);
-/// How long the authority itself lasts.
+/// The validity of the CA certificate, in days.
 const OWN_DAYS: u32 = 3_653;
-/// Clocks that are late take a new certificate too.
+/// Certificates are backdated by this much, so that hosts with slow clocks accept them.
 const CLOCKS_DIFFER: Duration = Duration::from_secs(3_600);
 
-/// How those on a node's own machine call it.
+/// The loopback names added to every node certificate.
 const HERE: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
-/// An authority, open to issue and revoke.
+/// An open CA that can issue and revoke certificates.
 #[derive(Debug)]
 pub struct Authority {
     directory: PathBuf,
@@ -42,25 +43,25 @@ pub struct Authority {
     issuer: Issuer<'static, KeyPair>,
 }
 
-/// A certificate that an authority issued.
+/// A certificate that the CA issued.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Issued {
-    /// What it proves.
+    /// The certificate's identity and validity.
     pub certificate: Certificate,
     /// Whether it was revoked.
     pub is_revoked: bool,
-    /// Where it lies; its key lies beside it and ends in `.key`.
+    /// The certificate's path. Its key is next to it, with the extension `.key`.
     pub file: PathBuf,
 }
 
 impl Authority {
-    /// For how many days a certificate may be issued.
+    /// The allowed validity of a certificate, in days.
     pub const DAYS: RangeInclusive<u16> = 7..=365;
 
-    /// Makes the authority of a cluster, in a directory that has none.
+    /// Creates a cluster's CA in a directory.
     ///
     /// # Errors
-    /// When there is one, or the directory cannot be written.
+    /// If the directory already has a CA or cannot be written.
     pub fn make(directory: &Path, cluster: &str) -> Result<Self, FileError> {
         let file = directory.join(KEY);
         if file.exists() {
@@ -80,10 +81,10 @@ impl Authority {
         Ok(made)
     }
 
-    /// Opens the authority in a directory.
+    /// Opens the CA in a directory.
     ///
     /// # Errors
-    /// When there is none, or others than its owner may read its key.
+    /// If there is none, or its key is readable by other users.
     pub fn open(directory: &Path) -> Result<Self, FileError> {
         let (file, certificate) = (directory.join(KEY), directory.join(CERTIFICATE));
         let key = key(&file)?;
@@ -102,29 +103,29 @@ impl Authority {
         Ok(Self { directory: directory.to_path_buf(), cluster, issuer })
     }
 
-    /// The cluster that it is for.
+    /// Returns the name of the CA's cluster.
     #[must_use]
     pub fn cluster(&self) -> &str {
         &self.cluster
     }
 
-    /// The file with its certificate.
+    /// Returns the path of the CA certificate.
     #[must_use]
     pub fn file(&self) -> PathBuf {
         self.directory.join(CERTIFICATE)
     }
 
-    /// The file with what it revoked.
+    /// Returns the path of the revocation list.
     #[must_use]
     pub fn revoked_file(&self) -> PathBuf {
         self.directory.join(REVOKED)
     }
 
-    /// Issues a certificate for so many days; a node's also says by which IP addresses and host
-    /// names it is reached. Whoever has a key keeps it, so that a renewal is one file.
+    /// Issues a certificate valid for `days` days. A node's certificate also lists its IP addresses
+    /// and host names. An existing key is reused, so that a renewal changes only one file.
     ///
     /// # Errors
-    /// When an address is none, the days are out of their bounds, or a file cannot be written.
+    /// If an address is invalid, `days` is out of range, or a file cannot be written.
     pub fn issue(
         &self,
         certified: Certified,
@@ -156,10 +157,10 @@ impl Authority {
         Ok(Issued { certificate, is_revoked: false, file })
     }
 
-    /// Revokes every certificate of somebody, and forgets their key. Returns how many there were.
+    /// Revokes all certificates of a subject and deletes its key. Returns the number revoked.
     ///
     /// # Errors
-    /// When they have none, or a file cannot be written.
+    /// If there is none to revoke, or a file cannot be written.
     pub fn revoke(&self, certified: &Certified) -> Result<usize, FileError> {
         let mut revoked = self.revoked()?;
         let before = revoked.len();
@@ -185,10 +186,10 @@ impl Authority {
         }
     }
 
-    /// Everything that it issued and that has not expired, by name and age.
+    /// Returns all unexpired certificates that the CA issued, sorted by name and age.
     ///
     /// # Errors
-    /// When a file cannot be read.
+    /// If a file cannot be read.
     pub fn issued(&self) -> Result<Vec<Issued>, FileError> {
         let (revoked, now) = (self.revoked()?, UnixTime::now().as_secs());
         let read = self.all("")?.into_iter().filter_map(|der| {
@@ -205,7 +206,7 @@ impl Authority {
         self.directory.join(format!("{}.pem", stem(certified)))
     }
 
-    /// The certificates whose files begin so, by name and age.
+    /// Returns the certificates whose file names have this prefix, sorted by name and age.
     fn all(&self, begins: &str) -> Result<Vec<CertificateDer<'static>>, FileError> {
         let directory = self.directory.join(ISSUED);
         let unreadable = |error| Problem::System(error).of(&directory);
@@ -281,14 +282,15 @@ impl Authority {
     }
 }
 
-/// `node-1`, `facility-OCIMB000011`, `operator-1`.
+/// Returns a subject's file stem: `node-1`, `facility-OCIMB000011`, `operator-1`.
 fn stem(certified: &Certified) -> String {
     let name = certified.to_string();
     let parts: Vec<&str> = name.rsplitn(3, '/').take(2).collect();
     format!("{}-{}", parts[1], parts[0])
 }
 
-/// What an authority says of itself: the same each time it is opened.
+/// Returns the parameters of the CA certificate, whose identity is the same each time the CA is
+/// opened.
 fn own(cluster: &str) -> Result<CertificateParams, rcgen::Error> {
     let mut params = CertificateParams::default();
     let name = format!("cupo://{cluster}/authority");
@@ -321,7 +323,7 @@ fn entry(serial: &[u8], when: UnixTime) -> RevokedCertParams {
     }
 }
 
-/// A key of the kind that all programs know and that costs nodes least.
+/// Generates a P-256 key, which all clients support and which is cheapest for nodes.
 fn new_key() -> Result<KeyPair, rcgen::Error> {
     KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
 }

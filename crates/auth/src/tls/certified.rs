@@ -1,43 +1,43 @@
-//! Whom a certificate names.
+//! The subject of a certificate.
 
 use ledger::model::{Author, Clues, Role};
 use std::fmt;
 use std::str::FromStr;
 
-/// Whom a certificate is for, as a URI among its names.
+/// A certificate's subject, encoded as a URI subject alternative name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Certified {
     /// A node: `cupo://three/node/1`, with the cluster's name.
     Node {
-        /// The cluster.
+        /// The cluster name.
         cluster: String,
-        /// Its number.
+        /// The node id.
         node: u64,
     },
     /// A facility's systems: `cupo://three/facility/OCIMB000011`.
     Facility {
-        /// The cluster.
+        /// The cluster name.
         cluster: String,
-        /// Which.
+        /// The facility's CLUES code.
         clues: Clues,
     },
-    /// Somebody by number and role: `cupo://three/operator/1`.
+    /// A user, by role and number: `cupo://three/operator/1`.
     Author {
-        /// The cluster.
+        /// The cluster name.
         cluster: String,
-        /// Who.
+        /// The user's role and number.
         author: Author,
     },
 }
 
-/// What a connection's other end proved by its certificate.
+/// The verified certificate of a connection's peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
-    /// For whom it is.
+    /// The certificate's subject.
     pub certified: Certified,
     /// SHA-256 of the certificate, to which tokens can be bound (RFC 8705).
     pub thumbprint: [u8; 32],
-    /// Until when it holds, in seconds of Unix time.
+    /// The expiry in Unix seconds.
     pub until: u64,
 }
 

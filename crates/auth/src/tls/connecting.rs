@@ -1,4 +1,4 @@
-//! How connections begin: accepted at a node's ports, or made to nodes.
+//! Accepts connections on a node's ports and opens connections to nodes.
 
 use crate::tls::files::{self, FileError, Problem};
 use crate::tls::stream::{Stream, Unsecured, worded};
@@ -22,32 +22,34 @@ use tokio_rustls::client::TlsStream;
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tower::{Service, service_fn};
 
-/// With this byte begins whoever speaks TLS, and nobody else: a handshake's first.
+/// The first byte of a TLS handshake, which no plaintext client sends.
 const TLS_BEGINS: u8 = 0x16;
 
-/// How long the other end's word on a certificate is waited for: across the country and back.
+/// How long to wait for the server to accept or reject a client certificate: one round trip across
+/// the country.
 const JUDGED_WITHIN: Duration = Duration::from_millis(500);
 
-/// One of a node's ports under TLS.
+/// The TLS acceptor for one of a node's ports.
 #[derive(Clone, Debug)]
 pub struct Acceptor {
     tls: Tls,
-    /// Whether other nodes come by it, who must say who they are.
+    /// Whether this is the peer port, which requires a client certificate.
     is_for_peers: bool,
-    /// Whether those on the same machine may come without TLS.
+    /// Whether plaintext connections from localhost are accepted.
     takes_plain: bool,
     /// The certificate for clients that request a public host name.
     public: Option<PublicCertificate>,
 }
 
 impl Tls {
-    /// The port for callers. Those on the same machine may come without TLS.
+    /// Returns the acceptor for the client port. Localhost may connect without TLS.
     #[must_use]
     pub fn for_callers(&self) -> Acceptor {
         Acceptor { tls: self.clone(), is_for_peers: false, takes_plain: true, public: None }
     }
 
-    /// The port for other nodes. Where the cluster is on one machine they may come without TLS.
+    /// Returns the acceptor for the peer port. Peers of a single-machine cluster may connect
+    /// without TLS.
     #[must_use]
     pub fn for_peers(&self, on_one_machine: bool) -> Acceptor {
         Acceptor {
@@ -58,11 +60,11 @@ impl Tls {
         }
     }
 
-    /// Connects to the node of this number at `host:port`. On the same machine it may be one that
-    /// speaks no TLS yet.
+    /// Connects to node `number` at `host:port`. On localhost, falls back to plaintext if the node
+    /// has no TLS yet.
     ///
     /// # Errors
-    /// When nobody is there, or another.
+    /// If the connection fails or reaches a different node.
     pub async fn reach(&self, address: &str, number: u64) -> io::Result<Stream> {
         let stream = connect(address).await?;
         let other = stream.peer_addr()?;
@@ -97,10 +99,10 @@ impl Acceptor {
         Self { public, ..self }
     }
 
-    /// Lets a connection in, once it has greeted.
+    /// Accepts a connection and completes its handshake.
     ///
     /// # Errors
-    /// When it speaks no TLS where it must, or its certificate is refused.
+    /// If TLS is required but not used, or the certificate is rejected.
     pub async fn take(&self, stream: TcpStream) -> io::Result<Stream> {
         if self.takes_plain && is_here(stream.peer_addr()?) {
             let mut first = [0];
@@ -119,11 +121,11 @@ impl Acceptor {
     }
 }
 
-/// How a program reaches nodes under TLS.
+/// A client's TLS configuration for connecting to nodes.
 #[derive(Clone)]
 pub struct Outgoing {
     config: Arc<ClientConfig>,
-    /// Whether it presents a certificate.
+    /// Whether the client presents a certificate.
     presents: bool,
 }
 
@@ -134,11 +136,11 @@ impl fmt::Debug for Outgoing {
 }
 
 impl Outgoing {
-    /// Trusts the authorities in a file, or those that the system trusts; and presents a
-    /// certificate with its key.
+    /// Trusts the CAs in a file, or else the system's, and optionally presents a client
+    /// certificate.
     ///
     /// # Errors
-    /// What is wrong with one of the files.
+    /// If one of the files is invalid.
     pub fn new(authority: Option<&Path>, own: Option<(&Path, &Path)>) -> Result<Self, FileError> {
         let roots = match authority {
             Some(file) => authorities(file, &files::read(file)?)?,
@@ -172,10 +174,10 @@ impl Outgoing {
         Ok(Self { config: Arc::new(config), presents: own.is_some() })
     }
 
-    /// Connects to whoever is at `host:port`.
+    /// Connects to the server at `host:port`.
     ///
     /// # Errors
-    /// When nobody is there, or nobody whom the authorities know by this host.
+    /// If the connection fails, or the server's certificate is not trusted for this host.
     pub async fn reach(&self, address: &str) -> io::Result<Stream> {
         let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
         let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned());
@@ -190,7 +192,7 @@ impl Outgoing {
     }
 }
 
-/// Makes the connections of a channel of gRPC in this way, each within its time.
+/// Returns a gRPC channel connector that calls `reach` with a timeout.
 pub fn connector<F>(
     within: Duration,
     reach: impl Fn() -> F + Clone + Send + 'static,
@@ -208,8 +210,8 @@ where
     })
 }
 
-/// Waits for what the other end says of the certificate that it was shown. With TLS 1.3 that comes
-/// after the greeting: a refusal, or the first ticket for a return. Some servers give no tickets.
+/// Waits for the server to accept or reject the client certificate. In TLS 1.3 this follows the
+/// handshake, as an alert or the first session ticket. Some servers send no tickets.
 async fn judged(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
     let (socket, session) = stream.get_mut();
     let judged = async {
@@ -232,7 +234,7 @@ async fn judged(stream: &mut TlsStream<TcpStream>) -> io::Result<()> {
     tokio::time::timeout(JUDGED_WITHIN, judged).await.unwrap_or(Ok(()))
 }
 
-/// Reads what has come, and waits for nothing.
+/// A non-blocking reader.
 struct Ready<'a>(&'a TcpStream);
 
 impl io::Read for Ready<'_> {
@@ -243,17 +245,17 @@ impl io::Read for Ready<'_> {
 
 async fn connect(address: &str) -> io::Result<TcpStream> {
     let stream = TcpStream::connect(address).await?;
-    // Without it, small messages wait for each other's acknowledgements.
+    // Otherwise Nagle's algorithm delays small messages.
     stream.set_nodelay(true)?;
     Ok(stream)
 }
 
-/// Whether the other end is on this machine.
+/// Returns whether the address is a loopback address.
 fn is_here(other: SocketAddr) -> bool {
     other.ip().to_canonical().is_loopback()
 }
 
-/// Whether whoever was greeted under TLS answered as those do who speak none.
+/// Returns whether a handshake error indicates a server that does not speak TLS.
 fn is_plain(error: &io::Error) -> bool {
     use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
     matches!(error.kind(), BrokenPipe | ConnectionReset | UnexpectedEof)

@@ -1,4 +1,4 @@
-//! Files of certificates and keys, in PEM.
+//! PEM files of certificates and keys.
 
 use i18n::{Texts, t};
 use rustls::pki_types::pem::{self, PemObject};
@@ -9,47 +9,47 @@ use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-/// Bytes of a file that are read: a list of revoked certificates with a hundred thousand of them.
+/// The maximum bytes read from a file; enough for a revocation list of 100,000 certificates.
 const BYTES_MAX: u64 = 8 << 20;
 
 /// Permission bits that a secret file must not have. Its group may read it: Kubernetes mounts
 /// secrets as root with mode 0440, and gives the server access through the group.
 const FORBIDDEN_MODE: u32 = 0o037;
 
-/// A file of certificates that cannot be used.
+/// A certificate or key file that cannot be used.
 #[derive(Debug, thiserror::Error)]
 #[error("{}: {}", file.display(), problem.texts().en)]
 pub struct FileError {
-    /// Which.
+    /// The file's path.
     pub file: PathBuf,
-    /// What is wrong with it.
+    /// The problem with the file.
     pub problem: Problem,
 }
 
-/// What is wrong with a file of certificates.
+/// A problem with a certificate or key file.
 #[derive(Debug)]
 pub enum Problem {
-    /// The system does not give it, or does not take it.
+    /// Reading or writing the file failed.
     System(io::Error),
     /// Other users may access the secret in it, or its group may change it.
     OthersRead {
         /// The file's permissions.
         mode: u32,
     },
-    /// What it should hold is not there, or damaged.
+    /// The expected PEM content is missing or corrupt.
     Empty,
-    /// The key is another certificate's.
+    /// The key does not match the certificate.
     OtherKey,
-    /// The certificate would be refused.
+    /// The certificate would be rejected.
     Void(crate::Void),
-    /// The certificate is for somebody else.
+    /// The certificate has the wrong subject.
     OtherName {
-        /// Whom it names.
+        /// The actual subject.
         found: String,
-        /// Whom it should name.
+        /// The expected subject.
         wanted: String,
     },
-    /// Something that was asked for cannot stand in a certificate.
+    /// The requested certificate operation is invalid. Holds the reason in Spanish and English.
     Impossible(Texts<String>),
 }
 
@@ -61,7 +61,7 @@ impl FileError {
 }
 
 impl Problem {
-    /// In Spanish and in English.
+    /// Returns the description in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -77,14 +77,14 @@ impl Problem {
         }
     }
 
-    /// This problem of a file.
+    /// Attaches the file's path to the problem.
     #[must_use]
     pub fn of(self, file: &Path) -> FileError {
         FileError { file: file.to_path_buf(), problem: self }
     }
 }
 
-/// The bytes of a file; none where no file is named.
+/// Reads a file; returns no bytes if the path is empty.
 pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
     let mut bytes = Vec::new();
     if !file.as_os_str().is_empty() {
@@ -94,10 +94,10 @@ pub(crate) fn read(file: &Path) -> Result<Vec<u8>, FileError> {
     Ok(bytes)
 }
 
-/// The text of a file with a secret, which only its owner and its group may read.
+/// Reads a secret file as text. Only its owner and group may have access.
 ///
 /// # Errors
-/// When others may, or it cannot be read.
+/// If other users have access, or it cannot be read.
 pub fn secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
     let bytes = read_secret(file)?;
     let text = std::str::from_utf8(&bytes);
@@ -105,7 +105,7 @@ pub fn secret_text(file: &Path) -> Result<Zeroizing<String>, FileError> {
     Ok(Zeroizing::new(text.to_owned()))
 }
 
-/// The bytes of a file with a secret, which only its owner and its group may read.
+/// Reads a secret file, to which only its owner and group may have access.
 pub(crate) fn read_secret(file: &Path) -> Result<Zeroizing<Vec<u8>>, FileError> {
     let about = std::fs::metadata(file).map_err(|error| Problem::System(error).of(file))?;
     let mode = about.permissions().mode() & 0o777;
@@ -115,13 +115,13 @@ pub(crate) fn read_secret(file: &Path) -> Result<Zeroizing<Vec<u8>>, FileError> 
     read(file).map(Zeroizing::new)
 }
 
-/// All items of a kind in a file that was read.
+/// Parses all PEM items of one type from a file's contents.
 pub(crate) fn items<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Vec<T>, FileError> {
     let read: Result<Vec<T>, pem::Error> = T::pem_slice_iter(bytes).collect();
     read.map_err(|_| Problem::Empty.of(file))
 }
 
-/// Writes a file anew: who reads it meanwhile sees the old one or the new one, whole.
+/// Replaces a file atomically: readers see either the old or the new contents.
 pub(crate) fn write(file: &Path, bytes: &[u8], mode: u32) -> Result<(), FileError> {
     let unfinished = file.with_extension("unfinished");
     let written = || {
@@ -134,16 +134,16 @@ pub(crate) fn write(file: &Path, bytes: &[u8], mode: u32) -> Result<(), FileErro
     written().map_err(|error| Problem::System(error).of(file))
 }
 
-/// Where a node's certificates are. Empty for none.
+/// The paths of a node's TLS files. An empty path means none.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct TlsFiles {
-    /// Its certificate, and those between it and its authority.
+    /// The node's certificate, followed by any intermediates.
     pub certificate: PathBuf,
     /// The certificate's key, readable only by its owner and its group.
     pub key: PathBuf,
-    /// Certificates of the authorities whose word counts.
+    /// The certificates of the trusted CAs.
     pub authorities: PathBuf,
-    /// The authorities' lists of revoked certificates.
+    /// The CAs' revocation lists.
     pub revoked: PathBuf,
 }
 

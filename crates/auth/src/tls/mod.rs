@@ -1,4 +1,4 @@
-//! A node's TLS, as its files say, and as they come to say while it runs.
+//! A node's TLS configuration, reloaded when its files change.
 
 pub(crate) mod authority;
 pub(crate) mod certified;
@@ -25,36 +25,36 @@ use tokio::sync::watch;
 use webpki::EndEntityCert;
 use zeroize::Zeroizing;
 
-/// How often the files are looked at: what was revoked ends within this.
+/// The polling interval of the files. A revocation takes effect within this time.
 pub(crate) const LOOK_INTERVAL: Duration = Duration::from_secs(2);
 
-/// How long before its certificate ends a node says so, and how often.
+/// How many days before its certificate expires a node starts to warn, once a day.
 pub(crate) const WARNED_DAYS: u64 = 14;
 pub(crate) const DAY: u64 = 86_400;
 
-/// What is spoken under TLS.
+/// The ALPN protocol ids.
 pub(crate) const HTTP_2: &[u8] = b"h2";
 const HTTP_1: &[u8] = b"http/1.1";
 
-/// A node's TLS. It follows its files until the last copy is gone.
+/// A node's TLS configuration. It keeps reloading its files until the last clone is dropped.
 #[derive(Clone)]
 pub struct Tls(Arc<watch::Sender<Arc<Loaded>>>);
 
-/// What the files said when they were last good.
+/// The last valid version of the TLS files.
 pub(crate) struct Loaded {
     /// The node's own certificate.
     pub own: Certificate,
-    /// Whose certificates count.
+    /// The trusted CAs and revocation lists.
     pub trust: Arc<Trust>,
-    /// For those who call this node, with a certificate or without.
+    /// The server configuration for clients, whose certificates are optional.
     pub callers: Arc<ServerConfig>,
-    /// For other nodes that call this one.
+    /// The server configuration for peers.
     pub peers: Arc<ServerConfig>,
-    /// For calls to other nodes.
+    /// The client configuration for calls to peers.
     pub to_peers: Arc<ClientConfig>,
 }
 
-/// What stands in the files.
+/// The raw contents of the files.
 #[derive(PartialEq, Eq)]
 struct Contents {
     certificate: Vec<u8>,
@@ -97,11 +97,11 @@ impl Tls {
         }
     }
 
-    /// Reads the files of this node, and again whenever they change. While the new ones are wrong
-    /// the old ones count, and that is logged once. It needs tokio's runtime.
+    /// Loads the node's TLS files and reloads them when they change. Invalid new files are logged
+    /// once and ignored. Needs a tokio runtime.
     ///
     /// # Errors
-    /// What is wrong with one of them.
+    /// If one of the files is invalid.
     pub fn open(files: TlsFiles, node: Certified) -> Result<Self, FileError> {
         let contents = Contents::read(&files)?;
         let loaded = Loaded::new(&files, &contents, &node)?;
@@ -110,12 +110,12 @@ impl Tls {
         Ok(Self(sender))
     }
 
-    /// What the files say now.
+    /// Returns the current configuration.
     pub(crate) fn now(&self) -> Arc<Loaded> {
         Arc::clone(&self.0.borrow())
     }
 
-    /// Waits until a certificate that was good is so no more, and says why.
+    /// Waits until an accepted certificate becomes invalid, and returns the reason.
     pub(crate) fn over(
         &self,
         chain: Vec<CertificateDer<'static>>,
@@ -129,7 +129,7 @@ impl Tls {
                 if let Err(void) = trust.judge(&chain, usage, now) {
                     return void;
                 }
-                // A day at most: the machine's clock may be set.
+                // Sleep at most a day, because the system clock may be adjusted.
                 let left = until.saturating_sub(now.as_secs()).min(DAY) + 1;
                 tokio::select! {
                     changed = news.changed() => if changed.is_err() {
@@ -187,7 +187,7 @@ impl Loaded {
             config.alpn_protocols = vec![HTTP_2.to_vec()];
             Ok(Arc::new(config))
         };
-        // Whatever is wrong here is so with the key.
+        // Any failure here is caused by the key.
         let other_key = |_: rustls::Error| Problem::OtherKey.of(&files.key);
         Ok(Self {
             own,
@@ -199,13 +199,13 @@ impl Loaded {
     }
 }
 
-/// What TLS computes with.
+/// Returns the crypto provider for TLS.
 #[expect(deprecated, reason = "ring has no post-quantum algorithms; what has needs more to build")]
 pub(crate) fn provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
 
-/// Looks at the files again and again, until nobody needs them any more.
+/// Polls the files until the configuration is dropped.
 async fn follow(
     files: TlsFiles,
     node: Certified,

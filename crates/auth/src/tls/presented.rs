@@ -1,4 +1,4 @@
-//! What a certificate proves, read from its bytes; and why one proves nothing.
+//! Certificate parsing, and the reasons for rejecting a certificate.
 
 use crate::tls::files::{self, FileError, Problem};
 use crate::{Certificate, Certified};
@@ -10,26 +10,26 @@ use std::path::Path;
 use std::time::Duration;
 use webpki::{EndEntityCert, Error, KeyUsage};
 
-/// Why a certificate proves nothing.
+/// The reason why a certificate is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Void {
-    /// It cannot be read, or its signature is wrong.
+    /// It cannot be parsed, or its signature is invalid.
     Malformed,
-    /// Its time is over.
+    /// It has expired.
     Expired,
-    /// Its time has not come.
+    /// It is not yet valid.
     Early,
     /// It was revoked.
     Revoked,
-    /// No authority that counts here issued it.
+    /// It was not issued by a trusted CA.
     UnknownAuthority,
-    /// It is not for this use.
+    /// Its key usage does not allow this purpose.
     OtherUse,
-    /// It is not for the address that was called.
+    /// It is not valid for the address that was called.
     OtherAddress,
-    /// It names nobody of this cluster.
+    /// Its subject does not belong to this cluster.
     OtherCluster,
-    /// There is none, and one is needed.
+    /// A certificate is required, but none was presented.
     Missing,
 }
 
@@ -46,7 +46,7 @@ impl Void {
         Self::Missing,
     ];
 
-    /// In Spanish and in English, to follow "the certificate is refused: ".
+    /// Returns the reason in Spanish and English, worded to follow "the certificate is rejected: ".
     #[must_use]
     pub const fn texts(self) -> Message {
         match self {
@@ -66,7 +66,7 @@ impl Void {
         }
     }
 
-    /// What the other end said when it refused a certificate.
+    /// Converts the TLS alert with which the peer rejected a certificate.
     pub(crate) const fn of_alert(alert: AlertDescription) -> Option<Self> {
         Some(match alert {
             AlertDescription::BadCertificate | AlertDescription::DecryptError => Self::Malformed,
@@ -80,7 +80,7 @@ impl Void {
         })
     }
 
-    /// Why this end refused one.
+    /// Converts the error with which this side rejected a certificate.
     pub(crate) const fn of(error: &CertificateError) -> Self {
         match error {
             CertificateError::Expired | CertificateError::ExpiredContext { .. } => Self::Expired,
@@ -88,7 +88,7 @@ impl Void {
                 Self::Early
             }
             CertificateError::Revoked => Self::Revoked,
-            // Another authority of the same name signs otherwise.
+            // A different CA with the same name yields a bad signature.
             CertificateError::UnknownIssuer | CertificateError::BadSignature => {
                 Self::UnknownAuthority
             }
@@ -134,7 +134,7 @@ impl From<Error> for Void {
 }
 
 impl Certified {
-    /// The name of the cluster in which it says something.
+    /// Returns the name of the subject's cluster.
     #[must_use]
     pub fn cluster(&self) -> &str {
         match self {
@@ -146,20 +146,20 @@ impl Certified {
 }
 
 impl Certificate {
-    /// The first certificate in a file.
+    /// Reads the first certificate in a file.
     ///
     /// # Errors
-    /// When there is none, or it names nobody whom cupo knows.
+    /// If there is none, or it has no cupo subject.
     pub fn read(file: &Path) -> Result<Self, FileError> {
         let found: Vec<CertificateDer<'_>> = files::items(file, &files::read(file)?)?;
         let first = found.first().ok_or_else(|| Problem::Empty.of(file))?;
         Self::from_der(first).map_err(|void| Problem::Void(void).of(file))
     }
 
-    /// What a certificate says. Whether that is so, its authority has to prove.
+    /// Parses a certificate without verifying it.
     ///
     /// # Errors
-    /// When it cannot be read, or names nobody whom cupo knows.
+    /// If it cannot be parsed, or has no cupo subject.
     pub fn from_der(der: &CertificateDer<'_>) -> Result<Self, Void> {
         let read = EndEntityCert::try_from(der)?;
         let certified = read.valid_uri_names().find_map(|name| name.parse().ok());
@@ -168,8 +168,8 @@ impl Certificate {
     }
 }
 
-/// The last second at which it holds. What reads certificates says so of one that has expired, as
-/// every one has at the end of time.
+/// Returns the expiry in Unix seconds. webpki reveals it only in an expiry error, so this verifies
+/// the certificate at the maximum time.
 pub(crate) fn until(read: &EndEntityCert<'_>) -> Result<u64, Void> {
     let end = UnixTime::since_unix_epoch(Duration::from_secs(u64::MAX));
     let usage = KeyUsage::client_auth();

@@ -1,5 +1,5 @@
-//! A connection between two machines under TLS, or a plain one within a machine. It ends when the
-//! other end's certificate does.
+//! A connection: TLS between machines, or plaintext on localhost. It closes when the peer's
+//! certificate expires or is revoked.
 
 use crate::tls::Tls;
 use crate::tls::trust::Usage;
@@ -15,27 +15,27 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsStream;
 
-/// Why there is no secured connection, or no longer.
+/// The reason why a TLS connection failed or was closed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.texts().en)]
 pub enum Unsecured {
-    /// The other end's certificate is refused.
+    /// This side rejected the peer's certificate.
     Theirs(Void),
-    /// The other end refuses the certificate of this one.
+    /// The peer rejected this side's certificate.
     Ours(Void),
-    /// The other end speaks no TLS.
+    /// The peer does not use TLS.
     Plain,
-    /// Another node is at an address than the one that is meant.
+    /// The address belongs to a different node than expected.
     OtherNode {
-        /// Who is there.
+        /// The subject of the peer's certificate.
         found: String,
-        /// The number of who should be.
+        /// The expected node id.
         wanted: u64,
     },
 }
 
 impl Unsecured {
-    /// In Spanish and in English.
+    /// Returns the message in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -52,7 +52,7 @@ impl Unsecured {
         }
     }
 
-    /// What is behind an error, however deep; nothing where it is about something else.
+    /// Searches an error's source chain for a TLS failure.
     #[must_use]
     pub fn behind(error: &(dyn Error + 'static)) -> Option<Self> {
         std::iter::successors(Some(error), |&error| error.source()).find_map(|error| {
@@ -61,13 +61,14 @@ impl Unsecured {
         })
     }
 
-    /// What these English words say: within HTTP/2 only words are left of an error.
+    /// Recognizes a TLS failure by its English message, because HTTP/2 errors preserve only the
+    /// text.
     fn of_words(words: &str) -> Option<Self> {
         let mut all = Void::ALL.into_iter().flat_map(|void| [Self::Ours(void), Self::Theirs(void)]);
         all.find(|one| words.contains(&one.texts().en))
     }
 
-    /// What is behind an error of a connection; nothing where it is about something else.
+    /// Extracts the TLS failure from an I/O error, if there is one.
     #[must_use]
     pub fn of(error: &io::Error) -> Option<Self> {
         let inner = error.get_ref()?;
@@ -90,16 +91,16 @@ impl From<Unsecured> for io::Error {
     }
 }
 
-/// The same error, in words where it is about certificates.
+/// Replaces a certificate error with a readable one, and returns other errors unchanged.
 pub(crate) fn worded(error: io::Error) -> io::Error {
     Unsecured::of(&error).map_or(error, Into::into)
 }
 
-/// A connection.
+/// A TLS or plaintext connection.
 pub struct Stream {
     way: Way,
     certificate: Option<Arc<Certificate>>,
-    /// Done when the other end's certificate holds no more; none where it presented none.
+    /// Completes when the peer's certificate becomes invalid; `None` if it presented none.
     over: Option<Pin<Box<dyn Future<Output = Void> + Send>>>,
 }
 
@@ -115,8 +116,7 @@ impl From<TcpStream> for Stream {
 }
 
 impl Stream {
-    /// A connection on which both ends have greeted each other; `usage` is what the other end
-    /// presents its certificate for.
+    /// Wraps a connection after its handshake. `usage` is the purpose of the peer's certificate.
     pub(crate) fn secured(
         stream: TlsStream<TcpStream>,
         tls: &Tls,
@@ -127,7 +127,7 @@ impl Stream {
             chain.iter().map(|one| one.clone().into_owned()).collect();
         let (mut certificate, mut over) = (None, None);
         if !chain.is_empty() {
-            // Whoever was here before is not asked again for it, so that it is judged once more.
+            // A resumed session skips certificate verification, so verify again here.
             let now = rustls::pki_types::UnixTime::now();
             let judged = tls.now().trust.judge(&chain, usage, now);
             let proven = judged.map_err(Unsecured::Theirs)?;
@@ -139,12 +139,12 @@ impl Stream {
         Ok(Self { way: Way::Secured(Box::new(stream)), certificate, over })
     }
 
-    /// A connection to whoever is trusted for as long as it lasts.
+    /// Wraps a connection whose peer stays trusted until it closes.
     pub(crate) fn trusted(stream: TlsStream<TcpStream>) -> Self {
         Self { way: Way::Secured(Box::new(stream)), certificate: None, over: None }
     }
 
-    /// What the other end proved.
+    /// Returns the peer's verified certificate.
     #[must_use]
     pub fn certificate(&self) -> Option<&Arc<Certificate>> {
         self.certificate.as_ref()

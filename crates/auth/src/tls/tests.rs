@@ -1,5 +1,4 @@
-//! An authority, nodes and callers through real sockets: who is let in, who is refused, and who is
-//! let in no longer.
+//! Tests a CA, nodes and clients over real sockets: acceptance, rejection and revocation.
 
 use crate::tls::files;
 use crate::{
@@ -39,7 +38,7 @@ fn open(authority: &Authority, number: u64) -> Tls {
     Tls::open(issue(authority, certified.clone()), certified).expect("the files are good")
 }
 
-/// Lets everybody in and says back what they say.
+/// Starts an echo server and returns its address.
 async fn listen(acceptor: Acceptor) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
     let address = listener.local_addr().expect("it is bound").to_string();
@@ -160,7 +159,7 @@ async fn what_is_revoked_ends_and_what_is_renewed_goes_on() {
     }
     speak(&mut good).await.expect("nothing happened to this one");
     assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));
-    // Wrong files change nothing.
+    // Invalid files are ignored.
     std::fs::write(three.file(), "nothing").expect("it is written");
     tokio::time::sleep(Duration::from_secs(3)).await;
     assert_eq!(greet(one.reach(&address, 2).await).await, Ok(()));

@@ -1,4 +1,4 @@
-//! Whose certificates count: one judgement, for both ends and again while a connection lasts.
+//! Certificate verification, shared by clients and servers and repeated while a connection is open.
 
 use crate::tls::files::{self, Problem};
 use crate::{Certificate, FileError, TlsFiles, Void};
@@ -14,7 +14,7 @@ use webpki::{
     RevocationOptionsBuilder, UnknownStatusPolicy,
 };
 
-/// The authorities whose word counts, what they revoked, and the cluster that it is about.
+/// The trusted CAs, their revocation lists and the cluster name.
 #[derive(Debug)]
 pub(crate) struct Trust {
     cluster: String,
@@ -22,23 +22,23 @@ pub(crate) struct Trust {
     hints: Vec<DistinguishedName>,
     revoked: Vec<CertRevocationList<'static>>,
     algorithms: WebPkiSupportedAlgorithms,
-    /// Whose refusal was logged: they come again and again.
+    /// Rejections already logged, because rejected clients retry repeatedly.
     refused: Mutex<BTreeSet<String>>,
 }
 
-/// Refusals that are logged until the files change.
+/// The maximum distinct rejections logged until the files change.
 const REFUSED_MAX: usize = 1_024;
 
-/// For what somebody presents a certificate.
+/// The purpose for which a certificate is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Usage {
-    /// To call.
+    /// Client authentication.
     Calling,
-    /// To be called.
+    /// Server authentication.
     Serving,
 }
 
-/// The authorities in a file.
+/// Parses the CA certificates in a file.
 pub(crate) fn authorities(file: &std::path::Path, pem: &[u8]) -> Result<RootCertStore, FileError> {
     let mut store = RootCertStore::empty();
     for certificate in files::items::<CertificateDer<'_>>(file, pem)? {
@@ -48,7 +48,7 @@ pub(crate) fn authorities(file: &std::path::Path, pem: &[u8]) -> Result<RootCert
 }
 
 impl Trust {
-    /// What the files say that were read.
+    /// Builds the trust store from the contents of the TLS files.
     pub fn new(
         files: &TlsFiles,
         authorities_pem: &[u8],
@@ -71,7 +71,7 @@ impl Trust {
         Ok(Self { cluster, authorities, hints, revoked, algorithms, refused })
     }
 
-    /// What somebody proves now by these certificates, their own first.
+    /// Verifies a certificate chain, leaf first, at time `now`.
     pub fn judge(
         &self,
         chain: &[CertificateDer<'_>],
@@ -83,7 +83,8 @@ impl Trust {
         };
         let read = EndEntityCert::try_from(own)?;
         let revoked: Vec<&CertRevocationList<'_>> = self.revoked.iter().collect();
-        // An authority without a list has revoked nobody, and a list counts until there is a newer.
+        // A CA without a revocation list has revoked nothing, and a list stays valid until it is
+        // replaced.
         let revocation = RevocationOptionsBuilder::new(&revoked).ok().map(|options| {
             options
                 .with_depth(RevocationCheckDepth::Chain)
@@ -105,12 +106,12 @@ impl Trust {
     }
 }
 
-/// This trust at the moment when somebody connects.
+/// The rustls verifier used during handshakes.
 #[derive(Debug)]
 pub(crate) struct Verifier {
-    /// Whose certificates count.
+    /// The trust store.
     pub trust: Arc<Trust>,
-    /// Whether whoever calls must present one.
+    /// Whether clients must present a certificate.
     pub must: bool,
 }
 
@@ -138,7 +139,7 @@ impl Verifier {
     }
 }
 
-/// How signatures are judged, whoever made them: what both ends' rules ask for alike.
+/// The signature verification methods common to the client and server verifiers.
 macro_rules! signatures {
     () => {
         fn verify_tls12_signature(
@@ -186,7 +187,7 @@ impl ClientCertVerifier for Verifier {
     signatures!();
 }
 
-/// A node that is called is known by its number, not by its address: it may move.
+/// A peer is identified by its node id, not its address, which may change.
 impl ServerCertVerifier for Verifier {
     fn verify_server_cert(
         &self,

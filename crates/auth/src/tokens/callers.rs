@@ -1,4 +1,4 @@
-//! The file that says whose tokens a node takes.
+//! The `callers` file, which lists the token issuers that a node trusts.
 
 use crate::limits::ISSUERS_MAX;
 use crate::tokens::citizens::{self, Citizens};
@@ -15,16 +15,16 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// Whose tokens are taken, as a file says.
+/// The loaded `callers` file.
 #[derive(Debug, Default)]
 pub(crate) struct Callers {
-    /// Whether those on the same machine are taken at their word when they present nothing.
+    /// Whether localhost requests without credentials may claim any identity.
     pub trust_loopback: bool,
-    /// Who issues them, with their keys.
+    /// The trusted issuers and their keys.
     pub issuers: Vec<(Issuer, Arc<Keyring>)>,
-    /// How citizens sign in here.
+    /// The citizen sign-in configuration.
     pub citizens: Option<Arc<Citizens>>,
-    /// Tokens that were checked.
+    /// The cache of validated tokens.
     pub remembered: Remembered,
 }
 
@@ -39,35 +39,35 @@ struct File {
     citizens: Option<citizens::Settings>,
 }
 
-/// Somebody whose tokens are taken.
+/// A trusted token issuer.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Issuer {
-    /// What they call themselves, to the letter.
+    /// The exact value of the `iss` claim.
     pub issuer: String,
     /// The accepted values of `aud`. If the file sets none, the file's own audience.
     #[serde(default, rename = "audience", deserialize_with = "audiences")]
     pub audiences: Vec<String>,
     keys: Option<String>,
     authorities: Option<PathBuf>,
-    /// How they sign.
+    /// The accepted signature algorithms.
     #[serde(default = "every_algorithm")]
     pub algorithms: Vec<Algorithm>,
-    /// Whether their access tokens do not say that they are some (`typ: at+jwt`, RFC 9068).
+    /// Whether its access tokens lack the header `typ: at+jwt` (RFC 9068).
     #[serde(default)]
     pub untyped: bool,
-    /// Whose all their people are.
+    /// The institution of all of this issuer's users.
     #[serde(default, deserialize_with = "institution")]
     pub institution: Option<InstitutionCode>,
-    /// What their claims are called.
+    /// The names of its claims.
     #[serde(default)]
     pub claims: Names,
-    /// Their words for roles; without any they use cupo's.
+    /// Maps the issuer's role names to cupo's. If empty, the issuer uses cupo's names.
     #[serde(default)]
     pub roles: BTreeMap<String, Word>,
 }
 
-/// The names of claims; dots lead into objects.
+/// Claim names. Dots select nested fields.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Names {
@@ -75,11 +75,11 @@ pub(crate) struct Names {
     pub facility: String,
     pub institution: String,
     pub person: String,
-    /// Where it is `false`, a citizen's account is one that nobody has verified.
+    /// The claim that is `false` for an unverified citizen account.
     pub verified: String,
 }
 
-/// A role by cupo's word for it.
+/// A role, deserialized from cupo's name for it.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(try_from = "String")]
 pub(crate) struct Word(pub Role);
@@ -133,11 +133,11 @@ fn audiences<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error
 }
 
 impl Callers {
-    /// Reads the text of a file for this cluster, and every issuer's keys from now on. Those that
-    /// are read already go on as they are.
+    /// Parses a `callers` file for this cluster and starts loading each issuer's keys. Key sources
+    /// already open in `before` are reused.
     ///
     /// # Errors
-    /// What is wrong with it, and where.
+    /// The problem and its location.
     pub fn open(text: &str, cluster: &str, before: &Self) -> Result<Self, Texts<String>> {
         let file: File = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
@@ -173,12 +173,12 @@ impl Callers {
 }
 
 impl Issuer {
-    /// Whether this is cupo's own, which gives people their numbers.
+    /// Returns whether this is the built-in issuer, whose subjects are principal numbers.
     pub fn is_own(&self) -> bool {
         self.issuer.starts_with(OWN)
     }
 
-    /// Where its keys are, if its section is one that can be kept.
+    /// Validates the issuer's section and returns the source of its keys.
     fn source(&self) -> Result<Source, Texts<String>> {
         let weak = self.algorithms.iter().find(|one| !ALGORITHMS.contains(one));
         if let Some(weak) = weak {

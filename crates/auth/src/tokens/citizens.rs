@@ -1,4 +1,4 @@
-//! How citizens sign in: by Llave MX, or at a counter. Either way they get a token of cupo's own.
+//! Citizen sign-in, through Llave MX or at a counter. Both yield a token from the built-in issuer.
 
 use crate::Binding;
 use crate::caller::{NAMED_ELSEWHERE, principal};
@@ -15,24 +15,25 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
-/// How long a token from a counter or kiosk holds: whoever leaves forgets to sign out.
+/// The lifetime of a token issued at a counter or kiosk. It is short because people forget to sign
+/// out.
 const AT_COUNTER: Duration = Duration::from_secs(10 * 60);
 
-/// Bits of a citizen's number in the log, out of those that people's numbers have.
+/// The number of bits of a person id that form the citizen's principal number.
 const AUTHOR_BITS: u32 = 52;
 
 /// `[citizens]` of the `callers` file.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Settings {
-    /// The key file of cupo's own issuer: this node signs with it.
+    /// The key file of the built-in issuer, with which this node signs.
     keys: PathBuf,
-    /// How long a citizen stays signed in.
+    /// The lifetime of a citizen's session, in hours.
     #[serde(default = "hours")]
     hours: u64,
-    /// Whom to trust for Llave MX's addresses (a PEM file); the system's authorities unless said.
+    /// A PEM file with the CAs to trust for Llave MX; by default, the system's.
     authorities: Option<PathBuf>,
-    /// The file that says how to ask Llave MX, with its passwords.
+    /// The file with the Llave MX settings and credentials.
     llave_mx: Option<PathBuf>,
 }
 
@@ -46,7 +47,7 @@ pub struct Citizens {
     issuer: Issuer,
     lasts: Duration,
     llave_mx: Option<Arc<(LlaveMx, Web)>>,
-    /// Questions to Llave MX that may be open at once.
+    /// Limits concurrent requests to Llave MX.
     asking: Semaphore,
 }
 
@@ -58,7 +59,7 @@ impl Citizens {
             return Err(t!("auth-hours-must-1-24").into());
         }
         let llave_mx = settings.llave_mx.map(|file| {
-            // The rest of the complaint could repeat a password.
+            // The rest of the parser's message could contain a password.
             let wrong = |error: toml::de::Error| {
                 let known = ["missing field", "unknown field"];
                 let said = error.message().split(", expected").next().unwrap_or_default();
@@ -83,17 +84,17 @@ impl Citizens {
         &self.issuer
     }
 
-    /// Where a citizen's browser signs in with Llave MX, and comes back to the app with a code and
-    /// this `state`. `None` where that is not offered.
+    /// Returns the Llave MX sign-in URL, which redirects back to the app with a code and this
+    /// `state`. `None` if Llave MX is not configured.
     #[must_use]
     pub fn page(&self, state: &str) -> Option<String> {
         self.llave_mx.as_ref().map(|both| both.0.page(state))
     }
 
-    /// Whose code this is, by Llave MX.
+    /// Exchanges an authorization code for its Llave MX account.
     ///
     /// # Errors
-    /// Why nobody signed in.
+    /// The reason why sign-in failed.
     pub async fn account(&self, code: String) -> Result<Account, NotSignedIn> {
         let llave_mx = self.llave_mx.clone().ok_or(NotSignedIn::NotOffered)?;
         let _turn = self.asking.try_acquire().map_err(|_| NotSignedIn::Silent)?;
@@ -105,11 +106,11 @@ impl Citizens {
         asked.await.map_err(|_| NotSignedIn::Silent)?
     }
 
-    /// A token for a person who signed in themself, and how long it holds. An account that nobody
-    /// has verified is an author of its own: its CURP may be somebody else's.
+    /// Issues a token for a person who signed in online, and returns it with its lifetime. An
+    /// unverified account gets a separate author, because its CURP may belong to another person.
     ///
     /// # Errors
-    /// The issuer's.
+    /// If the issuer fails.
     pub fn token(
         &self,
         person: PersonId,
@@ -120,10 +121,10 @@ impl Citizens {
         self.issue(person, Some(own).filter(|_| !account.verified), bound_to, self.lasts)
     }
 
-    /// The same for somebody at a counter or kiosk, whose credential its staff have looked at.
+    /// Issues a token for a person whose credential was checked by staff at a counter or kiosk.
     ///
     /// # Errors
-    /// The issuer's.
+    /// If the issuer fails.
     pub fn token_at_counter(
         &self,
         person: PersonId,
@@ -147,7 +148,8 @@ impl Citizens {
         Ok((self.issuer.issue(&login)?, lasts))
     }
 
-    /// As whom the log names a citizen: by the first bits of their random number.
+    /// Returns a citizen's author in the log, formed from the leading bits of their random person
+    /// id.
     #[must_use]
     pub const fn author(person: PersonId) -> Author {
         let principal = (person.0.get() >> (u128::BITS - AUTHOR_BITS)) as u64;

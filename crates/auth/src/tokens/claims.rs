@@ -1,4 +1,4 @@
-//! What the claims of a token that holds say of its holder.
+//! Maps the claims of a valid token to a caller.
 
 use crate::caller::{NAMED_ELSEWHERE, principal};
 use crate::limits::{BACKDATED_SECONDS, LEEWAY_SECONDS, TOKEN_SECONDS_MAX};
@@ -16,18 +16,19 @@ use uuid::Uuid;
 /// The claims of a token.
 pub(crate) type Claims = Map<String, Value>;
 
-/// Of several roles the first of these is taken.
+/// Roles in order of precedence, for tokens that have several.
 const ROLES: [Role; 5] = [Role::Operator, Role::Auditor, Role::Facility, Role::Desk, Role::Citizen];
 
-/// Claims that say what a token may be used for, and those of one that only says who signed in.
+/// Claims typical of access tokens; the next constant lists those typical of ID tokens.
 const OF_ACCESS_TOKENS: [&str; 2] = ["scope", "scp"];
 const OF_ID_TOKENS: [&str; 4] = ["nonce", "at_hash", "c_hash", "s_hash"];
 
 impl Issuer {
-    /// Whom a token proves whose signature, audience and times are good.
+    /// Returns the caller of a token whose signature, audience and validity period have been
+    /// checked.
     ///
     /// # Errors
-    /// What it lacks.
+    /// If a claim is missing or invalid.
     pub fn proof(&self, claims: &Claims, now: u64) -> Result<Proof, Unproven> {
         if self.untyped && !is_for_access(claims) {
             return Err(Unproven::OtherKind);
@@ -70,8 +71,8 @@ impl Issuer {
     }
 }
 
-/// Whether claims are an access token's: some issuers say so in a claim, of others it is seen by
-/// what they say and leave out.
+/// Returns whether the claims are an access token's. Some issuers state this in a claim; for others
+/// it is inferred from which claims are present.
 fn is_for_access(claims: &Claims) -> bool {
     match claims.get("typ").and_then(Value::as_str) {
         Some(kind) => kind.eq_ignore_ascii_case("bearer") || kind == "DPoP",
@@ -90,7 +91,7 @@ fn is_app_only(claims: &Claims) -> bool {
     is_marked || !has("scp") && (has("azpacr") || has("appidacr"))
 }
 
-/// When it was issued and until when it holds, in seconds of Unix time.
+/// Returns the issue and expiry times in Unix seconds.
 fn life(claims: &Claims, now: u64) -> Result<(u64, u64), Unproven> {
     // RFC 7519 allows fractions of a second.
     let time = |claim| {
@@ -113,7 +114,8 @@ fn life(claims: &Claims, now: u64) -> Result<(u64, u64), Unproven> {
     }
 }
 
-/// What a token is bound to. What binds it to something else would be lost here.
+/// Returns the token's binding (`cnf`). An unsupported binding is rejected, because it could not be
+/// enforced.
 fn bound_to(claims: &Claims) -> Result<Option<Binding>, Unproven> {
     let Some(confirmation) = claims.get("cnf") else { return Ok(None) };
     let binding = match ["x5t#S256", "jkt"].map(|name| confirmation.get(name)?.as_str()) {
@@ -131,7 +133,7 @@ fn person(text: &str) -> Option<PersonId> {
     NonZeroU128::new(Uuid::parse_str(text).ok()?.as_u128()).map(PersonId)
 }
 
-/// What a claim names, if it is there.
+/// Parses an optional claim.
 fn said<T>(
     claims: &Claims,
     name: &str,
@@ -139,14 +141,14 @@ fn said<T>(
 ) -> Result<Option<T>, Unproven> {
     let text = match at(claims, name) {
         None | Some(Value::Null) => return Ok(None),
-        // Directories give lists where there is one.
+        // Directory services return single values as one-element lists.
         Some(Value::Array(several)) if several.len() == 1 => several[0].as_str(),
         Some(one) => one.as_str(),
     };
     text.and_then(read).map(Some).ok_or(Unproven::BadClaim)
 }
 
-/// The claim of this name, which may itself have dots, or where its dots lead.
+/// Looks up a claim by its literal name, or else as a dotted path.
 fn at<'a>(claims: &'a Claims, name: &str) -> Option<&'a Value> {
     claims.get(name).or_else(|| {
         let mut parts = name.split('.');

@@ -1,4 +1,4 @@
-//! What `jsonwebtoken` is to compute with: ring.
+//! A `ring`-based crypto provider for `jsonwebtoken`.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -14,7 +14,7 @@ use ring::signature::{
 };
 use serde::de::DeserializeOwned;
 
-/// How tokens may be signed: only so that whoever checks cannot sign.
+/// The accepted signature algorithms. All are asymmetric, so a verifier cannot sign.
 pub(crate) const ALGORITHMS: [Algorithm; 5] =
     [Algorithm::RS256, Algorithm::PS256, Algorithm::ES256, Algorithm::ES384, Algorithm::EdDSA];
 
@@ -30,9 +30,9 @@ static PROVIDER: CryptoProvider = CryptoProvider {
     key_utils: KeyUtils { compute_digest: digest, ..KeyUtils::new_unimplemented() },
 };
 
-/// Has `jsonwebtoken` compute with ring in this process; once is enough.
+/// Installs the provider for this process. Idempotent.
 pub(crate) fn install() {
-    // An error says that it is installed already.
+    // An error means that it is already installed.
     let _ = PROVIDER.install_default();
 }
 
@@ -45,7 +45,7 @@ fn digest(bytes: &[u8], hash: ThumbprintHash) -> Result<Vec<u8>> {
     }
 }
 
-/// How ring checks a signature.
+/// A `ring` signature verification algorithm.
 enum How {
     Rsa(&'static RsaParameters),
     Other(&'static dyn VerificationAlgorithm),
@@ -91,7 +91,7 @@ impl JwtVerifier for Verifying {
     }
 }
 
-/// Signs as cupo's own issuer does. The key is the 32 bytes of an Ed25519 seed.
+/// The signer of the built-in issuer. The key is a 32-byte Ed25519 seed.
 struct Signing(Ed25519KeyPair);
 
 impl Signing {
@@ -113,7 +113,7 @@ impl JwtSigner for Signing {
     }
 }
 
-/// The first two parts of a token, as whoever made it wrote them.
+/// Decodes a token's header and claims without verifying them.
 pub(crate) fn unchecked<H: DeserializeOwned, C: DeserializeOwned>(token: &str) -> Option<(H, C)> {
     let mut parts = token.split('.');
     let (header, claims, _) = (parts.next()?, parts.next()?, parts.next()?);

@@ -1,4 +1,4 @@
-//! cupo's own issuer, for whoever has no provider at hand.
+//! The built-in token issuer, for deployments without an identity provider.
 
 use crate::Binding;
 use crate::caller::NAMED_ELSEWHERE;
@@ -19,14 +19,14 @@ use std::time::Duration;
 use uuid::{Builder, Uuid};
 use zeroize::{Zeroize, Zeroizing};
 
-/// Bytes of a secret key.
+/// The size of a secret key in bytes.
 const KEY_BYTES: usize = 32;
 
-/// Signs tokens for one cluster. The newest key signs; the others are published as long as what
-/// they signed may hold.
+/// Signs tokens for one cluster. The newest key signs; older keys stay published while their tokens
+/// may be valid.
 pub struct Issuer {
     cluster: String,
-    /// Whether it signs for citizens alone.
+    /// Whether it signs only citizens' tokens.
     for_citizens: bool,
     /// Newest first.
     keys: Vec<Key>,
@@ -37,50 +37,50 @@ struct Key {
     secret: Zeroizing<[u8; KEY_BYTES]>,
 }
 
-/// What a token is to prove.
+/// The claims of a token to issue.
 #[derive(Clone, Copy, Debug)]
 pub struct Login {
-    /// Who holds it: a number below 2⁵², and a role.
+    /// The holder: a number below 2⁵² and a role.
     pub author: Author,
-    /// Where they work.
+    /// The holder's facility.
     pub facility: Option<Clues>,
-    /// Whose they are.
+    /// The holder's institution.
     pub institution: Option<InstitutionCode>,
-    /// The person they are, of a citizen.
+    /// The holder's person id, for a citizen.
     pub person: Option<PersonId>,
-    /// Whether somebody has seen that it is theirs.
+    /// Whether the holder's identity was verified.
     pub verified: bool,
-    /// How long it holds: to the second, a day at most.
+    /// The token's lifetime, in whole seconds and at most one day.
     pub lasts: Duration,
-    /// The certificate or key without which it is worth nothing.
+    /// The certificate or key that must be presented with the token.
     pub bound_to: Option<Binding>,
 }
 
-/// Why there is no such issuer or token. Nothing of a secret is repeated.
+/// An error in creating an issuer or a token. Messages never include secrets.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.texts().en)]
 pub enum IssuerError {
-    /// The file is none of an issuer.
+    /// The file is not an issuer key file.
     Malformed {
         /// The line, from 1.
         line: usize,
     },
-    /// The keys are too few, too many or the same.
+    /// There are too few or too many keys, or a key is invalid or duplicated.
     Keys,
     /// No version is left for a new key.
     Versions,
-    /// A cluster's name is none.
+    /// The cluster name is invalid.
     Cluster,
-    /// It would hold for too long, or not at all.
+    /// The lifetime is zero or too long.
     Life,
-    /// The number is one that other issuers' people get.
+    /// The principal number is in the range reserved for external issuers.
     Number,
-    /// The system has no randomness.
+    /// The system's random number generator failed.
     NoRandomness,
 }
 
 impl IssuerError {
-    /// In Spanish and in English.
+    /// Returns the message in Spanish and English.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -118,18 +118,18 @@ impl Drop for KeyText {
 }
 
 impl Issuer {
-    /// A new issuer for the cluster of this name.
+    /// Generates an issuer for the named cluster.
     ///
     /// # Errors
-    /// The name is none, or the system has no randomness.
+    /// If the name is invalid or the random number generator fails.
     pub fn generate(cluster: &str) -> Result<Self, IssuerError> {
         Self::checked(cluster.to_owned(), vec![Key::generate(1)?])
     }
 
-    /// The issuer of a key file, as [`to_text`](Self::to_text) writes it.
+    /// Parses a key file written by [`to_text`](Self::to_text).
     ///
     /// # Errors
-    /// When it is no such file.
+    /// If the text is not a valid key file.
     pub fn parse(text: &str) -> Result<Self, IssuerError> {
         let line = |error: toml::de::Error| {
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
@@ -159,10 +159,10 @@ impl Issuer {
         Ok(Self { cluster, for_citizens: false, keys })
     }
 
-    /// The same issuer with a new key, which signs from now on. Of the older ones the newest stay.
+    /// Adds a new signing key, and drops the oldest keys beyond the limit.
     ///
     /// # Errors
-    /// There were 255 already, or the system has no randomness.
+    /// If version 255 was reached or the random number generator fails.
     pub fn rotated(mut self) -> Result<Self, IssuerError> {
         let newest = self.keys.first().map_or(0, |key| key.version);
         let version = newest.checked_add(1).ok_or(IssuerError::Versions)?;
@@ -171,7 +171,7 @@ impl Issuer {
         Ok(self)
     }
 
-    /// The key file to keep, for its owner alone.
+    /// Returns the contents of the key file, which must be kept secret.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let mut text = Zeroizing::new(format!("cluster = \"{}\"\n", self.cluster));
@@ -186,19 +186,19 @@ impl Issuer {
         text
     }
 
-    /// The same issuer under a name by which its tokens prove citizens and nobody else: its keys
-    /// lie on the servers.
+    /// Renames the issuer so that its tokens are accepted only for citizens, because its keys are
+    /// stored on the servers.
     pub(crate) fn for_citizens(self) -> Self {
         Self { for_citizens: true, ..self }
     }
 
-    /// What it calls itself, as the `callers` file names it.
+    /// Returns the issuer's name, as listed in the `callers` file.
     #[must_use]
     pub fn name(&self) -> String {
         format!("{OWN}{}{}", self.cluster, if self.for_citizens { OF_CITIZENS } else { "" })
     }
 
-    /// The public keys, as the `callers` file wants them (RFC 7517).
+    /// Returns the public keys as a JWK set (RFC 7517), for use in the `callers` file.
     #[must_use]
     pub fn published(&self) -> String {
         let keys: Vec<Jwk> = self.keys.iter().filter_map(|key| key.published().ok()).collect();
@@ -210,11 +210,11 @@ impl Issuer {
         self.keys.first()?.published().ok()?.common.key_id
     }
 
-    /// A token that proves this from now on.
+    /// Issues a token that is valid from now.
     ///
     /// # Errors
-    /// When it would hold for longer than a day, its number is too large, or there is no
-    /// randomness.
+    /// If the lifetime exceeds a day, the principal number is too large, or the random number
+    /// generator fails.
     pub fn issue(&self, login: &Login) -> Result<String, IssuerError> {
         let lasts = login.lasts.as_secs();
         if !(1..=TOKEN_SECONDS_MAX).contains(&lasts) {
@@ -271,12 +271,12 @@ impl Key {
     fn read(text: &KeyText) -> Option<Self> {
         let bytes = Zeroizing::new(STANDARD.decode(&text.secret).ok()?);
         let secret: Zeroizing<[u8; KEY_BYTES]> = Zeroizing::new(bytes[..].try_into().ok()?);
-        // A place-holder of one character is what a forgotten file has.
+        // Reject a placeholder of one repeated byte, left over from a template.
         let is_drawn = secret.iter().any(|byte| *byte != secret[0]);
         is_drawn.then_some(Self { version: text.version, secret })
     }
 
-    /// Its public half, named by its thumbprint (RFC 7638).
+    /// Returns the public key, with its thumbprint (RFC 7638) as key id.
     fn published(&self) -> Result<Jwk, IssuerError> {
         let pair = Ed25519KeyPair::from_seed_unchecked(&self.secret[..]);
         let pair = pair.map_err(|_| IssuerError::Keys)?;
@@ -304,8 +304,8 @@ fn random<const BYTES: usize>() -> Result<[u8; BYTES], IssuerError> {
     Ok(bytes)
 }
 
-/// Before the cluster's name, this is what cupo's own issuer calls itself.
+/// The prefix of the built-in issuer's name, followed by the cluster name.
 pub(crate) const OWN: &str = "cupo://";
 
-/// And after it, the one that signs for citizens alone.
+/// The suffix of the built-in issuer that signs only citizens' tokens.
 pub(crate) const OF_CITIZENS: &str = "/citizens";

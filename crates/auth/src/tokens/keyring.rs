@@ -1,5 +1,5 @@
-//! An issuer's keys, kept fresh by a thread of their own: calls never wait for an issuer whose key
-//! is known.
+//! An issuer's keys, refreshed by a dedicated thread. Calls never wait for an issuer whose key is
+//! cached.
 
 use crate::http_client::{self, Web};
 use crate::limits::{FILE_INTERVAL, FILE_PAUSE, KEYS_INTERVAL, KEYS_PATIENCE, KEYS_PAUSE};
@@ -15,21 +15,21 @@ use std::thread;
 use std::time::{Duration, Instant};
 use tokio::sync::watch;
 
-/// Where an issuer's keys are.
+/// The location of an issuer's keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// In this file.
+    /// A local file.
     File(PathBuf),
-    /// At this address.
+    /// A URL.
     Address { address: String, authorities: Option<PathBuf> },
-    /// Where the issuer of this name says.
+    /// The URL in the issuer's discovery document.
     Published { issuer: String, authorities: Option<PathBuf> },
 }
 
 /// The keys of one issuer.
 #[derive(Debug)]
 pub(crate) struct Keyring {
-    /// Where they come from.
+    /// The location of the keys.
     pub source: Source,
     known: watch::Receiver<Known>,
     wanted: SyncSender<()>,
@@ -38,7 +38,7 @@ pub(crate) struct Keyring {
 #[derive(Clone, Debug, Default)]
 struct Known {
     keys: Arc<Keys>,
-    /// When a token last made it necessary to ask for them, whatever came of it.
+    /// When an unknown key last triggered a refresh, successful or not.
     asked: Option<Instant>,
 }
 
@@ -48,10 +48,10 @@ struct Discovered {
 }
 
 impl Source {
-    /// Refuses an address that is never asked.
+    /// Rejects a URL that may not be fetched.
     ///
     /// # Errors
-    /// Why not.
+    /// The reason.
     pub fn check(&self) -> Result<(), Texts<String>> {
         match self {
             Self::File(_) => Ok(()),
@@ -77,7 +77,8 @@ impl Source {
         }
     }
 
-    /// How often they are read anyway, and the least time between readings for unknown keys.
+    /// Returns the regular refresh interval, and the minimum interval between refreshes triggered
+    /// by unknown keys.
     const fn pace(&self) -> (Duration, Duration) {
         match self {
             Self::File(_) => (FILE_INTERVAL, FILE_PAUSE),
@@ -87,10 +88,11 @@ impl Source {
 }
 
 impl Keyring {
-    /// Reads the keys from now on. A file must be good at once; an issuer may answer later.
+    /// Starts the refresh thread. A file must be valid immediately; a remote issuer may respond
+    /// later.
     ///
     /// # Errors
-    /// What is wrong with the file, or that there is no thread.
+    /// If the file is invalid or the thread cannot be started.
     pub fn open(source: Source) -> Result<Self, Texts<String>> {
         let mut read = Err(Texts::default());
         let mut first = Known::default();
@@ -111,20 +113,20 @@ impl Keyring {
         Ok(Self { source, known, wanted })
     }
 
-    /// The keys as they are known.
+    /// Returns the cached keys.
     pub fn keys(&self) -> Arc<Keys> {
         self.known.borrow().keys.clone()
     }
 
-    /// The keys, among them one that may have signed so: where it is missing they are asked for
-    /// again, and awaited for a moment unless that was just tried.
+    /// Returns the keys. If none matches the key id and algorithm, first triggers a refresh and
+    /// waits briefly for it, unless one was just attempted.
     pub async fn keys_for(&self, id: Option<&str>, algorithm: Algorithm) -> Arc<Keys> {
         let mut known = self.known.clone();
         let Known { keys, asked } = known.borrow_and_update().clone();
         if keys.suiting(id, algorithm).next().is_some() {
             return keys;
         }
-        // An error says that somebody else asks already.
+        // An error means that a refresh is already requested.
         let _ = self.wanted.try_send(());
         let (_, pause) = self.source.pace();
         if asked.is_none_or(|asked| asked.elapsed() >= pause) {
@@ -136,14 +138,14 @@ impl Keyring {
 
 struct Keeper {
     source: Source,
-    /// What was read last, or why nothing was.
+    /// The result of the last read.
     read: Result<String, Texts<String>>,
     known: watch::Sender<Known>,
     wanted: Receiver<()>,
 }
 
 impl Keeper {
-    /// Goes on until nobody has the keyring any more.
+    /// Refreshes the keys until the keyring is dropped.
     fn keep(mut self) {
         let _guard = crate::supervision::Guard("issuer-keys-reload");
         let (interval, pause) = self.source.pace();
@@ -167,7 +169,7 @@ impl Keeper {
         }
     }
 
-    /// The keys, if they are others than before. What is wrong is logged once.
+    /// Returns the keys if they have changed. Each distinct error is logged once.
     fn fresh(&mut self) -> Option<Arc<Keys>> {
         let read = self.source.read();
         if read == self.read {

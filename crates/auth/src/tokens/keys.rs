@@ -7,14 +7,14 @@ use jsonwebtoken::{Algorithm, DecodingKey};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// What an issuer's tokens are checked with.
+/// The keys that verify an issuer's tokens.
 #[derive(Debug, Default)]
 pub(crate) struct Keys(Vec<Key>);
 
 #[derive(Debug)]
 struct Key {
     id: Option<String>,
-    /// The one way to sign with it, where the issuer says so.
+    /// The only algorithm allowed with this key, if the issuer specifies one.
     algorithm: Option<Algorithm>,
     key: DecodingKey,
 }
@@ -25,11 +25,10 @@ struct Published {
 }
 
 impl Keys {
-    /// The keys of a published set. What is no key for signatures, or of a kind that nobody here
-    /// checks, is left out.
+    /// Parses a JWK set, skipping keys that are unsupported or not for signatures.
     ///
     /// # Errors
-    /// What is wrong with it: it is no such set, is too long, or nothing is left.
+    /// If the text is not a JWK set, or has too many or no usable keys.
     pub fn parse(text: &str) -> Result<Self, Texts<String>> {
         let no_set = |error: serde_json::Error| t!("auth-no-set-keys-rfc", error);
         let published: Published = serde_json::from_str(text).map_err(no_set)?;
@@ -41,7 +40,7 @@ impl Keys {
         }
     }
 
-    /// Those that may have signed a token which names this key, or none, and is signed so.
+    /// Returns the keys that match a token's algorithm and key id, if it has one.
     pub fn suiting(
         &self,
         id: Option<&str>,

@@ -1,5 +1,4 @@
-//! Tokens that are worth nothing to who copies them: each call proves that its sender has a key
-//! (DPoP, RFC 9449).
+//! DPoP (RFC 9449): each call proves possession of a key, so that a stolen token is useless.
 
 use crate::Unproven;
 use crate::limits::{LEEWAY_SECONDS, PROOFS_MAX, PROOFS_PER_LOGIN_MAX, TOKEN_BYTES_MAX};
@@ -17,7 +16,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a token is worth nothing without.
+/// The certificate or key that must be presented with a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Binding {
     /// The certificate with this SHA-256 (RFC 8705).
@@ -27,7 +26,7 @@ pub enum Binding {
 }
 
 impl Binding {
-    /// To the key with this thumbprint in base64url.
+    /// Creates a binding to the key with this base64url thumbprint.
     #[must_use]
     pub fn of_thumbprint(text: &str) -> Option<Self> {
         URL_SAFE_NO_PAD.decode(text).ok()?.try_into().ok().map(Self::Key)
@@ -39,14 +38,14 @@ impl Binding {
     }
 }
 
-/// A request as its sender addressed it.
+/// The method and URL of a request, as sent by the client.
 #[derive(Clone, Debug)]
 pub struct Target {
-    /// Its method of HTTP.
+    /// The HTTP method.
     pub method: Method,
     /// The server's name and port.
     pub host: String,
-    /// Its path, without the query.
+    /// The path, without the query.
     pub path: String,
 }
 
@@ -77,7 +76,7 @@ struct Claims {
     ath: String,
 }
 
-/// A proof that its key has signed.
+/// A DPoP proof with a valid signature.
 pub(crate) struct Possession {
     pub key: Binding,
     claims: Claims,
@@ -107,10 +106,10 @@ impl Possession {
     }
 }
 
-/// The proofs that were taken and are not too old yet. None is forgotten to make room.
+/// The replay cache of accepted, unexpired proofs. No entry is evicted early to free capacity.
 #[derive(Debug, Default)]
 pub(crate) struct Spent {
-    /// When each was made, whose it is, and the hash of its `jti`.
+    /// Each proof's creation time, caller and `jti` hash.
     proofs: BTreeSet<(u64, Author, [u8; 32])>,
     counts: BTreeMap<Author, usize>,
 }

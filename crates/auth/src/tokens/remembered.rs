@@ -1,4 +1,4 @@
-//! Tokens that were checked: nobody pays twice for the same signature.
+//! A cache of validated tokens, so that each signature is verified only once.
 
 use crate::limits::REMEMBERED_MAX;
 use crate::tokens::keyring::Keyring;
@@ -7,16 +7,17 @@ use crate::{Binding, Caller};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Whom a token proves, and with what.
+/// A validated token's caller and binding.
 #[derive(Clone, Debug)]
 pub(crate) struct Proof {
-    /// Who holds it.
+    /// The token's holder.
     pub caller: Caller,
-    /// What it is worth nothing without.
+    /// The certificate or key that must be presented with the token.
     pub bound_to: Option<Binding>,
 }
 
-/// Tokens by their SHA-256, as long as they hold and their issuer's keys are the same.
+/// Validated tokens by SHA-256. An entry is valid until the token expires or its issuer's keys
+/// change.
 #[derive(Debug, Default)]
 pub(crate) struct Remembered(Mutex<HashMap<[u8; 32], Entry>>);
 
@@ -34,13 +35,13 @@ impl Entry {
 }
 
 impl Remembered {
-    /// What a token proved before and still proves.
+    /// Returns a token's cached result, if it is still valid.
     pub fn find(&self, digest: &[u8; 32], now: u64) -> Option<Proof> {
         let entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         entries.get(digest).filter(|entry| entry.holds(now)).map(|entry| entry.proof.clone())
     }
 
-    /// Remembers what a token proves by these keys.
+    /// Caches a token's result together with the keys that verified it.
     pub fn keep(
         &self,
         digest: [u8; 32],
@@ -53,7 +54,7 @@ impl Remembered {
             entries.retain(|_, entry| entry.holds(now));
         }
         if entries.len() >= REMEMBERED_MAX {
-            // More people at once than there is room for: they are checked again.
+            // More active tokens than capacity: drop them all, to be verified again.
             entries.clear();
         }
         entries.insert(digest, Entry { proof, keyring, keys });

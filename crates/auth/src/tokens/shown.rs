@@ -1,4 +1,4 @@
-//! What a token says to whoever holds it. Nothing is checked.
+//! Decodes a token for display to its holder, without verifying it.
 
 use crate::Binding;
 use crate::tokens::claims::Claims;
@@ -8,35 +8,35 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject;
 use serde_json::Value;
 
-/// What a token says, as its holder may look at it.
+/// A token's unverified claims.
 #[derive(Clone, Debug)]
 pub struct Said {
-    /// Its claims, by name.
+    /// The claims, by name.
     pub claims: Claims,
 }
 
 impl Said {
-    /// The claims of this token, if it is one.
+    /// Decodes a token; `None` if it is malformed.
     #[must_use]
     pub fn read(token: &str) -> Option<Self> {
         let (_, claims): (Value, Claims) = unchecked(token)?;
         Some(Self { claims })
     }
 
-    /// A claim that is a text.
+    /// Returns a string claim.
     #[must_use]
     pub fn text(&self, claim: &str) -> Option<&str> {
         self.claims.get(claim).and_then(Value::as_str)
     }
 
-    /// Until when it holds, in seconds of Unix time.
+    /// Returns the expiry in Unix seconds.
     #[must_use]
     pub fn until(&self) -> Option<u64> {
         self.claims.get("exp").and_then(Value::as_u64)
     }
 }
 
-/// What binds a token to the first certificate in a PEM text, or to a key as a JWK.
+/// Returns a token binding for the first certificate in a PEM text, or for a JWK.
 #[must_use]
 pub fn binding(file: &[u8]) -> Option<Binding> {
     match CertificateDer::from_pem_slice(file) {

@@ -1,4 +1,4 @@
-//! A facility's weekly hours, laid out as slots in UTC.
+//! Turns a facility's weekly opening hours into slots in UTC.
 
 use crate::error::{LocalTimeError, PatternError};
 use crate::limits::{DAY_SECONDS, PATTERN_DAYS_MAX, SLOT_SECONDS_MAX};
@@ -7,25 +7,25 @@ use crate::zone::Zone;
 use ledger::limits::{SLOT_CAPACITY_MAX, SLOTS_PER_AGENDA_MAX};
 use ledger::model::{AgendaShape, Moment};
 
-/// Hours that repeat every week, by the clock on the facility's wall.
+/// Opening hours that repeat every week, in the facility's local time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct WeeklyPattern {
-    /// The days on which it opens.
+    /// The days on which the facility opens.
     pub days: Weekdays,
-    /// When the first slot of a day begins.
+    /// The start of the day's first slot.
     pub opening: LocalTime,
-    /// When the last slot has ended. At or before the opening it is the next day's (turno
-    /// nocturno: 20:00 to 08:00).
+    /// The time by which the last slot must end. If it is at or before the opening, it is on the
+    /// next day (night shift: 20:00 to 08:00).
     pub closing: LocalTime,
-    /// Seconds from the beginning of one slot to that of the next.
+    /// The interval between slot starts, in seconds.
     pub step_seconds: u32,
-    /// Seconds each slot lasts; at most a step.
+    /// The slot length, in seconds. At most `step_seconds`.
     pub length_seconds: u32,
-    /// People each slot has room for.
+    /// The number of patients per slot.
     pub capacity: u8,
 }
 
-/// The slots of one stretch of time that are equally far apart.
+/// A sequence of evenly spaced slots.
 #[derive(Clone, Copy, Debug)]
 struct Run {
     start: u64,
@@ -33,15 +33,15 @@ struct Run {
 }
 
 impl WeeklyPattern {
-    /// The slots of this many days from `first`, as few agendas as keep each within one week of
-    /// consecutive days: working days give one agenda a week, and a clock change begins a new one.
+    /// Generates the slots of `days` days from `first`. Consecutive days share an agenda, so
+    /// working days give one agenda per week. A clock change starts a new agenda.
     ///
-    /// Slots begin when the wall clock says so. Where clocks change, a slot that would begin or
-    /// last within the skipped hour is not held, and one that would begin in the repeated hour is
-    /// held once, in the first of the two. So slots never overlap, and each lasts its full length.
+    /// Slots start at their local time. A slot that would overlap a skipped hour is omitted, and
+    /// one that starts in a repeated hour is generated once, at the first occurrence. So slots
+    /// never overlap, and each lasts its full length.
     ///
     /// # Errors
-    /// When the pattern holds no slot, breaks a bound, or leaves the years that are understood.
+    /// Fails if the pattern has no slots, exceeds a limit, or extends outside the supported years.
     pub fn agendas(
         &self,
         zone: Zone,
@@ -65,7 +65,7 @@ impl WeeklyPattern {
         Ok(shapes)
     }
 
-    /// The slots of a day that begins at this moment, and during which clocks do not change.
+    /// Returns the slots of the day that starts at `midnight`, which must have no clock change.
     pub(crate) fn row(&self, midnight: Moment) -> Result<AgendaShape, PatternError> {
         self.check()?;
         Ok(self.shape(
@@ -80,7 +80,7 @@ impl WeeklyPattern {
         AgendaShape { start, step_seconds, length_seconds, columns, row_seconds, rows, capacity }
     }
 
-    /// How many slots an ordinary day has.
+    /// Returns the number of slots on a day without a clock change.
     #[must_use]
     pub fn slots_per_day(&self) -> u16 {
         let (opening, closing) = (self.opening.second_of_day(), self.closing.second_of_day());
@@ -109,7 +109,7 @@ impl WeeklyPattern {
         }
     }
 
-    /// The slots of one day: a single run, unless clocks change while it is open.
+    /// Returns the slots of one day: a single run, unless clocks change during opening hours.
     fn runs(&self, zone: Zone, date: LocalDate) -> Result<Vec<Run>, PatternError> {
         let last = u32::from(self.slots_per_day()) - 1;
         let start = self.slot(zone, date, 0)?;
@@ -131,8 +131,8 @@ impl WeeklyPattern {
         Ok(runs)
     }
 
-    /// When the slot with this index of that day begins, in seconds; `None` when clocks skip it or
-    /// a part of it.
+    /// Returns the start of a day's slot in Unix seconds, or `None` if a clock change skips all or
+    /// part of it.
     fn slot(&self, zone: Zone, date: LocalDate, index: u32) -> Result<Option<u64>, PatternError> {
         let begins = self.opening.second_of_day() + index * self.step_seconds;
         let ends = begins + self.length_seconds;
@@ -146,7 +146,7 @@ impl WeeklyPattern {
         Ok(whole.then_some(start.seconds()))
     }
 
-    /// Adds a run, as another row of the last agenda where it continues its days.
+    /// Appends a run, as another row of the last agenda if it is that agenda's next day.
     fn append(&self, shapes: &mut Vec<AgendaShape>, run: Run) {
         let start = Moment::from_seconds(run.start);
         if let Some(last) = shapes.last_mut()
@@ -174,8 +174,8 @@ impl Run {
     }
 }
 
-/// The moment this many seconds of wall time after a date's midnight; a repeated time is its first,
-/// a skipped one is none.
+/// Returns the timestamp `seconds` of local time after a date's midnight. A repeated time gives its
+/// first occurrence, and a skipped time gives `None`.
 fn at(zone: Zone, date: LocalDate, seconds: u32) -> Result<Option<Moment>, PatternError> {
     match moment(zone, date, seconds)? {
         Ok(moment) | Err(LocalTimeError::Fold { earlier: moment, .. }) => Ok(Some(moment)),

@@ -1,4 +1,4 @@
-//! Weekly hours laid out as slots, over clock changes too.
+//! Tests slot generation from weekly patterns, including across clock changes.
 
 use crate::{
     LocalDate, LocalTime, MEXICAN_ZONES, PatternError, Weekday, Weekdays, WeeklyPattern, Zone,
@@ -36,7 +36,7 @@ fn starts(shapes: &[AgendaShape]) -> Vec<Moment> {
     shapes.iter().flat_map(of).collect()
 }
 
-/// Each agenda as `first slot × columns × rows`.
+/// Formats each agenda as `first slot × columns × rows`.
 fn written(shapes: &[AgendaShape]) -> Vec<String> {
     let row = |s: &AgendaShape| format!("{} {}×{}", rfc3339::format(s.start), s.columns, s.rows);
     shapes.iter().map(row).collect()
@@ -77,13 +77,13 @@ fn nights_run_over_clock_changes() {
         capacity: 2,
     };
     check(&nights, "America/Tijuana", "2026-02-28", 7, &["2026-03-01T04:00:00Z 12×1"]);
-    // The hour from 02:00 is skipped: eleven slots that still touch end to end. 01:00 to 02:00
-    // ends as clocks jump, and 03:00 follows it at once.
+    // The hour from 02:00 is skipped, leaving eleven contiguous slots: the 01:00 slot ends as
+    // clocks jump, and the 03:00 slot follows immediately.
     check(&nights, "America/Tijuana", "2026-03-07", 7, &["2026-03-08T04:00:00Z 11×1"]);
-    // The hour from 01:00 is repeated: its slot is held the first time, and then comes a pause.
+    // The hour from 01:00 is repeated. Its slot is at the first occurrence, followed by a gap.
     let paused = ["2026-11-01T03:00:00Z 6×1", "2026-11-01T10:00:00Z 6×1"];
     check(&nights, "America/Tijuana", "2026-10-31", 7, &paused);
-    // A slot that would reach into the skipped hour is not held.
+    // A slot that would extend into the skipped hour is omitted.
     let odd = WeeklyPattern { opening: time("20:30"), ..nights };
     let cut = ["2026-03-08T04:30:00Z 5×1", "2026-03-08T10:30:00Z 4×1"];
     check(&odd, "America/Tijuana", "2026-03-07", 7, &cut);

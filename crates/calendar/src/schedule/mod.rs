@@ -1,5 +1,5 @@
-//! A clinic's hours as moments: shifts, less holidays and closures, with extra sessions, up to a
-//! horizon.
+//! Generates a clinic's slots up to a horizon from its shifts, holidays, closures and extra
+//! sessions.
 
 use crate::lane::Lane;
 use crate::lane::end;
@@ -16,12 +16,12 @@ use std::collections::BTreeSet;
 /// The bit of [`Shift::month_weeks`] for a month's last Monday, Tuesday and so on.
 const LAST_WEEK: u8 = 1 << 4;
 
-/// A clinic's clocks, and its institution's own days of rest.
+/// A clinic's time zone and its institution's own holidays.
 #[derive(Clone, Copy, Debug)]
 pub struct Calendar<'a> {
-    /// Its zone.
+    /// The clinic's time zone.
     pub zone: Zone,
-    /// Days that count as official holidays there.
+    /// Additional days that the institution treats as official holidays.
     pub holidays: &'a [Holiday],
 }
 
@@ -32,17 +32,18 @@ impl From<Zone> for Calendar<'_> {
 }
 
 impl Calendar<'_> {
-    /// Those of these shifts that begin on a day.
+    /// Returns the shifts that start on `day`.
     fn held(self, shifts: &[Shift], day: Day) -> impl Iterator<Item = &Shift> {
         let rests = self.holidays.iter().any(|holiday| holiday.day == day);
         shifts.iter().filter(move |shift| is_held(shift, day) && (shift.on_holidays || !rests))
     }
 }
 
-/// All slots from now to the horizon. What was `open` stays so, also under a shorter horizon.
+/// Generates all slots from `now` to the horizon. Slots up to `open` stay open even if the horizon
+/// is shorter.
 ///
 /// # Errors
-/// When a shift holds no slot, or breaks a bound.
+/// Fails if a shift has no slots or exceeds a limit.
 pub fn lay_out(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -53,10 +54,11 @@ pub fn lay_out(
     Ok((layout.horizon, layout.shapes))
 }
 
-/// The slots beyond a horizon that are due by now, and the horizon after them.
+/// Generates the slots beyond the current horizon that are due for release by `now`, and returns
+/// them with the new horizon.
 ///
 /// # Errors
-/// As [`lay_out`].
+/// Same as [`lay_out`].
 pub fn roll(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -70,20 +72,20 @@ pub fn roll(
 /// The slots of a schedule up to a horizon.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
-    /// How far they reach.
+    /// The horizon up to which slots were generated.
     pub horizon: Horizon,
-    /// Their rows, by practitioner and then by time.
+    /// The rows of slots, by practitioner and then by time.
     pub shapes: Vec<AgendaShape>,
     /// The practitioner of each row, if the layout is by practitioner and the schedule names any.
     pub practitioners: Option<Practitioners>,
 }
 
 impl Layout {
-    /// As [`lay_out`]. `by_practitioner` gives each practitioner their own slots, which may overlap
-    /// those of the others.
+    /// Like [`lay_out`]. With `by_practitioner`, each practitioner gets their own slots, which may
+    /// overlap those of the others.
     ///
     /// # Errors
-    /// As [`lay_out`].
+    /// Same as [`lay_out`].
     pub fn new(
         schedule: &Schedule,
         calendar: Calendar<'_>,
@@ -95,10 +97,10 @@ impl Layout {
         extend(schedule, calendar, [now, now], horizon, by_practitioner)
     }
 
-    /// As [`roll`], with `by_practitioner` as in [`Layout::new`].
+    /// Like [`roll`], with `by_practitioner` as in [`Layout::new`].
     ///
     /// # Errors
-    /// As [`lay_out`].
+    /// Same as [`lay_out`].
     pub fn after(
         schedule: &Schedule,
         calendar: Calendar<'_>,
@@ -112,10 +114,10 @@ impl Layout {
         extend(schedule, calendar, [now, known.until.max(now)], known, by_practitioner)
     }
 
-    /// Its [`sessions`] from a moment on, by practitioner if its slots are.
+    /// Returns the layout's [`sessions`] starting at `from`, by practitioner if its slots are.
     ///
     /// # Errors
-    /// As [`sessions`].
+    /// Same as [`sessions`].
     pub fn sessions(
         &self,
         schedule: &Schedule,
@@ -158,10 +160,10 @@ fn extend(
     Ok(Layout { horizon, shapes, practitioners })
 }
 
-/// The sessions between two moments that have quotas or may be overbooked, if there are any.
+/// Returns the sessions between two times that have quotas or allow overbooking, if there are any.
 ///
 /// # Errors
-/// When they lie outside the years that are understood.
+/// Fails if they are outside the supported years.
 pub fn sessions(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -203,15 +205,15 @@ fn lane_sessions(
     Ok(list)
 }
 
-/// What clocks show from one moment to another, also on days without slots: somebody may still be
-/// booked there.
+/// Returns the zone's UTC offsets between two times. Days without slots are included, because they
+/// may still have bookings.
 fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     let at = |from| Offset { from, seconds: zone.offset_seconds(from) };
     let (mut last, mut found) = (at(from), vec![at(from)]);
     while last.from < until {
         let mut next = at(last.from.plus_seconds(DAY_SECONDS.into()).min(until));
         if next.seconds != last.seconds {
-            // The second of the change is found by halving.
+            // Find the exact second of the change by binary search.
             while next.from.seconds() - last.from.seconds() > 1 {
                 let half =
                     at(Moment::from_seconds(last.from.seconds().midpoint(next.from.seconds())));
@@ -224,7 +226,7 @@ fn offsets(zone: Zone, from: Moment, until: Moment) -> Vec<Offset> {
     found
 }
 
-/// The slots that begin from one moment on and before another, row by row and in order.
+/// Returns the rows of slots that start in `from..until`, in order.
 fn rows(
     schedule: &Schedule,
     calendar: Calendar<'_>,
@@ -236,7 +238,7 @@ fn rows(
     let [first, last] = [from, until].map(|moment| zone.local(moment).date.day().0);
     let (mut usual, mut extra) = (Vec::new(), Vec::new());
     let (mut closed, mut replaced) = (Vec::new(), Vec::new());
-    // A night shift of the day before reaches into the first one.
+    // A night shift of the previous day extends into the first day.
     for day in (first.saturating_sub(1)..=last).map(Day) {
         let span = |from, until| {
             Ok::<_, PatternError>((at(zone, day, from)?, at(zone, day, end(from, until))?))
@@ -262,7 +264,7 @@ fn rows(
     let mut rows = outside(usual, replaced);
     rows.extend(extra);
     let mut rows = outside(rows, closed);
-    // Shifts that first meet after the years that `overlap` looks at: the earlier one is held.
+    // Shifts may first collide after the period that `overlap` checks. The earlier one wins.
     let mut end = Moment::ZERO;
     rows.retain_mut(|row| {
         let left = row.within(from.max(end), until);
@@ -272,14 +274,15 @@ fn rows(
     Ok(rows)
 }
 
-/// The closures of a day: the absences of this practitioner, or those of everybody.
+/// Returns a day's closures: the given practitioner's absences, or the clinic-wide closures for
+/// `None`.
 fn closures(schedule: &Schedule, day: Day, whose: Option<u32>) -> impl Iterator<Item = &Closure> {
     let all = schedule.closures.iter().filter(move |one| one.practitioner.0 == whose);
     all.filter(move |one| (one.first..=one.last).contains(&day))
 }
 
-/// The slots of a session for which its practitioner is there. Who is absent for a whole day misses
-/// the shifts that begin on it, also a night's.
+/// Returns the slots of a session during which its practitioner is present. A whole-day absence
+/// removes the shifts that start on that day, including night shifts.
 fn attended(
     schedule: &Schedule,
     shift: &Shift,
@@ -301,7 +304,7 @@ fn attended(
     Ok(outside(session, away))
 }
 
-/// The parts of these rows that touch none of these spans of time, in order.
+/// Returns the parts of `rows` that overlap none of `spans`, in order.
 fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<AgendaShape> {
     rows.sort_by_key(|row| row.start);
     if spans.is_empty() {
@@ -314,7 +317,7 @@ fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<
         let mut rest = Some(row);
         for (from, until) in spans.iter().take_while(|(from, _)| *from < row.end()) {
             let Some(part) = rest else { break };
-            // A slot that begins at this second or later reaches into the span.
+            // A slot that starts at or after this second overlaps the span.
             let late = (from.seconds() + 1).saturating_sub(part.length_seconds.into());
             left.extend(part.within(Moment::ZERO, Moment::from_seconds(late)));
             rest = part.within(*until, Moment::MAX);
@@ -325,8 +328,9 @@ fn outside(mut rows: Vec<AgendaShape>, mut spans: Vec<(Moment, Moment)>) -> Vec<
     left
 }
 
-/// When a day begins, if by these offsets clocks do not change from the day before to the day after
-/// the next. Its hours are then a sum, which is much quicker than asking the zone.
+/// Returns the start of a day, if `offsets` has no clock change from the day before until two days
+/// after. Times on that day can then be computed by addition, which is much faster than a zone
+/// lookup.
 fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment> {
     let day_seconds = u64::from(DAY_SECONDS);
     let shown = LocalDate::seconds_at_utc(day);
@@ -337,7 +341,7 @@ fn steady_midnight(offsets: &[Offset], until: Moment, day: Day) -> Option<Moment
     shown.checked_add_signed(-i64::from(known.seconds)).map(Moment::from_seconds)
 }
 
-/// The row of a shift on one day; two where clocks change during it.
+/// Returns the row of a shift on one day, or two rows if clocks change during it.
 fn session(
     shift: &Shift,
     zone: Zone,
@@ -359,7 +363,7 @@ fn session(
     }
 }
 
-/// Whether a shift begins on a day.
+/// Returns whether a shift starts on `day`.
 fn is_held(shift: &Shift, day: Day) -> bool {
     if !(shift.first..=shift.last).contains(&day) {
         return false;
@@ -376,10 +380,10 @@ fn is_held(shift: &Shift, day: Day) -> bool {
         && (shift.on_holidays || holiday(date).is_none())
 }
 
-/// Whether closures and absences leave an extra session at least one slot.
+/// Returns whether an extra session has at least one slot left after closures and absences.
 ///
 /// # Errors
-/// As [`lay_out`].
+/// Same as [`lay_out`].
 pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool, PatternError> {
     let alone =
         Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };
@@ -388,7 +392,7 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
     Ok(!rows(&alone, zone.into(), Lane::Everyone, &[], span)?.is_empty())
 }
 
-/// As [`overlap`], except that the shifts of different practitioners may overlap.
+/// Like [`overlap`], except that the shifts of different practitioners may overlap.
 #[must_use]
 pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner.0).collect();
@@ -400,7 +404,8 @@ pub fn practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2],
     })
 }
 
-/// Two of these shifts that are held at the same time within two years, and the first such day.
+/// Returns the indices of two shifts that overlap within the next two years, and the first day on
+/// which they do.
 #[must_use]
 pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let mut sessions = Vec::new();
@@ -416,8 +421,8 @@ pub fn overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> 
     Some(([pair[0].2, pair[1].2], LocalDate::of(pair[1].3)))
 }
 
-/// The visits of a series, at the hour of the first: on these days of the week, or else on its own,
-/// in one of so many weeks.
+/// Returns the visits of a series, all at the local time of the first. They fall on `weekdays` (or
+/// on the first visit's weekday if that is 0), every `every_weeks` weeks.
 pub fn series(
     zone: Zone,
     first: Moment,
@@ -437,10 +442,11 @@ fn clock(minute: u16) -> LocalTime {
     LocalTime::from_second_of_day(60 * u32::from(minute))
 }
 
-/// The moment of a minute of a day; minutes beyond its end are the next day's.
+/// Returns the timestamp of a minute of a day. Minutes past the end of the day fall on the next
+/// day.
 ///
 /// # Errors
-/// When it lies outside the years that are understood.
+/// Fails if it is outside the supported years.
 pub fn at(zone: Zone, day: Day, minute: u16) -> Result<Moment, PatternError> {
     let date = LocalDate::of(Day(day.0.saturating_add(minute / DAY_MINUTES)));
     zone.moment_or_next(date, clock(minute)).map_err(|_| PatternError::OutOfRange)

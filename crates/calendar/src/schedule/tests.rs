@@ -1,4 +1,4 @@
-//! Hours as the clock on the wall shows them.
+//! Tests slot generation from schedules, in local time.
 
 use crate::schedule::{Calendar, Layout, has_slots, lay_out, overlap, practitioner_overlap, roll};
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, holiday};
@@ -43,7 +43,8 @@ fn told(zone: Zone, shapes: &[AgendaShape]) -> Vec<String> {
     slots.map(|slot| zone.told(slot.start)[5..16].to_owned()).collect()
 }
 
-/// From Saturday 13 March 2027 on. Clocks go forward on the 14th; the 15th is a holiday.
+/// Generates slots from Saturday, 13 March 2027. Clocks go forward on the 14th, and the 15th is a
+/// holiday.
 #[track_caller]
 fn check(schedule: &Schedule, expected: &str) {
     let now = moment(tijuana(), "2027-03-13", "06:00");
@@ -92,7 +93,7 @@ fn closures_take_slots_away_and_extra_sessions_replace_them() {
 fn rolling_day_by_day_opens_each_slot_once_at_its_hour_in_every_zone() {
     let schedule = Schedule { shifts: vec![DAILY, NIGHT], release_minute: 420, ..hours(DAILY, 30) };
     for zone in MEXICAN_ZONES {
-        // The year of the reform, and the one after it.
+        // The year in which daylight saving was abolished, and the next.
         let now = moment(zone, "2022-01-01", "07:00");
         let (mut horizon, mut rolled) = lay_out(&schedule, zone.into(), now, Moment::ZERO).unwrap();
         for _ in 0..700 {

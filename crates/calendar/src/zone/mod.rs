@@ -1,4 +1,4 @@
-//! A time zone, and the two ways between its clocks and moments.
+//! Time zones, and conversion between local time and timestamps.
 
 use crate::TZ_DATA_VERSION;
 use crate::error::{LocalTimeError, UnknownZone};
@@ -17,43 +17,43 @@ impl Zone {
     /// UTC.
     pub const UTC: Self = Self(Tz::UTC);
 
-    /// Mexico City's, whose clocks are read where no place is known.
+    /// The zone of Mexico City, used when no location is known.
     pub const CAPITAL: Self = Self(Tz::America__Mexico_City);
 
     pub(crate) const fn from_database(zone: Tz) -> Self {
         Self(zone)
     }
 
-    /// The zone with this IANA name, in the database's own spelling.
+    /// Returns the zone with this IANA name, spelled exactly as in the database.
     ///
     /// # Errors
-    /// When the database has no such zone.
+    /// Fails if the database has no such zone.
     pub fn parse(name: &str) -> Result<Self, UnknownZone> {
         let unknown =
             || UnknownZone { name: name.chars().take(64).collect(), version: TZ_DATA_VERSION };
         name.parse().map(Self).map_err(|_| unknown())
     }
 
-    /// Its IANA name.
+    /// Returns the zone's IANA name.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.0.name()
     }
 
-    /// The moment at which this zone's clocks show that date and time.
+    /// Converts a local date and time to a timestamp.
     ///
     /// # Errors
-    /// When clocks skip it ([`LocalTimeError::Gap`]) or show it twice ([`LocalTimeError::Fold`]);
-    /// each carries what [`Zone::moment_or_next`] would choose, so that a caller may decide.
+    /// Fails if the time is skipped ([`LocalTimeError::Gap`]) or repeated
+    /// ([`LocalTimeError::Fold`]). Both errors carry the value that [`Zone::moment_or_next`] would
+    /// choose, so that the caller can decide.
     pub fn moment(self, date: LocalDate, time: LocalTime) -> Result<Moment, LocalTimeError> {
         self.moment_of(date.at(time))
     }
 
-    /// The moment at which clocks show that date and time, or what stands for it where clocks
-    /// change. This is the policy for whatever is not asked of a person: a skipped time stands for
-    /// the moment at which clocks were put forward, so that an opening at 02:30 on that night opens
-    /// at 03:00; a repeated time stands for the first of the two, so that nobody comes an hour
-    /// late.
+    /// Converts a local date and time to a timestamp, resolving clock changes automatically. Use it
+    /// when no user can be asked. A skipped time maps to the instant when clocks went forward, so
+    /// an opening at 02:30 on that night becomes 03:00. A repeated time maps to its first
+    /// occurrence, so that no patient arrives an hour late.
     ///
     /// # Errors
     /// Only [`LocalTimeError::OutOfRange`].
@@ -69,26 +69,26 @@ impl Zone {
         }
     }
 
-    /// When a day begins here; none outside the years that are understood.
+    /// Returns the start of a day in this zone, or `None` outside the supported years.
     #[must_use]
     pub fn midnight(self, date: LocalDate) -> Option<Moment> {
         self.moment_or_next(date, LocalTime::new(0, 0, 0).ok()?).ok()
     }
 
-    /// What this zone's clocks show at a moment. Moments after the year 9999 are shown as its last
-    /// second.
+    /// Converts a timestamp to local time. Later timestamps are clamped to the end of the year
+    /// 9999.
     #[must_use]
     pub fn local(self, moment: Moment) -> Local {
         let here = utc(moment).with_timezone(&self.0);
         Local::new(here.naive_local(), here.offset().fix().local_minus_utc())
     }
 
-    /// Seconds that its clocks are ahead of UTC at a moment.
+    /// Returns the zone's offset from UTC at a given time, in seconds.
     pub(crate) fn offset_seconds(self, moment: Moment) -> i32 {
         self.0.offset_from_utc_datetime(&utc(moment).naive_utc()).fix().local_minus_utc()
     }
 
-    /// A moment as people read it: `2027-01-05 09:00 (America/Tijuana)`.
+    /// Formats a timestamp for display: `2027-01-05 09:00 (America/Tijuana)`.
     #[must_use]
     pub fn told(self, moment: Moment) -> String {
         let local = self.local(moment);
@@ -106,10 +106,9 @@ impl Zone {
         }
     }
 
-    /// The moment at which clocks were put forward over this local time, which does not exist.
+    /// Returns the instant at which clocks went forward over this nonexistent local time.
     ///
-    /// No zone skips more than a day, so the change lies within two days around; it is found by
-    /// halving.
+    /// No zone skips more than a day, so a binary search over two days in each direction finds it.
     fn resumes(self, naive: NaiveDateTime) -> Result<Moment, LocalTimeError> {
         let reach = i64::from(2 * DAY_SECONDS);
         let shows_earlier = |second: i64| {
@@ -136,8 +135,8 @@ impl fmt::Display for Zone {
     }
 }
 
-/// The moment as chrono has it; the last microsecond of the year 9999 for later ones, which no
-/// four-digit year can show. A margin of a day keeps local time within that year too.
+/// Converts a timestamp to chrono's type, clamped to the end of the year 9999 so that the year has
+/// four digits. A margin of one day keeps local time within that year too.
 pub(crate) fn utc(moment: Moment) -> DateTime<Utc> {
     const LAST: DateTime<Utc> = NaiveDate::from_ymd_opt(YEAR_MAX, 12, 30)
         .expect("it is a date")

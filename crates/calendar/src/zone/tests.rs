@@ -1,4 +1,4 @@
-//! The twelve Mexican zones from 2022 to 2035, and the round trip for any moment.
+//! Tests the twelve Mexican zones from 2022 to 2035, and round trips through local time.
 
 use crate::{LocalDate, LocalTime, LocalTimeError, MEXICAN_ZONES, Zone, rfc3339};
 use ledger::model::Moment;
@@ -81,15 +81,16 @@ fn clock_changes_are_explicit() {
     let juarez = fold("2026-11-01T07:30:00Z", "2026-11-01T08:30:00Z");
     check("America/Ciudad_Juarez", "2026-11-01", "01:30", juarez);
     check("America/Matamoros", "2026-03-08", "02:30", gap("2026-03-08T08:00:00Z"));
-    // The rest of the country does not notice.
+    // The rest of the country has no clock change.
     check("America/Mexico_City", "2026-03-08", "02:30", Ok("2026-03-08T08:30:00Z"));
     check("America/Chihuahua", "2026-11-01", "01:30", Ok("2026-11-01T07:30:00Z"));
-    // The last Mexican change, 30 October 2022; Juárez left the reform five weeks after it.
+    // The last nationwide change was on 30 October 2022. Juárez returned to US time five weeks
+    // later.
     let last = fold("2022-10-30T06:30:00Z", "2022-10-30T07:30:00Z");
     check("America/Mexico_City", "2022-10-30", "01:30", last);
     check("America/Ciudad_Juarez", "2022-11-29", "12:00", Ok("2022-11-29T18:00:00Z"));
     check("America/Ciudad_Juarez", "2022-12-01", "12:00", Ok("2022-12-01T19:00:00Z"));
-    // Before moments begin.
+    // Before the Unix epoch.
     check("Asia/Tokyo", "1970-01-01", "08:59:59", Err(LocalTimeError::OutOfRange));
     check("Asia/Tokyo", "1970-01-01", "09:00", Ok("1970-01-01T00:00:00Z"));
     check("America/Tijuana", "9999-12-31", "23:00", Err(LocalTimeError::OutOfRange));

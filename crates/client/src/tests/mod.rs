@@ -1,4 +1,4 @@
-//! Which servers are asked, how often, under which identity; and what refusals mean.
+//! Tests of endpoint selection, retries, request IDs and error explanations.
 
 pub(crate) mod released;
 
@@ -42,7 +42,7 @@ fn the_default_servers_are_those_of_the_cluster_of_three() {
     assert_eq!(members.join(","), DEFAULT_ENDPOINTS);
 }
 
-/// Nobody is asked anything here: a connection is made with the first question.
+/// This test makes no calls, and connections are only opened by the first call.
 #[tokio::test]
 async fn a_token_is_kept_from_connections_that_others_could_read() {
     let session = |address: &str| {
@@ -96,7 +96,7 @@ fn a_refusal_of_a_version_to_come_is_told_by_its_code() {
     assert_eq!((bare.exit, bare.reason.as_str()), (Exit::NotFound, "NOTFOUND"));
 }
 
-/// A server that refuses everything in the same way and remembers who asked.
+/// A mock server that rejects every request in the same way and records the request headers.
 struct Refuser {
     address: String,
     asked: Arc<Mutex<Vec<HeaderMap>>>,
@@ -185,7 +185,7 @@ async fn a_server_that_is_not_there_is_told_with_its_address() {
     assert!(told.why.es.contains("127.0.0.1:9"), "{}", told.why.es);
 }
 
-/// A server that accepts and says nothing, as a stopped process does.
+/// A mock server that accepts connections but never responds, like a stopped process.
 async fn mute() -> (tokio::net::TcpListener, Refuser) {
     let listener =
         tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");
@@ -207,7 +207,7 @@ async fn a_server_that_says_nothing_is_left_at_the_deadline() {
     assert!(!told.why.en.contains("whether it was done"), "{}", told.why.en);
 }
 
-/// The one that did not answer may have done it, before the majority was gone.
+/// The unresponsive server may have applied the request before the quorum was lost.
 #[tokio::test]
 async fn a_lost_majority_is_named_although_the_outcome_is_unknown() {
     let (_held, mute) = mute().await;

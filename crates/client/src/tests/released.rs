@@ -1,6 +1,6 @@
-//! Scripts tell by the exit code what to do next: a reason that a release had keeps its exit code.
+//! Scripts depend on exit codes, so a released reason must keep its exit code.
 //!
-//! `CUPO_RELEASE=1` adds today's codes to what `tests/released/release.sh` writes down.
+//! `CUPO_RELEASE=1` appends the current codes to the file that `tests/released/release.sh` records.
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};

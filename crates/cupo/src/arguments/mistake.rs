@@ -1,42 +1,42 @@
-//! What the grammar alone cannot refuse.
+//! Validation of arguments that clap cannot express.
 
 use super::Arguments;
 use crate::commands::{Cluster, ClusterChange, Command, Kind, Needed, Place, Question, Referral};
 use calendar::Zone;
 use input::values::ValueError;
 
-/// What is wrong with a command line.
+/// An error in the command line.
 #[derive(Debug)]
 pub enum Mistake {
-    /// The grammar does not allow it, or help was asked for.
+    /// clap rejected the arguments, or help was requested.
     Grammar(clap::Error),
-    /// An option would have no effect beside another one.
+    /// An option would have no effect in combination with another.
     Ignored {
-        /// The option.
+        /// The ineffective option.
         option: &'static str,
-        /// What it does not go with.
+        /// The option that it conflicts with.
         beside: &'static str,
     },
-    /// A lost node is to be replaced by a node of its own number.
+    /// The replacement for a dead node has the same node ID.
     SameNumber {
-        /// The number.
+        /// The node ID.
         node: u64,
     },
-    /// A time is not certain.
+    /// A time is ambiguous.
     Time(ValueError),
-    /// A span of time ends before it begins.
+    /// A time range ends before it starts.
     Backwards {
-        /// Its beginning, as people read it.
+        /// The start, formatted for display.
         from: String,
-        /// Its end.
+        /// The end, formatted for display.
         until: String,
     },
 }
 
-/// Refuses what is well formed and cannot be meant.
+/// Checks for combinations of arguments that parse but make no sense.
 ///
 /// # Errors
-/// What cannot be meant.
+/// Returns the first invalid combination.
 pub(super) fn check(arguments: &Arguments) -> Result<(), Mistake> {
     match &arguments.command {
         Command::Online(Question::Place(Place::Find(wanted))) => {

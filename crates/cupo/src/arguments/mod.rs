@@ -1,7 +1,7 @@
-//! The command line as a whole, and what is wrong with one. What a command takes stands beside what
-//! it does.
+//! Top-level argument parsing and usage errors. Each command's arguments are defined next to its
+//! implementation.
 //!
-//! Enter at [`Arguments`]. Texts are made in the language that `language::settle` found.
+//! The entry point is [`Arguments`]. Help texts use the language that `language::settle` selected.
 
 mod mistake;
 mod usage;
@@ -14,7 +14,7 @@ use clap::{ArgAction, CommandFactory, FromArgMatches, Parser};
 use i18n::say;
 use i18n::t;
 
-/// The whole command line.
+/// The parsed command line.
 #[derive(Debug, Parser)]
 #[command(
     name = "cupo",
@@ -27,27 +27,27 @@ use i18n::t;
     arg_required_else_help = true,
 )]
 pub struct Arguments {
-    /// What every command takes.
+    /// The options common to all commands.
     #[command(flatten)]
     pub common: Common,
     #[arg(short = 'V', long, action = ArgAction::Version,
         help = say(t!("help-version")))]
     pub version: Option<bool>,
-    /// What is to be done.
+    /// The command to run.
     #[command(subcommand)]
     pub command: Command,
 }
 
-/// The whole grammar, in the language of the process.
+/// Returns the clap command definition, in the process's language.
 #[must_use]
 pub fn grammar() -> clap::Command {
     translated(Arguments::command())
 }
 
-/// Reads the command line.
+/// Parses the command line.
 ///
 /// # Errors
-/// What is wrong with it, or the help that was asked for.
+/// Returns a usage error, or the requested help text.
 pub fn parse(arguments: &[String]) -> Result<Arguments, Mistake> {
     let mut command = grammar();
     let matches = command.try_get_matches_from_mut(arguments).map_err(Mistake::Grammar)?;
@@ -64,7 +64,7 @@ pub fn parse(arguments: &[String]) -> Result<Arguments, Mistake> {
     Ok(read)
 }
 
-/// The grammar with its headings in the language of the process.
+/// Translates the help headings of a command and its subcommands into the process's language.
 fn translated(command: clap::Command) -> clap::Command {
     let template = format!(
         "{{about-with-newline}}\n{}: {{usage}}\n\n{{all-args}}{{after-help}}",
@@ -81,7 +81,7 @@ fn translated(command: clap::Command) -> clap::Command {
                 (false, false) => t!("help-options"),
                 (false, true) => t!("help-options-every-command"),
             };
-            // `--beds -1` is a number out of its bounds, not an option nobody knows.
+            // Report `--beds -1` as an out-of-range number, not as an unknown option.
             let takes_values = argument.get_action().takes_values();
             argument.help_heading(say(heading)).allow_negative_numbers(takes_values)
         });

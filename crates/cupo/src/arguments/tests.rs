@@ -1,4 +1,4 @@
-//! The grammar holds together, speaks both languages, and reads what people write.
+//! Tests of the CLI definition: consistency, both languages, and parsing of typical command lines.
 
 use super::{Arguments, Mistake, parse, translated};
 use clap::CommandFactory;
@@ -27,8 +27,8 @@ fn every_command_and_option_says_what_it_is_for() {
     walk(&translated(Arguments::command()), "");
 }
 
-/// Every `cupo` command in the `console` blocks of the manual, split by a shell: a function stands
-/// for the program and prints its words.
+/// Parses every `cupo` command in the manual's `console` blocks. A shell splits the arguments, with
+/// a function that replaces the binary and prints them.
 #[test]
 fn the_manual_is_written_in_this_grammar() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cupo");
@@ -56,7 +56,7 @@ fn the_manual_is_written_in_this_grammar() {
                 words.trim_end_matches('\x1f').split('\x1f').map(Into::into).collect();
             match parse(&words) {
                 Ok(_) => count += 1,
-                // Asking for help is no mistake.
+                // A help request is not an error.
                 Err(Mistake::Grammar(error)) if !error.use_stderr() => count += 1,
                 Err(error) => panic!("{page}: cupo {line}: {error:?}"),
             }

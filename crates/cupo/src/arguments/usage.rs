@@ -1,4 +1,4 @@
-//! What is wrong with a command line, in the language of the process.
+//! Localised explanations of usage errors.
 
 use super::mistake::Mistake;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
@@ -8,7 +8,7 @@ use i18n::t;
 use i18n::{Language, Texts};
 use input::files::unrepeated;
 
-/// The help with the few words of the parser's own in this language.
+/// Translates the few fixed words that clap adds to help texts.
 #[must_use]
 pub fn translated_help(text: &str, language: Language) -> String {
     text.replace("[OPTIONS]", t!(language, "usage-options"))
@@ -54,7 +54,7 @@ impl Explain for Mistake {
     }
 }
 
-/// Explains an error of the grammar.
+/// Explains a clap error.
 fn explain_grammar(error: &clap::Error) -> Explanation {
     let context = |kind: ContextKind| match error.get(kind) {
         Some(ContextValue::String(text)) => text.clone(),
@@ -92,7 +92,7 @@ fn explain_grammar(error: &clap::Error) -> Explanation {
     Explanation::new(Exit::Usage, reason, what, why, remedy(error))
 }
 
-/// The parser's own words, or the values it would have taken.
+/// Returns the accepted values or, if there is no such list, the parser's error message.
 fn why(error: &clap::Error, valid: &str) -> Texts<String> {
     use std::error::Error;
     if !valid.is_empty() {
@@ -101,8 +101,8 @@ fn why(error: &clap::Error, valid: &str) -> Texts<String> {
     cause(&error.source().map(ToString::to_string).unwrap_or_default())
 }
 
-/// What the readers of numbers and addresses say, in both languages; everything else is said in
-/// the language of the process already.
+/// Translates the errors of the standard number and address parsers. Other messages are already in
+/// the process's language.
 fn cause(said: &str) -> Texts<String> {
     if let Some((_, bounds)) = said.split_once(" is not in ")
         && let Some((least, most)) = bounds.split_once("..")

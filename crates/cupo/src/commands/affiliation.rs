@@ -20,7 +20,7 @@ use wire::v1::{
     GetFeedsRequest, GetFeedsResponse,
 };
 
-/// What institutions say of whom they answer for.
+/// Subcommands for affiliations: the institutions' reports of the people they cover.
 #[derive(Debug, Subcommand)]
 pub enum Affiliation {
     #[command(about = say(t!("help-affiliation-feed")))]
@@ -29,7 +29,7 @@ pub enum Affiliation {
     List,
 }
 
-/// A file of affiliations.
+/// Arguments of `cupo affiliation feed`.
 #[derive(Clone, Debug, Args)]
 pub struct AffiliationFeed {
     #[arg(value_name = "CSV",
@@ -44,7 +44,7 @@ pub struct AffiliationFeed {
 }
 
 sheet! {
-    /// What came of a file of so many lines, whose first part has this number.
+    /// The summary of sending a file, given its line count and the number of its first part.
     SUMMARY summary(institution: &str, lines: usize, first: u64, sent: &Sent) {
         let last = first + sent.parts.saturating_sub(1);
         "institution_code" t!("column-summary-institution-code") => Cell::text(institution);
@@ -58,10 +58,10 @@ sheet! {
     }
 }
 
-/// Answers a question about affiliations.
+/// Runs `cupo affiliation`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the file is invalid or a call fails.
 pub(super) async fn run(context: &Context, about: &Affiliation) -> Result<Exit, Failure> {
     match about {
         Affiliation::Feed(wanted) => feed(context, wanted).await,
@@ -75,7 +75,7 @@ pub(super) async fn run(context: &Context, about: &Affiliation) -> Result<Exit, 
     }
 }
 
-/// Sends a file. The whole of it is read and checked before anything is sent.
+/// Sends a feed file. The whole file is validated before anything is sent.
 async fn feed(context: &Context, wanted: &AffiliationFeed) -> Result<Exit, Failure> {
     let bytes = crate::commands::table_files::table(&wanted.file)
         .map_err(|error| crate::commands::table_files::naming(&wanted.file, error))?;
@@ -90,7 +90,7 @@ async fn feed(context: &Context, wanted: &AffiliationFeed) -> Result<Exit, Failu
     Ok(Exit::Done)
 }
 
-/// What came of sending a file.
+/// The counters of a sent feed.
 #[derive(Default)]
 struct Sent {
     parts: u64,
@@ -100,7 +100,7 @@ struct Sent {
     revision: u64,
 }
 
-/// Sends the parts that were not sent before; when it is cut, it is told how to go on.
+/// Sends the parts that were not already sent. If interrupted, the error explains how to resume.
 async fn send(
     context: &Context,
     wanted: &AffiliationFeed,
@@ -145,7 +145,7 @@ async fn one(
         lines: part.to_vec(),
         policy_version: None,
         author: context.session.author(),
-        // Each part is a request of its own; its number keeps it from being taken twice.
+        // Each part is a separate request. Its sequence number makes it idempotent.
         request_id: Uuid::now_v7().to_string(),
     };
     asked!(context, ask, PeopleServiceClient::feed_affiliations, request)

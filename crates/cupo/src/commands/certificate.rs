@@ -1,4 +1,4 @@
-//! `cupo certificate`: the cluster's own small authority, without a server.
+//! `cupo certificate`: a minimal offline certificate authority (CA) for the cluster.
 
 use super::Failure;
 use super::context::Common;
@@ -18,7 +18,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use wire::v1::Author;
 
-/// Certificates by which nodes, hospitals' systems and programs prove who they are.
+/// Subcommands for the certificates that authenticate nodes, hospital systems and API clients.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Certificates {
     #[command(about = say(t!("help-certificate-authority")))]
@@ -26,7 +26,7 @@ pub enum Certificates {
         #[arg(value_name = "CLUSTER", value_parser = cluster_name,
             help = say(t!("help-certificate-authority-cluster")))]
         cluster: String,
-        /// Where.
+        /// The CA directory.
         #[command(flatten)]
         place: Place,
     },
@@ -38,7 +38,7 @@ pub enum Certificates {
         #[arg(long, value_name = "IP|HOST,…", value_delimiter = ',', required = true,
             help = say(t!("help-certificate-node-address")))]
         address: Vec<String>,
-        /// For how long.
+        /// The validity period and CA directory.
         #[command(flatten)]
         term: Term,
     },
@@ -47,7 +47,7 @@ pub enum Certificates {
         #[arg(value_name = "CLUES", value_parser = values::clues,
             help = say(t!("help-certificate-facility-clues")))]
         clues: Clues,
-        /// For how long.
+        /// The validity period and CA directory.
         #[command(flatten)]
         term: Term,
     },
@@ -56,7 +56,7 @@ pub enum Certificates {
         #[arg(value_name = "ROLE:N", value_parser = values::author,
             help = say(t!("help-certificate-author-author")))]
         author: Author,
-        /// For how long.
+        /// The validity period and CA directory.
         #[command(flatten)]
         term: Term,
     },
@@ -65,7 +65,7 @@ pub enum Certificates {
         #[arg(value_name = "WHO",
             help = say(t!("help-certificate-revoke-whose")))]
         whose: String,
-        /// Where.
+        /// The CA directory.
         #[command(flatten)]
         place: Place,
     },
@@ -74,13 +74,13 @@ pub enum Certificates {
         #[arg(value_name = "FILE",
             help = say(t!("help-certificate-show-file")))]
         file: Option<PathBuf>,
-        /// Where.
+        /// The CA directory.
         #[command(flatten)]
         place: Place,
     },
 }
 
-/// Where the authority is.
+/// The location of the CA's files.
 #[derive(Clone, Debug, Args)]
 pub struct Place {
     #[arg(long = "in", value_name = "DIR", default_value = "certificates",
@@ -88,14 +88,14 @@ pub struct Place {
     pub directory: PathBuf,
 }
 
-/// For how long a certificate is issued, and where.
+/// Options for issuing a certificate.
 #[derive(Clone, Debug, Args)]
 pub struct Term {
     #[arg(long, value_name = "N", default_value_t = *Authority::DAYS.end(),
         value_parser = clap::value_parser!(u16).range(bounds()),
         help = say(t!("help-certificate-term-days")))]
     pub days: u16,
-    /// Where.
+    /// The CA directory.
     #[command(flatten)]
     pub place: Place,
 }
@@ -110,7 +110,7 @@ fn bounds() -> std::ops::RangeInclusive<i64> {
 }
 
 sheet! {
-    /// An authority, by its files.
+    /// The files of a CA.
     AUTHORITY authority(made: &Authority) {
         "cluster" t!("column-authority-cluster") => Cell::text(made.cluster());
         "authorities" t!("column-authority-authorities") => Cell::text(shown(&made.file()));
@@ -128,10 +128,10 @@ sheet! {
     }
 }
 
-/// Makes, issues, revokes or shows.
+/// Runs `cupo certificate`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the CA's files cannot be read or written, or an argument is invalid.
 pub(super) fn run(common: &Common, about: Certificates) -> Result<Exit, Failure> {
     let open = |place: &Place| Authority::open(&place.directory).map_err(ClientError::from);
     let printer = || Printer::new(io::stdout(), common.output, process::spoken());
@@ -174,7 +174,8 @@ pub(super) fn run(common: &Common, about: Certificates) -> Result<Exit, Failure>
     Ok(Exit::Done)
 }
 
-/// Whom `node:3`, `facility:OCIMB000011` or `operator:1` is in the authority's cluster.
+/// Parses a subject such as `node:3`, `facility:OCIMB000011` or `operator:1` within the CA's
+/// cluster.
 fn named(authority: &Authority, who: &str, directory: &Path) -> Result<Certified, ClientError> {
     let name = format!("cupo://{}/{}", authority.cluster(), who.replacen(':', "/", 1));
     name.parse().map_err(|()| {

@@ -9,7 +9,7 @@ use i18n::t;
 use std::io;
 use std::io::Write;
 
-/// A shell's completions.
+/// Arguments of `cupo completions`.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Completions {
     #[arg(value_enum, help = say(t!("help-completions-shell")), hide_possible_values = true,
@@ -17,10 +17,10 @@ pub struct Completions {
     pub shell: Shell,
 }
 
-/// Writes a shell's completions.
+/// Prints the completion script for a shell.
 ///
 /// # Errors
-/// stdout's.
+/// Fails if writing to stdout fails.
 pub fn run(wanted: Completions, mut grammar: clap::Command) -> Result<Exit, Failure> {
     let mut script = Vec::new();
     clap_complete::generate(wanted.shell, &mut grammar, "cupo", &mut script);

@@ -13,7 +13,7 @@ use output::sheet;
 use output::{Cell, Printer};
 use std::io;
 
-/// A node's configuration.
+/// Subcommands for a node's configuration.
 #[derive(Debug, Subcommand)]
 pub enum Config {
     #[command(about = say(t!("help-config-check")), after_help = variables())]
@@ -44,7 +44,7 @@ sheet! {
 /// Checks a configuration and prints every value with its origin.
 ///
 /// # Errors
-/// What is wrong with it, or stdout's.
+/// Fails if the configuration is invalid or writing to stdout fails.
 pub fn run(common: &Common, options: &Check) -> Result<Exit, Failure> {
     let read = read(&options.files)?;
     node::check(&read)?;
@@ -59,10 +59,10 @@ pub fn run(common: &Common, options: &Check) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Has a stopped node's data go on under a cluster.toml that was changed.
+/// Updates a stopped node's data directory to accept a changed cluster.toml.
 ///
 /// # Errors
-/// What is wrong with it, or with the data.
+/// Fails if the configuration or the data directory is invalid.
 pub fn adopt(files: &NodeFiles) -> Result<Exit, Failure> {
     let read = read(files)?;
     let fingerprint = audit::hexadecimal(&read.cluster.fingerprint());
@@ -71,11 +71,11 @@ pub fn adopt(files: &NodeFiles) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// What a node is to be: its files, and what the environment and the command line say instead. A
-/// variable without any effect is refused.
+/// Loads a node's configuration from its files, with overrides from the environment and the command
+/// line. Unknown variables are rejected.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Fails if the configuration is invalid.
 pub(super) fn read(files: &NodeFiles) -> Result<Configuration, ConfigurationError> {
     configuration::refuse_unknown()?;
     configuration::read(&files.config, files.cluster_file.as_deref(), &files.flags())

@@ -1,4 +1,4 @@
-//! What every command takes, and what it is given.
+//! The options common to all commands, and the context that commands run in.
 
 use super::Failure;
 use crate::contexts::{Contexts, Kept};
@@ -22,7 +22,7 @@ use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::Author;
 
-/// What every command takes.
+/// The options common to all commands.
 #[derive(Clone, Debug, Args)]
 pub struct Common {
     #[arg(short, long, global = true, value_enum, default_value_t, hide_default_value = true,
@@ -75,10 +75,10 @@ pub struct Common {
 }
 
 impl Common {
-    /// Keeps in a context what stands for it there.
+    /// Saves the options that were given into a named context.
     pub fn keep(&self, kept: &mut Kept) {
         let author = self.author.as_ref().map(wire::convert::request::author_text);
-        // The context is used from other directories too.
+        // Store absolute paths, because the context is used from other directories too.
         let there = |file: &PathBuf| std::path::absolute(file).unwrap_or_else(|_| file.clone());
         let cluster = self.cluster.as_ref().map(|named| match named.ends_with(".toml") {
             true => there(&named.into()).display().to_string(),
@@ -104,7 +104,7 @@ impl Common {
     }
 }
 
-/// One page of a list.
+/// Pagination options.
 #[derive(Clone, Debug, Args)]
 pub struct Page {
     #[arg(long, default_value_t = 100, hide_default_value = true, value_name = "N",
@@ -117,7 +117,7 @@ pub struct Page {
 }
 
 sheet! {
-    /// What was made or changed, by its number.
+    /// The ID of a created or changed resource, and the revision.
     NUMBERED numbered(id: u64, revision: u64) {
         "id" t!("column-numbered-id") => Cell::Number(id);
         "revision" t!("column-numbered-revision") => Cell::Number(revision);
@@ -125,29 +125,29 @@ sheet! {
 }
 
 sheet! {
-    /// What was changed, by its name.
+    /// The name of a changed resource, and the revision.
     CHANGED changed(name: &str, revision: u64) {
         "name" t!("column-changed-name") => Cell::text(name);
         "revision" t!("column-changed-revision") => Cell::Number(revision);
     }
 }
 
-/// What every command is given.
+/// The session and output settings that a command runs with.
 #[derive(Debug)]
 pub struct Context {
-    /// The cluster to ask.
+    /// The session with the cluster.
     pub session: Session,
-    /// The form of the data.
+    /// The output format.
     pub format: Format,
-    /// The language of what is said.
+    /// The language of messages.
     pub language: Language,
 }
 
 impl Context {
-    /// A context as the command line asks for.
+    /// Builds the context from the command line and the saved named context.
     ///
     /// # Errors
-    /// The servers are not named well, or there is no such context.
+    /// Fails if the server list is invalid or the named context does not exist.
     pub fn new(common: &Common) -> Result<Self, Failure> {
         let named = common.context.as_deref();
         let kept = Contexts::read()?.chosen(named)?.renewed(named, tables::now().seconds());
@@ -168,7 +168,8 @@ impl Context {
             .secured(cluster, authority, own)?
             .saying("x-cupo-facility", facility.map(|clues| clues.to_string()))
             .saying("x-cupo-person", common.for_person.map(|person| person.to_string()));
-        // Another cluster could use the token at its own; and a certificate says who asks.
+        // Send the token only to its own cluster, since another could replay it there. A client
+        // certificate already authenticates the caller.
         let is_for_this = common.certificate.is_none() && client::are_among(cluster, known);
         if let Some(token) = kept.token.filter(|_| is_for_this) {
             session = session.signed_in(token.reveal())?;
@@ -176,13 +177,13 @@ impl Context {
         Ok(Self { session, format: common.output, language: process::spoken() })
     }
 
-    /// Who asks, and under which identity: what every change says.
+    /// Returns the author and request ID that every write request carries.
     #[must_use]
     pub fn said(&self) -> (Option<Author>, String) {
         (self.session.author(), self.session.request_id().to_string())
     }
 
-    /// A printer to stdout.
+    /// Returns a printer for stdout.
     #[must_use]
     pub fn printer(&self) -> Printer<BufWriter<Stdout>> {
         Printer::new(BufWriter::new(io::stdout()), self.format, self.language).within(width())
@@ -191,42 +192,42 @@ impl Context {
     /// Prints a table.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if writing to stdout fails.
     pub fn records<T>(&self, sheet: &Sheet<T>, rows: &[Row<T>]) -> Result<(), Failure> {
         Ok(self.printer().records(sheet, rows)?)
     }
 
-    /// Prints a table, whichever it is.
+    /// Prints a table of any row type.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if writing to stdout fails.
     pub fn rows(&self, rows: &Rows) -> Result<(), Failure> {
         Ok(self.printer().rows(rows)?)
     }
 
-    /// Prints one thing.
+    /// Prints one record.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if writing to stdout fails.
     pub fn thing<T>(&self, sheet: &Sheet<T>, row: &Row<T>) -> Result<(), Failure> {
         Ok(self.printer().thing(sheet, row)?)
     }
 
-    /// Prints the number of what was made or changed, and at which revision.
+    /// Prints the ID of a created or changed resource, and the revision.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if writing to stdout fails.
     pub fn numbered(&self, id: u64, revision: u64) -> Result<Exit, Failure> {
         self.thing(&NUMBERED, &numbered(id, revision))?;
         Ok(Exit::Done)
     }
 
-    /// Tells people something, given in Spanish and in English, beside the data.
+    /// Prints a message for the user, given in Spanish and English, separately from the data.
     pub fn tell(&self, texts: Texts<String>) {
         output::tell(&texts.into_language(self.language));
     }
 
-    /// Says whether there is more than was shown, or nothing at all.
+    /// Prints the next page token, or a notice if the list is empty.
     pub fn ends(&self, shown: usize, token: String) {
         if !token.is_empty() {
             Notice::More { token }.tell(self.language);
@@ -235,10 +236,10 @@ impl Context {
         }
     }
 
-    /// Prints what was changed, and at which revision.
+    /// Prints the name of a changed resource, and the revision.
     ///
     /// # Errors
-    /// stdout's.
+    /// Fails if writing to stdout fails.
     pub fn changed(&self, name: &str, revision: u64) -> Result<Exit, Failure> {
         self.thing(&CHANGED, &changed(name, revision))?;
         Ok(Exit::Done)

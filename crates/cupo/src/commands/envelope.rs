@@ -32,7 +32,7 @@ use wire::v1::{
 };
 use zeroize::Zeroizing;
 
-/// What identifies a patient, sealed to one facility.
+/// Subcommands for envelopes: patient-identifying data encrypted for one facility.
 #[derive(Debug, Subcommand)]
 pub enum Envelope {
     #[command(subcommand, about = say(t!("help-envelope-key")))]
@@ -47,7 +47,7 @@ pub enum Envelope {
         #[arg(long, value_name = "FILE",
             help = say(t!("help-envelope-seal-key")))]
         key: Option<PathBuf>,
-        /// For what.
+        /// The booking and patient that the envelope is bound to.
         #[command(flatten)]
         of: EnvelopeOf,
         #[arg(long,
@@ -78,7 +78,7 @@ pub enum Envelope {
         file: PathBuf,
         #[arg(long, value_name = "FILE", help = say(t!("help-facility-secret-key")))]
         key: PathBuf,
-        /// For what it was sealed.
+        /// The booking and patient that the envelope is bound to.
         #[command(flatten)]
         of: EnvelopeOf,
     },
@@ -90,7 +90,7 @@ pub enum Envelope {
     },
 }
 
-/// What an envelope is bound to, beside its facility.
+/// The booking and patient that an envelope is bound to, in addition to its facility.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct EnvelopeOf {
     #[arg(long, value_parser = values::commitment, value_name = "BOOKING",
@@ -100,7 +100,7 @@ pub struct EnvelopeOf {
     pub person: Uuid,
 }
 
-/// A facility's keys.
+/// Subcommands for a facility's keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum EnvelopeKey {
     #[command(about = say(t!("help-envelope-key-new")))]
@@ -119,7 +119,7 @@ pub enum EnvelopeKey {
 }
 
 sheet! {
-    /// An envelope of a booking; one that was only written to a file has no revision.
+    /// A booking's envelope. One that was only written to a file has no revision.
     SEALED written(name: &str, sha256: &[u8], revision: Option<u64>) {
         "name" t!("column-sealed-name") => Cell::text(name);
         "sha256" t!("column-sealed-sha256") => Cell::Text(audit::hexadecimal(sha256));
@@ -127,10 +127,10 @@ sheet! {
     }
 }
 
-/// Answers a question about envelopes.
+/// Runs `cupo envelope`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if a file is invalid, or a call fails or is rejected.
 pub(super) async fn run(context: &Context, about: &Envelope) -> Result<Exit, Failure> {
     match about {
         Envelope::Key(about) => key(context, about).await,
@@ -190,8 +190,8 @@ async fn key(context: &Context, about: &EnvelopeKey) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// The key in a file, or the newest that the facility of a booking published. A booking that is
-/// looked up must be the person's: its facility could not open what is sealed for somebody else.
+/// Reads the key from a file, or fetches the newest key of the booking's facility. In that case the
+/// booking must belong to the given person, or the facility could not decrypt the envelope.
 async fn public_key(
     context: &Context,
     file: Option<&Path>,

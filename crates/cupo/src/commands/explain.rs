@@ -16,16 +16,16 @@ use wire::v1::event::Happening;
 use wire::v1::list_booking_history_request::By;
 use wire::v1::referral_service_client::ReferralServiceClient;
 
-/// Of what it is asked why.
+/// The subject of `cupo explain`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Explained {
     /// A referral.
     Referral(u64),
-    /// A booking, and the referral that it was made for.
+    /// A booking, which stands for the referral it was made for.
     Booking(u64),
 }
 
-/// What is to be explained: `referrals/17`, `bookings/17`, or a referral's bare number.
+/// Parses the subject: `referrals/17`, `bookings/17`, or a bare referral ID.
 pub fn explained(text: &str) -> Result<Explained, ValueError> {
     let booking = text.strip_prefix("bookings/").map(values::commitment);
     let said = match booking {
@@ -35,12 +35,11 @@ pub fn explained(text: &str) -> Result<Explained, ValueError> {
     said.ok_or_else(|| wrong(t!("cli-explained-1234-referrals")))
 }
 
-/// Tells a referral's whole story from the journal, and of each decision what was known, what it
-/// cost, and whether the costs come out the same when they are computed again. It is done when they
-/// do.
+/// Prints a referral's full history from the journal and, for each decision, its inputs, its costs,
+/// and whether recomputing gives the same costs. Succeeds only if they match.
 ///
 /// # Errors
-/// Why nothing is told.
+/// Fails if a call fails.
 pub async fn run(context: &Context, of: Explained) -> Result<Exit, Failure> {
     let name = match of {
         Explained::Referral(id) => format!("referrals/{id}"),
@@ -77,7 +76,7 @@ fn check(change: &v1::ReferralChange) -> v1::DecisionCheck {
     change.decision.as_ref().map_or(v1::DecisionCheck::Unspecified, |why| why.check())
 }
 
-/// What happened, and below it each decision with its candidates.
+/// Prints the events, then each decision with its candidates.
 fn tables(context: &Context, story: &[v1::Event]) -> Result<(), Failure> {
     let rows: Vec<_> = story.iter().map(|told| tables::event(told, "")).collect();
     context.records(&tables::EVENT, &rows)?;
@@ -99,7 +98,7 @@ fn tables(context: &Context, story: &[v1::Event]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// All pages of a referral's story, as far as they are a person's to read.
+/// Fetches a referral's history, up to a page limit that keeps it readable.
 async fn story(context: &Context, name: &str) -> Result<v1::ListReferralHistoryResponse, Failure> {
     let mut story = v1::ListReferralHistoryResponse::default();
     for _ in 0..STORY_PAGES_MAX {
@@ -119,7 +118,7 @@ async fn story(context: &Context, name: &str) -> Result<v1::ListReferralHistoryR
     Ok(story)
 }
 
-/// The referral that a booking was made for; none when it was not.
+/// Returns the referral that a booking was made for, if any.
 async fn referral_of(context: &Context, booking: u64) -> Result<Option<String>, Failure> {
     let request = v1::ListBookingHistoryRequest {
         by: Some(By::Name(format!("bookings/{booking}"))),

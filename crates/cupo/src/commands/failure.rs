@@ -1,4 +1,4 @@
-//! Why a command was not done.
+//! The error type of all commands.
 
 use super::audit::file::ExportError;
 use super::place::sheet::SheetError;
@@ -17,64 +17,64 @@ use node::StartError;
 use node::restore::RestoreError;
 use std::io;
 
-/// Why a command was not done.
+/// The failure of a command.
 #[derive(Debug, thiserror::Error)]
 pub enum Failure {
-    /// The cluster did not do it.
+    /// A call to the cluster failed or was rejected.
     #[error(transparent)]
     Client(#[from] ClientError),
-    /// Somebody else took the place; others have room.
+    /// The place was just taken, but alternatives are available.
     #[error("{error}")]
     Taken {
-        /// What the cluster said.
+        /// The cluster's rejection.
         #[source]
         error: Box<ClientError>,
-        /// Others of the same kind, nearest first.
+        /// Alternatives of the same kind, nearest first.
         instead: Vec<String>,
     },
-    /// A file or a value about people is wrong.
+    /// An input file or value is invalid, or a local step failed.
     #[error(transparent)]
     People(#[from] PeopleError),
-    /// A feed was cut in its middle.
+    /// An affiliation feed was interrupted.
     #[error("{error}")]
     FeedCut {
-        /// Why.
+        /// The cause of the interruption.
         #[source]
         error: Box<ClientError>,
         /// The number of the file's first part.
         first: u64,
     },
-    /// A file is no policy.
+    /// A policy file is invalid.
     #[error(transparent)]
     Policy(#[from] PolicyFileError),
-    /// The configuration is wrong.
+    /// The configuration is invalid.
     #[error(transparent)]
     Configuration(#[from] ConfigurationError),
     /// The server did not start.
     #[error(transparent)]
     Start(#[from] StartError),
-    /// A directory has no copy of a checkpoint.
+    /// A directory has no usable checkpoint backup.
     #[error(transparent)]
     Copy(#[from] CopyError),
-    /// Nothing can be restored from what is left.
+    /// The remaining data cannot be restored.
     #[error(transparent)]
     Restore(#[from] RestoreError),
-    /// A cluster is not restored although it could be.
+    /// A restore is possible but was rejected.
     #[error(transparent)]
     RestoreRefused(#[from] RestoreRefusal),
-    /// A file is no export that holds, or cannot be made.
+    /// An export cannot be written or fails verification.
     #[error(transparent)]
     Export(#[from] ExportError),
     /// A printable list cannot be written.
     #[error(transparent)]
     Sheet(#[from] SheetError),
-    /// A table is not taken.
+    /// A table was rejected.
     #[error(transparent)]
     Table(#[from] TableError),
-    /// The demo or a measurement cannot go on.
+    /// The demo or a benchmark failed.
     #[error(transparent)]
     Demo(#[from] DemoError),
-    /// stdout does not take the data.
+    /// Writing to stdout failed.
     #[error("stdout: {0}")]
     Output(#[from] io::Error),
 }
@@ -89,7 +89,7 @@ impl From<notifications::Error> for Failure {
 }
 
 impl Failure {
-    /// Whether whoever read the data has simply gone, as `head` does.
+    /// Returns whether the reader of stdout closed the pipe, as `head` does.
     #[must_use]
     pub fn is_closed_pipe(&self) -> bool {
         matches!(self, Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe)

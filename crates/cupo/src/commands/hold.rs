@@ -9,7 +9,7 @@ use errors::Exit;
 use i18n::say;
 use i18n::t;
 
-/// Holds.
+/// Subcommands for holds.
 #[derive(Debug, Subcommand)]
 pub enum Hold {
     #[command(about = say(t!("help-hold-create")))]
@@ -18,7 +18,7 @@ pub enum Hold {
     Release(Fenced),
     #[command(about = say(t!("help-hold-extend")))]
     Extend {
-        /// Which.
+        /// The hold to extend.
         #[command(flatten)]
         hold: Fenced,
         #[arg(long, default_value_t = 300, value_name = "N",
@@ -27,10 +27,10 @@ pub enum Hold {
     },
 }
 
-/// Answers a question about holds.
+/// Runs `cupo hold`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub async fn run(context: &Context, about: Hold) -> Result<Exit, Failure> {
     match about {
         Hold::Create(wanted) => take::hold(context, &wanted).await,

@@ -1,4 +1,4 @@
-//! `cupo login`, `cupo logout` and `cupo context`: who somebody is, said once.
+//! `cupo login`, `cupo logout` and `cupo context`: saved credentials and options.
 
 use super::Failure;
 use super::context::Common;
@@ -20,7 +20,7 @@ use prost_types::Timestamp;
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// Signs in.
+/// Arguments of `cupo login`.
 #[derive(Clone, Debug, Args)]
 pub struct Login {
     #[arg(long, value_name = "URL", conflicts_with = "token",
@@ -41,7 +41,7 @@ pub struct Login {
     pub token: Option<PathBuf>,
 }
 
-/// Named contexts.
+/// Subcommands for named contexts.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Contextual {
     #[command(about = say(t!("help-login-contextual-list")))]
@@ -64,7 +64,7 @@ pub enum Contextual {
 }
 
 sheet! {
-    /// A context, and who is signed in there.
+    /// A context and its signed-in user.
     CONTEXT context(name: &str, is_current: bool, kept: &Kept) {
         let said = kept.token.as_ref().and_then(|token| Said::read(token.reveal()));
         let text = |text: &Option<String>| text.as_deref().map_or(Cell::Nothing, Cell::text);
@@ -86,17 +86,17 @@ sheet! {
     }
 }
 
-/// A time in seconds of Unix time.
+/// Formats a Unix timestamp in seconds as a cell.
 pub(super) fn until(seconds: Option<u64>) -> Cell {
     let seconds = seconds.and_then(|seconds| i64::try_from(seconds).ok());
     let time = seconds.map(|seconds| Timestamp { seconds, nanos: 0 });
     tables::moment(time.as_ref(), NO_PLACE)
 }
 
-/// Signs in, and keeps the login with the options that are given.
+/// Signs in, and saves the session and the given options in the context.
 ///
 /// # Errors
-/// Nobody is signed in.
+/// Fails if sign-in fails or the context cannot be saved.
 pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
     let named = common.context.as_deref();
     let (provider, tokens) = match &wanted.token {
@@ -108,7 +108,8 @@ pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
         }
     };
     let said = Said::read(tokens.access.reveal());
-    // cupo's own issuer calls people as `--author` does; what others call them is theirs to know.
+    // cupo's own issuer uses the `--author` format as the subject. Other issuers' subjects are
+    // opaque.
     let author = said.as_ref().and_then(|said| said.text("sub"));
     let author = author.filter(|subject| values::author(subject).is_ok()).map(str::to_owned);
     let changed = Contexts::change(|contexts| {
@@ -125,7 +126,7 @@ pub fn login(common: &Common, wanted: &Login) -> Result<Exit, Failure> {
     show(common, &name, true, &kept)
 }
 
-/// A token that somebody got otherwise.
+/// Reads an existing token from a file.
 fn brought(file: &Path) -> Result<Tokens, PeopleError> {
     let text = files::line(file, TOKEN_BYTES_MAX)?.trim().to_owned();
     match Said::read(&text) {
@@ -138,13 +139,13 @@ fn brought(file: &Path) -> Result<Tokens, PeopleError> {
     }
 }
 
-/// That a file holds no token.
+/// Returns the error for a file that does not contain a token.
 pub(super) fn no_token(file: &Path) -> PeopleError {
     let problem = t!("cli-no-token-jwt").into();
     files::ill(file, problem)
 }
 
-/// Where to sign in: as it is said, or as before.
+/// Returns the provider given in the arguments, or else the one used last.
 fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError> {
     let Login { issuer, client, scope, resource, .. } = wanted;
     if let Some(issuer) = issuer.clone() {
@@ -156,7 +157,8 @@ fn provider(named: Option<&str>, wanted: &Login) -> Result<SignedIn, PeopleError
     known.map(|known| SignedIn { refresh: None, ..known }).ok_or(PeopleError::NoProvider)
 }
 
-/// The tokens of whoever confirms the provider's code in a browser.
+/// Runs the device authorisation flow: the user confirms a code in a browser, and the provider
+/// returns tokens.
 fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
     let refused = |error: auth::SignInError| PeopleError::NotSignedIn(error.texts());
     let provider = Provider::find(&wanted.issuer, &wanted.client).map_err(refused)?;
@@ -167,10 +169,10 @@ fn confirmed(wanted: &SignedIn) -> Result<Tokens, PeopleError> {
     provider.await_tokens(&invitation, &pkce).map_err(refused)
 }
 
-/// Forgets the login, here and at the provider, and keeps the rest of the context.
+/// Deletes the session locally and revokes it at the provider. The rest of the context is kept.
 ///
 /// # Errors
-/// There is no such context, or its file cannot be changed.
+/// Fails if the context does not exist or its file cannot be updated.
 pub fn logout(common: &Common) -> Result<Exit, Failure> {
     let signed_in = Contexts::change(|contexts| {
         contexts.chosen(common.context.as_deref())?;
@@ -184,7 +186,7 @@ pub fn logout(common: &Common) -> Result<Exit, Failure> {
         Ok::<_, PeopleError>(signed_in)
     })?;
     if let Some(SignedIn { issuer, client, refresh: Some(refresh), .. }) = signed_in {
-        // Without an answer it ends there by itself, later.
+        // Best effort: if the provider does not respond, the session expires there later.
         drop(
             Provider::find(&issuer, &client).and_then(|provider| provider.forget(refresh.reveal())),
         );
@@ -192,10 +194,10 @@ pub fn logout(common: &Common) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Answers a question about contexts.
+/// Runs `cupo context`.
 ///
 /// # Errors
-/// There is no such context, or its file cannot be read or changed.
+/// Fails if the context does not exist or its file cannot be read or updated.
 pub fn contexts(common: &Common, about: &Contextual) -> Result<Exit, Failure> {
     match about {
         Contextual::List => {

@@ -1,9 +1,10 @@
-//! What each command takes and what it does: one file per noun, and one per verb that does much.
+//! The arguments and implementation of each command: one file per noun, plus one per large
+//! subcommand.
 //!
-//! Enter at [`Command`] and [`run`].
+//! The entry points are [`Command`] and [`run`].
 
-/// Asks one of the cluster's services under the identity, deadline and language of the command:
-/// `ask` for what changes something, `read` for what does not.
+/// Calls a cluster RPC with the command's identity, deadline and language. Use `ask` for writes and
+/// `read` for reads.
 macro_rules! asked {
     ($context:expr, $way:ident, $client:ident :: $call:ident, $request:expr) => {{
         let request = &$request;
@@ -86,17 +87,17 @@ use i18n::process;
 use i18n::say;
 use output::tables::now;
 
-/// What is to be done.
+/// The top-level commands.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     #[command(about = say(t!("help-demo-about")))]
     Demo(demo::Demo),
-    /// Measurements.
+    /// Benchmarks.
     #[command(subcommand, about = say(t!("help-bench-measure-how-fast")))]
     Bench(bench::Bench),
     #[command(subcommand, about = say(t!("help-server-about")))]
     Server(Server),
-    /// What is asked of a cluster.
+    /// Commands that call a cluster.
     #[command(flatten)]
     Online(Question),
     #[command(subcommand, about = say(t!("help-config-about")))]
@@ -125,7 +126,7 @@ pub enum Command {
     },
 }
 
-/// What is asked of a cluster.
+/// The commands that call a cluster.
 #[derive(Debug, Subcommand)]
 pub enum Question {
     #[command(about = say(t!("help-whoami-about")))]
@@ -187,13 +188,14 @@ pub enum Question {
     Audit(Audit),
 }
 
-/// Does what the command line says.
+/// Runs the command.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the command's failure.
 pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<Exit, Failure> {
     if !matches!(command, Command::Server(_) | Command::Config(_)) {
-        // A node that is not what its operator meant it to be does harm: those two refuse it.
+        // Only warn here. `server` and `config` reject unknown variables, because a misconfigured
+        // node does harm.
         for UnknownVariable { name, nearest } in configuration::unknown_here() {
             Notice::UnknownVariable { name, nearest }.tell(process::spoken());
         }
@@ -219,7 +221,7 @@ pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<
         Command::Remind(wanted) => remind::run(common, &wanted),
         Command::Version => version::run(common),
         Command::Completions(wanted) => completions::run(wanted, grammar),
-        // The reader of the command line answers it.
+        // Handled during argument parsing.
         Command::Help { .. } => Ok(Exit::Done),
         Command::Online(question) => {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -228,7 +230,7 @@ pub fn run(common: &Common, command: Command, grammar: clap::Command) -> Result<
     }
 }
 
-/// Asks a cluster.
+/// Runs a command that calls a cluster.
 async fn ask(context: &Context, question: Question) -> Result<Exit, Failure> {
     match question {
         Question::Whoami => whoami::whoami(context).await,

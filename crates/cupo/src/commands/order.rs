@@ -16,15 +16,15 @@ use wire::v1::{
     ListJustificationsRequest, ListOrdersRequest,
 };
 
-/// Judicial orders.
+/// Subcommands for judicial orders.
 #[derive(Debug, Subcommand)]
 pub enum Order {
     #[command(about = say(t!("help-order-enter")))]
     Enter {
-        /// About whom.
+        /// The person that the order concerns.
         #[command(flatten)]
         named: Named,
-        /// What it covers.
+        /// The scope of the order.
         #[command(flatten)]
         scope: Scope,
         #[arg(long, value_name = "TEXT", help = say(t!("help-order-enter-issuer")))]
@@ -47,7 +47,7 @@ pub enum Order {
     List(Page),
 }
 
-/// Emergencies that must be justified.
+/// Subcommands for justifying emergencies.
 #[derive(Debug, Subcommand)]
 pub enum Justification {
     #[command(about = say(t!("help-order-justification-list")))]
@@ -63,10 +63,10 @@ pub enum Justification {
     },
 }
 
-/// Answers a question about judicial orders.
+/// Runs `cupo order`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails or is rejected.
 pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let policy_version = None;
@@ -106,10 +106,10 @@ pub(super) async fn run(context: &Context, about: &Order) -> Result<Exit, Failur
     }
 }
 
-/// Answers a question about emergencies that must be justified.
+/// Runs `cupo justification`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails or is rejected.
 pub(super) async fn justification(
     context: &Context,
     about: &Justification,

@@ -22,7 +22,7 @@ use wire::v1::{
     RemoveRepresentativeRequest, UnlinkPersonRequest,
 };
 
-/// The register of people.
+/// Subcommands for the person registry.
 #[derive(Debug, Subcommand)]
 pub enum Person {
     #[command(about = say(t!("help-person-register")))]
@@ -49,7 +49,7 @@ pub enum Person {
     },
     #[command(about = say(t!("help-person-merge")))]
     Merge {
-        /// The record that is given up.
+        /// The duplicate record.
         #[command(flatten)]
         duplicate: Named,
         #[arg(long, value_parser = values::person, value_name = "UUID",
@@ -60,7 +60,7 @@ pub enum Person {
     Erase(Named),
     #[command(about = say(t!("help-person-died")))]
     Died {
-        /// Who.
+        /// The deceased person.
         #[command(flatten)]
         person: Named,
         #[arg(long, value_name = "REASON", help = say(t!("help-person-died-mistake")))]
@@ -72,10 +72,10 @@ pub enum Person {
     Represent(Represent),
 }
 
-/// Who acts for whom.
+/// Arguments of `cupo person represent`.
 #[derive(Debug, Args)]
 pub struct Represent {
-    /// For whom.
+    /// The represented person.
     #[command(flatten)]
     person: Named,
     #[arg(long, value_parser = values::person, value_name = "UUID",
@@ -94,7 +94,7 @@ pub struct Represent {
 }
 
 sheet! {
-    /// Whom something was done for.
+    /// The ID of the affected person, and the revision.
     KNOWN known(number: &[u8], revision: u64) {
         "number" t!("column-known-number") => tables::person_number(number);
         "revision" t!("column-known-revision") => Cell::Number(revision);
@@ -102,16 +102,16 @@ sheet! {
 }
 
 sheet! {
-    /// When somebody was erased; their number is nobody's any more.
+    /// The revision of an erasure. The ID is omitted, because it no longer identifies anyone.
     ERASED erased(revision: u64) {
         "revision" t!("column-erased-revision") => Cell::Number(revision);
     }
 }
 
-/// Answers a question about one person.
+/// Runs `cupo person`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if an input file is invalid, or the call fails or is rejected.
 pub(super) async fn run(context: &Context, about: &Person) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let answer: Result<PersonResponse, ClientError> = match about {

@@ -22,7 +22,7 @@ use wire::v1::{
     Consistency, GetPolicyRequest, GetPolicyResponse, PutPolicyRequest, PutPolicyResponse,
 };
 
-/// The policy.
+/// Subcommands for the policy.
 #[derive(Debug, Subcommand)]
 pub enum Policy {
     #[command(about = say(t!("help-policy-show")))]
@@ -44,11 +44,12 @@ pub enum Policy {
     Sample,
 }
 
-/// Bytes of a policy's file: the most rules and cohorts take a tenth of it.
+/// Maximum size of a policy file, in bytes. The maximum number of rules and cohorts needs a tenth
+/// of it.
 const POLICY_FILE_BYTES_MAX: usize = 256 << 10;
 
 sheet! {
-    /// A policy with its text.
+    /// A policy version and its TOML text.
     SHOWN shown(version: u32, policy: String, revision: u64) {
         "version" t!("column-shown-version") => Cell::Number(version.into());
         "policy" t!("column-shown-policy") => Cell::text(policy);
@@ -57,17 +58,17 @@ sheet! {
 }
 
 sheet! {
-    /// A policy that was put in force.
+    /// The version of a newly applied policy.
     IN_FORCE now_in_force(answer: &PutPolicyResponse) {
         "version" t!("column-in-force-version") => Cell::Number(answer.version.into());
         "revision" t!("column-in-force-revision") => Cell::Number(answer.revision);
     }
 }
 
-/// Answers a question about the policy.
+/// Runs `cupo policy`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the file is invalid, or a call fails or is rejected.
 pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failure> {
     match about {
         Policy::Sample => {
@@ -91,11 +92,11 @@ pub(super) async fn run(context: &Context, about: &Policy) -> Result<Exit, Failu
     }
 }
 
-/// Puts the policy that comes with the program in force where there is none, and answers with its
-/// version. The institution it has answer for those for whom none does is entered with it.
+/// Installs the default policy in a cluster that has none, and returns its version. Also registers
+/// the institution that covers unaffiliated people.
 ///
 /// # Errors
-/// Why it was not done; what was done stands, and doing it again does no harm.
+/// Fails if a call fails. Completed steps persist, and retrying is safe.
 pub(crate) async fn begin(context: &Context) -> Result<u32, Failure> {
     let policy = policy::shipped();
     let named = InstitutionCode::parse(&policy.unaffiliated_institution_code);
@@ -103,7 +104,7 @@ pub(crate) async fn begin(context: &Context) -> Result<u32, Failure> {
     Ok(put(context, policy, 0).await?.version)
 }
 
-/// Puts a policy in the place of the version named; 0 for none.
+/// Applies a policy that replaces the given version; 0 means there is none.
 async fn put(
     context: &Context,
     policy: v1::Policy,
@@ -116,7 +117,8 @@ async fn put(
     Ok(asked!(context, ask, PolicyServiceClient::put_policy, request)?)
 }
 
-/// People are shown the file that they may put in force again; programs get it as one text.
+/// Prints the policy as a TOML file that can be applied again or, in machine-readable formats, as
+/// one text field.
 async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
     let answer = get(context, version).await?;
     let Some(policy) = &answer.policy else {
@@ -133,10 +135,10 @@ async fn show(context: &Context, version: u32) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// The policy in force; without one its version is 0.
+/// Fetches the active policy. Its version is 0 if there is none.
 ///
 /// # Errors
-/// What a server refused, or that nobody answered in time.
+/// Fails if the server rejects the call or it times out.
 pub(crate) async fn in_force(context: &Context) -> Result<GetPolicyResponse, Failure> {
     get(context, 0).await
 }

@@ -7,14 +7,14 @@ use i18n::t;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-/// One server.
+/// Subcommands for running a server.
 #[derive(Debug, Subcommand)]
 pub enum Server {
     #[command(about = say(t!("help-server-run")), after_help = variables())]
     Run(NodeFiles),
 }
 
-/// The variables that a node reads, for its help.
+/// Lists the environment variables that a node reads, for its help text.
 pub(super) fn variables() -> String {
     let lines = known_variables().into_iter().map(|name| format!("  {name}\n"));
     format!(
@@ -25,14 +25,14 @@ pub(super) fn variables() -> String {
 }
 
 impl NodeFiles {
-    /// What the command line says instead of the files.
+    /// Returns the command-line overrides of the configuration files.
     #[must_use]
     pub fn flags(&self) -> NodeFlags {
         NodeFlags { listen: self.listen, data: self.data.clone() }
     }
 }
 
-/// Where a node's configuration is, and what the command line says instead.
+/// The paths of a node's configuration files, and command-line overrides.
 #[derive(Clone, Debug, Args)]
 pub struct NodeFiles {
     #[arg(long, value_name = "FILE",

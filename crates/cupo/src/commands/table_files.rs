@@ -9,12 +9,12 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 
-/// The bytes of a table, or of stdin where its name is `-`.
+/// Loads a table from a file, or from stdin if the path is `-`.
 pub(crate) fn table(file: &Path) -> Result<Vec<u8>, TableError> {
     table::load(open(file)?)
 }
 
-/// The bytes of JSON, which may be one long line, or else of a table.
+/// Loads JSON, which may be one long line, or a table.
 pub(crate) fn list(file: &Path, json_bytes_max: usize) -> Result<Vec<u8>, Failure> {
     let bytes = open(file).and_then(|from| table::load_list(from, json_bytes_max));
     bytes.map_err(|error| naming(file, error))
@@ -27,7 +27,7 @@ pub(crate) fn open(file: &Path) -> Result<Box<dyn Read>, TableError> {
     }
 }
 
-/// A table's error, with the name of the file if it cannot be read.
+/// Converts a table error, adding the file name if the file is unreadable.
 pub(crate) fn naming(file: &Path, error: TableError) -> Failure {
     match error {
         TableError::Unreadable(error) => unreadable(file, error).into(),

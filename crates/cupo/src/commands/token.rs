@@ -1,4 +1,4 @@
-//! `cupo token`: cupo's own issuer, for whoever has no provider at hand.
+//! `cupo token`: cupo's built-in token issuer, for deployments without an identity provider.
 
 use super::Failure;
 use super::context::Common;
@@ -25,7 +25,7 @@ use wire::v1::{Author, Role};
 
 const HOURS_MAX: u64 = TOKEN_SECONDS_MAX / 3_600;
 
-/// Tokens of cupo's own issuer.
+/// Subcommands for the built-in token issuer.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Token {
     #[command(subcommand, about = say(t!("help-token-keys")))]
@@ -40,7 +40,7 @@ pub enum Token {
     },
 }
 
-/// Keys of cupo's own issuer.
+/// Subcommands for the built-in issuer's keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum TokenKeys {
     #[command(about = say(t!("help-token-keys-new")))]
@@ -63,7 +63,7 @@ pub enum TokenKeys {
     },
 }
 
-/// A token to issue.
+/// Arguments of `cupo token issue`.
 #[derive(Clone, Debug, Args)]
 pub struct TokenIssue {
     #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
@@ -90,17 +90,17 @@ pub struct TokenIssue {
 }
 
 sheet! {
-    /// One thing that a token says.
+    /// One claim of a token.
     CLAIM claim(name: &str, value: Cell) {
         "claim" t!("column-claim-claim") => Cell::text(name);
         "value" t!("column-claim-value") => value;
     }
 }
 
-/// Answers a question about tokens.
+/// Runs `cupo token`.
 ///
 /// # Errors
-/// Why it was not done. No secret is repeated.
+/// Fails if a file or argument is invalid. Errors never echo a secret.
 pub fn run(common: &Common, about: &Token) -> Result<Exit, Failure> {
     match about {
         Token::Keys(TokenKeys::New { cluster, to }) => {

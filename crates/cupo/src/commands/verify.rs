@@ -1,4 +1,4 @@
-//! `cupo person verify`: a sentence for a counter, a record for programs.
+//! `cupo person verify`: prints a sentence for desk staff, or a record in machine-readable formats.
 
 use super::options::named::{Named, reference};
 use super::{Context, Failure};
@@ -16,10 +16,10 @@ use wire::v1::consistency::Want;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{BasisKind, Consistency, VerifyRequest, VerifyResponse};
 
-/// A question of a counter.
+/// Arguments of `cupo person verify`.
 #[derive(Clone, Debug, Args)]
 pub struct PersonVerify {
-    /// Who.
+    /// The person to verify.
     #[command(flatten)]
     pub named: Named,
     #[arg(long, value_parser = choices::institution, value_name = "IMS",
@@ -38,10 +38,10 @@ pub struct PersonVerify {
     pub max_staleness: Option<Duration>,
 }
 
-/// Says whether somebody may be seen; where they may not, the status says so too.
+/// Prints whether the institution may serve the person. A denial also sets the exit code.
 ///
 /// # Errors
-/// Why there is no answer.
+/// Fails if the call fails.
 pub(super) async fn run(context: &Context, asked: &PersonVerify) -> Result<Exit, Failure> {
     let staleness = asked.max_staleness.and_then(|length| length.try_into().ok());
     let request = VerifyRequest {
@@ -65,7 +65,7 @@ pub(super) async fn run(context: &Context, asked: &PersonVerify) -> Result<Exit,
     Ok(if answer.permitted { Exit::Done } else { wire::reason::row(answer.reason()).exit })
 }
 
-/// The answer as it is read out.
+/// Formats the response as a sentence.
 fn sentence(answer: &VerifyResponse, institution: &str, card_shown: bool) -> Texts<String> {
     if !answer.permitted {
         let reason = wire::reason::row(answer.reason());
@@ -86,7 +86,7 @@ fn sentence(answer: &VerifyResponse, institution: &str, card_shown: bool) -> Tex
     t!("cli-see-now", institution, right, card)
 }
 
-/// How old the answer is, where it may be old.
+/// Describes the age of the response, if it may be stale.
 fn known(answer: &VerifyResponse, may_be_old: bool) -> Texts<String> {
     if !may_be_old {
         return Texts::default();
@@ -95,7 +95,7 @@ fn known(answer: &VerifyResponse, may_be_old: bool) -> Texts<String> {
     t!("cli-known-ago", seconds)
 }
 
-/// By what right, and since when.
+/// Describes the legal basis and its start date.
 fn right(answer: &VerifyResponse) -> Texts<String> {
     let since = match &answer.since_date {
         date if date.is_empty() => Texts::default(),

@@ -25,10 +25,10 @@ sheet! {
     }
 }
 
-/// Says which version this is.
+/// Prints the version.
 ///
 /// # Errors
-/// stdout's.
+/// Fails if writing to stdout fails.
 pub fn run(common: &Common) -> Result<Exit, Failure> {
     Printer::new(io::stdout(), common.output, process::spoken()).thing(&VERSION, &version())?;
     Ok(Exit::Done)

@@ -32,7 +32,7 @@ use wire::v1::{
     WardCount,
 };
 
-/// The beds of wards.
+/// Subcommands for ward bed counts.
 #[derive(Debug, Subcommand)]
 pub enum Ward {
     #[command(about = say(t!("help-ward-report")))]
@@ -45,7 +45,7 @@ pub enum Ward {
     },
 }
 
-/// What was counted, and where.
+/// Arguments of `cupo ward report`.
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "table",
@@ -69,7 +69,7 @@ pub struct WardReport {
     pub counted: Option<Time>,
 }
 
-/// Beds by their state, and by whether they may be used.
+/// Bed counts by occupancy and by operational status.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Beds {
     #[arg(long, value_name = "N", help = say(t!("help-ward-beds-free")))]
@@ -97,7 +97,7 @@ pub struct Beds {
     available: Option<u32>,
 }
 
-/// The word for *all as before*.
+/// The `as-before` keyword, which repeats the last report.
 #[derive(Clone, Copy, Debug)]
 pub struct AsBefore;
 
@@ -108,10 +108,10 @@ fn as_before(text: &str) -> Result<AsBefore, ValueError> {
     }
 }
 
-/// Answers a question about wards.
+/// Runs `cupo ward`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the input is invalid or a call fails.
 pub async fn run(context: &Context, about: Ward) -> Result<Exit, Failure> {
     match about {
         Ward::Report(wanted) => report(context, &wanted).await,
@@ -119,14 +119,15 @@ pub async fn run(context: &Context, about: Ward) -> Result<Exit, Failure> {
     }
 }
 
-/// The columns in which most wards have no beds, where this one has none.
+/// Returns the rarely used columns that are zero in this row.
 fn zeros(row: &[Cell]) -> Vec<&'static str> {
     let seldom = ["dirty", "cleaning", "out_of_order", "blocked", "surge", "closed"];
     let none = tables::WARD.columns().iter().zip(row).filter(|(_, cell)| **cell == Cell::Whole(0));
     none.map(|(column, _)| column.key).filter(|key| seldom.contains(key)).collect()
 }
 
-/// The columns that follow from the others: whoever edits these need not think of them.
+/// Returns the columns that can be derived from the others, so that users who edit the table need
+/// not update them.
 fn implied(beds: &Capacity) -> Vec<&'static str> {
     let said = |counted: Option<BedCount>, available| {
         let count = WardCount { beds: counted, available, ..Default::default() };
@@ -162,7 +163,7 @@ async fn list(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Reads everything, and then sends it.
+/// Validates all counts, then sends them.
 async fn report(context: &Context, wanted: &WardReport) -> Result<Exit, Failure> {
     let counts = match &wanted.table {
         Some(file) => table(context, file, wanted.clues).await?,
@@ -223,7 +224,7 @@ async fn table(
     Ok(context.with_warnings(|warnings| counts::known(counts, &wards, warnings))?)
 }
 
-/// What the options say of one ward, or of a whole hospital.
+/// Builds the count of one ward, or of a whole hospital, from the arguments.
 fn one(wanted: &WardReport) -> Result<Count, Texts<String>> {
     let missing = wrong(t!("cli-clues-service-missing"));
     let (Some(clues), Some(service)) = (wanted.clues, &wanted.service) else {
@@ -256,7 +257,7 @@ const ACCEPTED: Cell = Cell::Word { code: "accepted", names: t!("cli-accepted") 
 const REFUSED: Cell = Cell::Word { code: "refused", names: t!("cli-refused-2") };
 
 sheet! {
-    /// What became of a ward's count, and what can be booked there now.
+    /// The outcome of a ward's count, and its bookable beds.
     COLUMNS row(context: &Context, ward: &CountedWard, zones: &BTreeMap<Clues, Zone>) {
         let (facility, service) = ward.name.split_once("/services/").unwrap_or((&ward.name, ""));
         let clues = wire::names::code(facility);
@@ -280,7 +281,7 @@ sheet! {
     }
 }
 
-/// What became of a ward's count, its times as the clocks of the hospital show them.
+/// Returns the outcome of a ward's count, with its times in the hospital's local time.
 fn outcome(ward: &CountedWard, zone: Option<&Zone>) -> Outcome {
     let mut outcome = ward.outcome.clone().unwrap_or_default();
     if let Some(zone) = zone {
@@ -289,14 +290,14 @@ fn outcome(ward: &CountedWard, zone: Option<&Zone>) -> Outcome {
     outcome
 }
 
-/// A time that a refusal names, as the clocks of the hospital show it.
+/// Converts a metadata value to local time if it is a timestamp.
 fn show_here(value: &mut String, zone: Zone) {
     if let Ok(moment) = rfc3339::parse(value) {
         *value = rfc3339::format_local(Moment::from_seconds(moment.seconds()), zone);
     }
 }
 
-/// Why a count was refused, or why fewer beds can be booked than it calls available.
+/// Explains why a count was rejected, or why fewer beds are bookable than it reports as available.
 fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     if let Some(why) = tables::refusal(outcome) {
         return why;
@@ -305,7 +306,7 @@ fn remark(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let confirm = format!("cupo facility confirm {place} --beds N");
     let beds = ward.capacity.clone().unwrap_or_default();
     let kept = beds.reported_available.unwrap_or_default().saturating_sub(beds.available);
-    // Who confirms the last count confirms what was too much in it.
+    // Repeating the last count also repeats its excess over the registered beds.
     let beyond = (kept > beds.committed && beds.registered > 0).then_some(beds.registered);
     let held_above = outcome.claim_held_above.or(beyond);
 

@@ -20,7 +20,7 @@ use wire::v1::{
     watch_capacity_response, watch_response,
 };
 
-/// Everything that happens.
+/// Arguments of `cupo watch`.
 #[derive(Clone, Debug, Args)]
 pub struct Watch {
     #[arg(long, value_name = "N", help = say(t!("help-revision-after")))]
@@ -30,18 +30,18 @@ pub struct Watch {
     pub facility: Option<Clues>,
 }
 
-/// One message of a watch.
+/// One message of a watch stream.
 enum Step {
-    /// What happened, up to this revision.
+    /// The events up to this revision.
     Happened(Vec<Event>, u64),
-    /// Nothing, up to this revision.
+    /// No events up to this revision.
     Nothing(u64),
 }
 
-/// Shows everything that happens.
+/// Streams all events.
 ///
 /// # Errors
-/// Why nothing can be shown.
+/// Fails if the watch cannot be opened or ends with a permanent error.
 pub async fn everything(context: &Context, wanted: &Watch) -> Result<Exit, Failure> {
     let facility = wanted.facility.map(|clues| format!("facilities/{clues}")).unwrap_or_default();
     let open = |after| {
@@ -61,11 +61,11 @@ pub async fn everything(context: &Context, wanted: &Watch) -> Result<Exit, Failu
     follow(context, wanted.after_revision, "", open, step).await
 }
 
-/// Shows how a facility's capacity changes; without a revision to begin at, first the beds as they
-/// stand.
+/// Streams a facility's capacity changes. Without a starting revision, first prints the current
+/// capacities.
 ///
 /// # Errors
-/// Why nothing can be shown.
+/// Fails if the watch cannot be opened or ends with a permanent error.
 pub async fn capacity(
     context: &Context,
     clues: Clues,
@@ -98,8 +98,8 @@ pub async fn capacity(
     follow(context, after, &zone, open, step).await
 }
 
-/// Opens a watch, shows what comes, and opens it again elsewhere when it breaks, until somebody
-/// ends it or a server refuses for good.
+/// Prints a watch stream, reconnecting to another server when it breaks, until interrupted or
+/// permanently rejected.
 async fn follow<M, A>(
     context: &Context,
     mut after: Option<u64>,
@@ -150,8 +150,8 @@ where
     }
 }
 
-/// Why nothing follows a revision: servers wait for one that they have not heard of yet, and when
-/// none of them has, that is told instead of their silence.
+/// Explains a timeout. Servers wait for a revision that they have not reached, so if none has
+/// reached it, reports that instead.
 async fn ahead(context: &Context, revision: u64, error: ClientError) -> ClientError {
     if !matches!(error, ClientError::Late { .. }) {
         return error;
@@ -166,7 +166,7 @@ async fn ahead(context: &Context, revision: u64, error: ClientError) -> ClientEr
     }
 }
 
-/// Shows a step; the revision up to which everything was shown.
+/// Prints an update and returns the revision that it reaches.
 fn show(
     printer: &mut Printer<BufWriter<Stdout>>,
     step: Option<Step>,

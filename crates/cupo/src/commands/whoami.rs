@@ -1,4 +1,4 @@
-//! `cupo whoami` and `cupo access`: who the cluster takes somebody for, and ending logins.
+//! `cupo whoami` and `cupo access`: shows the caller's authenticated identity, and ends sessions.
 
 use super::{Context, Failure};
 use clap::Subcommand;
@@ -14,7 +14,7 @@ use wire::v1;
 use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::{Author, EndLoginsRequest, GetCallerRequest, GetCallerResponse};
 
-/// Logins.
+/// Subcommands for sessions.
 #[derive(Debug, Subcommand)]
 pub enum Access {
     #[command(about = say(t!("help-whoami-access-end")))]
@@ -26,7 +26,7 @@ pub enum Access {
 }
 
 sheet! {
-    /// For whom the cluster takes a caller.
+    /// The caller's identity as the cluster sees it.
     CALLER caller(found: &GetCallerResponse) {
         "author" t!("column-caller-author") => {
             found.author.as_ref().map_or(Cell::Nothing, |who| Cell::Text(author_text(who)))
@@ -60,20 +60,20 @@ fn proof(proof: v1::CallerProof) -> Cell {
     Cell::Word { code, names }
 }
 
-/// Shows for whom the cluster takes whoever asks.
+/// Prints the caller's identity as the cluster sees it.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails.
 pub async fn whoami(context: &Context) -> Result<Exit, Failure> {
     let found = asked!(context, read, AccessServiceClient::get_caller, GetCallerRequest {})?;
     context.thing(&CALLER, &caller(&found))?;
     Ok(Exit::Done)
 }
 
-/// Ends logins.
+/// Ends a user's sessions.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails or is rejected.
 pub async fn run(context: &Context, about: Access) -> Result<Exit, Failure> {
     let Access::End { whose } = about;
     let (author, request_id) = context.said();

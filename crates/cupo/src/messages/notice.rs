@@ -1,179 +1,179 @@
-//! What is said on stderr on the way.
+//! Informational messages printed to stderr.
 
 use i18n::t;
 use i18n::{Language, Texts};
 use ledger::model::Clues;
 use output::tell;
 
-/// Something people may want to know, apart from the data that were asked for.
+/// A message for the user, separate from the command's data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// Nothing answers to the description.
+    /// Nothing matches the query.
     NothingFound,
-    /// There is no place for somebody.
+    /// No place matches the need.
     NoPlace {
-        /// Whether no facility has such a one, free or taken.
+        /// Whether no facility offers such a place at all, free or taken.
         nowhere: bool,
     },
-    /// No triage rule speaks.
+    /// No triage rule matched.
     NothingSuggested,
-    /// What a decision says of itself does not come to what was decided.
+    /// Recomputing a decision from its recorded inputs gives different costs.
     DecisionBroken,
     /// A printable list was written.
     SheetWritten {
-        /// Where.
+        /// The file's path.
         file: String,
-        /// Wards with room on it.
+        /// The number of wards with free beds on the list.
         rows: usize,
     },
-    /// A printable list could not be renewed.
+    /// A printable list could not be refreshed.
     SheetKept {
-        /// Which.
+        /// The file's path.
         file: String,
-        /// Why not.
+        /// The cause.
         why: Texts<String>,
     },
-    /// An export holds.
+    /// An export passed verification.
     Unchanged {
-        /// Whether it was signed by somebody whose key was given.
+        /// Whether it was signed with one of the given keys.
         signer_known: bool,
     },
-    /// Where a patient goes.
+    /// The facility that a patient is sent to.
     Destination {
         /// The hospital's name.
         name: String,
-        /// Its telephone; empty where none is known.
+        /// The hospital's phone number; empty if unknown.
         telephone: String,
     },
-    /// A person has something else that is in the way of what was taken for them.
+    /// The patient has another commitment that conflicts with the new one.
     InTheWay {
-        /// Its name.
+        /// The resource name of the conflicting commitment.
         name: String,
-        /// Where; empty where that is not told.
+        /// Its place; empty if not disclosed.
         place: String,
-        /// When it begins; empty for a bed.
+        /// Its start time; empty for a bed.
         starts: String,
     },
-    /// Somebody is referred more than once.
+    /// The patient has other open referrals.
     ReferredTwice {
         /// The names of the other referrals.
         others: String,
     },
-    /// Slots were closed in which somebody is booked.
+    /// Slots with bookings were closed.
     Stranded {
-        /// Where.
+        /// The facility.
         clues: Clues,
-        /// How many were named.
+        /// The number of stranded bookings reported.
         count: usize,
     },
     /// A booking was not made for a referral.
     NotReferred,
-    /// There is more than was shown.
+    /// There are more results.
     More {
-        /// How to see it.
+        /// The token of the next page.
         token: String,
     },
-    /// What happened earlier is not kept any more.
+    /// Earlier events are no longer retained.
     KeptFrom {
-        /// The first revision that is.
+        /// The oldest retained revision.
         first: u64,
     },
-    /// An export that begins later than the journal did was verified.
+    /// An export that starts after the beginning of the journal was verified.
     VerifiedFrom {
-        /// Its first revision.
+        /// The export's first revision.
         first: u64,
-        /// Who signed what came before.
+        /// The node that signed the earlier part.
         node: u64,
-        /// With which key.
+        /// That node's public key.
         key: String,
     },
-    /// A configuration is well said.
+    /// A configuration is valid.
     ConfigurationGood {
-        /// Its fingerprint.
+        /// The configuration's fingerprint.
         fingerprint: String,
     },
-    /// A node's data go on under other shared settings.
+    /// A node's data directory was updated for new cluster settings.
     Adopted {
-        /// Its number.
+        /// The node ID.
         node: u64,
-        /// Their fingerprint.
+        /// The fingerprint of the settings.
         fingerprint: String,
-        /// Whether that was not so before.
+        /// Whether anything changed.
         adopted: bool,
     },
-    /// A variable of the environment means nothing.
+    /// An environment variable is not recognised.
     UnknownVariable {
-        /// Its name.
+        /// The variable's name.
         name: String,
-        /// The one that may have been meant.
+        /// The closest known variable.
         nearest: String,
     },
-    /// A checkpoint was copied.
+    /// A checkpoint was backed up.
     Copied {
-        /// Whose.
+        /// The address of the source server.
         address: String,
-        /// To which directory.
+        /// The backup directory.
         directory: String,
-        /// The revision it is of.
+        /// The checkpoint's revision.
         revision: u64,
-        /// Its bytes.
+        /// The checkpoint's size, in bytes.
         bytes: u64,
     },
-    /// Something that is left of a lost cluster could not be read.
+    /// A source of a restore could not be read.
     NotRead {
-        /// What, and what is wrong with it.
+        /// The source and its error.
         problem: String,
     },
-    /// The first node of a restored cluster has its data.
+    /// The data of a restored cluster's first node was written.
     Restored {
-        /// Its file.
+        /// The node's configuration file.
         config: String,
-        /// The first number that the cluster gives.
+        /// The first ID that the restored cluster assigns.
         first: u64,
     },
-    /// A list of bookings was held against the cluster's.
+    /// A list of bookings was compared with the cluster.
     Compared {
-        /// How many it has.
+        /// The number of bookings in the list.
         listed: usize,
-        /// How many are missing or stand otherwise.
+        /// The number that are missing or differ.
         differing: usize,
     },
-    /// Servers read everything they hold, and that takes a while.
+    /// The servers are verifying all their data, which takes a while.
     Verifying,
-    /// Nothing leads to somebody any more.
+    /// A person's identifying data was erased.
     Erased,
-    /// A credential was verified without a list of void ones.
+    /// A credential was verified without a revocation list.
     NoRevocations,
-    /// A credential was verified with a list of void ones that is too old.
+    /// A credential was verified with an outdated revocation list.
     RevocationsOverdue,
-    /// A cluster was founded, and its policy judges who may see whom.
+    /// A cluster was bootstrapped with the default policy.
     Judged {
         /// The policy's version.
         version: u32,
     },
-    /// A feature level is in force.
+    /// The active feature level.
     Level {
-        /// Which.
+        /// The level.
         level: u32,
     },
-    /// Somebody is to confirm a code in a browser.
+    /// The user must confirm a code in a browser.
     Confirm {
-        /// Where.
+        /// The verification URL.
         address: String,
         /// The code.
         code: String,
     },
     /// The provider did not renew a token; its error in both languages.
     NotRenewed(Texts<String>),
-    /// A watch begins.
+    /// A watch has started.
     Watching {
-        /// After this revision; from now on where none is said.
+        /// The revision that it starts after; `None` means from now.
         revision: Option<u64>,
     },
 }
 
 impl Notice {
-    /// Its text.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -221,7 +221,7 @@ impl Notice {
         }
     }
 
-    /// Prints it to stderr in this language.
+    /// Prints the message to stderr in this language.
     pub fn tell(&self, language: Language) {
         tell(&self.texts().into_language(language));
     }
@@ -234,7 +234,7 @@ fn in_the_way(name: &str, place: &str, starts: &str) -> Texts<String> {
         [place, starts].iter().filter(|part| !part.is_empty()).fold(String::new(), |told, part| {
             if told.is_empty() { (*part).to_owned() } else { format!("{told}, {part}") }
         });
-    // Where it is, is not everybody's to see.
+    // Not every caller may see the location.
     let at = if at.is_empty() { at } else { format!(" ({at})") };
     t!("notice-person-also-cannot-both", name, at, command, number)
 }

@@ -1,4 +1,4 @@
-//! Signing in once, against a provider and a cluster that a test starts on this machine.
+//! Tests of sign-in and contexts, against a local mock provider and mock cluster.
 
 use super::{cupo, text};
 use auth::{Issuer, Login, Said};
@@ -20,7 +20,7 @@ use tempfile::TempDir;
 use tokio::net::TcpListener;
 use tokio::runtime::Runtime;
 
-/// What servers heard: of the provider each form, of the cluster each call's token.
+/// The requests that a mock recorded: the provider's forms, or the token of each cluster call.
 type Heard<T> = Arc<Mutex<Vec<T>>>;
 type Fields = HashMap<String, String>;
 
@@ -47,9 +47,9 @@ fn token(seconds: u64) -> String {
     issuer.issue(&login).expect("it is issued")
 }
 
-/// A provider that confirms on the second question, and gives tokens that are over soon until they
-/// are renewed. Like Keycloak it can require PKCE, and does. It rejects the client `blocked` at
-/// sign-in and the client `expired` at renewal.
+/// A mock provider that confirms on the second poll and issues short-lived tokens until they are
+/// renewed. It requires PKCE, as Keycloak can. It rejects the client `blocked` at sign-in and the
+/// client `expired` at renewal.
 async fn provide(
     State((provider, forms)): State<(String, Heard<Fields>)>,
     uri: Uri,
@@ -115,7 +115,7 @@ fn rejection(
     }
 }
 
-/// A cluster that refuses everything and remembers by which token it was asked.
+/// A mock cluster that rejects every call and records its bearer token.
 async fn refuse(State(tokens): State<Heard<Option<String>>>, headers: HeaderMap) -> StatusCode {
     let said = headers.get("authorization").and_then(|value| value.to_str().ok());
     let said = said.and_then(|said| said.strip_prefix("Bearer ")).map(str::to_owned);
@@ -153,7 +153,7 @@ impl World {
         serde_json::from_slice(&output.stdout).unwrap_or_default()
     }
 
-    /// The token by which the cluster is asked in this command.
+    /// Runs a command and returns the token that it sent to the cluster.
     fn asked_by(&self, words: &str) -> Option<String> {
         self.tokens.lock().expect("nobody panics").clear();
         assert!(!self.run(words, "").status.success(), "the cluster refuses everything");
@@ -193,7 +193,7 @@ fn somebody_signs_in_by_code_and_stays_signed_in() {
     assert_eq!((&kept["author"], &kept["subject"]), (&json!("desk:17"), &json!("desk:17")));
     assert_eq!(kept["facility"], "OCIMB000011");
 
-    // What the provider gave is over within a minute, so the next command gets another one.
+    // The provider's token expires within a minute, so the next command renews it.
     let token = world.asked_by("facility list").expect("the cluster is told who asks");
     let until = Said::read(&token).and_then(|said| said.until()).expect("it says until when");
     assert!(until > output::tables::now().seconds() + 3_000);

@@ -1,4 +1,4 @@
-//! The program as people meet it: its help, its exit codes, its refusals, in both languages.
+//! End-to-end tests of the CLI: help, exit codes and errors, in both languages.
 
 use assert_cmd::Command;
 use std::io::Write;
@@ -16,7 +16,7 @@ fn cupo() -> Command {
             command.env_remove(&variable);
         }
     }
-    // Whoever runs the tests may have contexts of their own.
+    // Ignore any contexts of the user who runs the tests.
     command.env("XDG_CONFIG_HOME", "/nowhere");
     command
 }
@@ -82,7 +82,7 @@ fn a_curp_is_read_from_stdin_and_never_repeated() {
     assert!(told.contains("the last character"), "{told}");
 }
 
-/// At a terminal nobody ends what they type with more than Enter.
+/// At a terminal, users end their input with Enter, not with EOF.
 #[test]
 fn a_typed_curp_ends_with_its_line() {
     let mut command = process::Command::new(env!("CARGO_BIN_EXE_cupo"));
@@ -91,7 +91,7 @@ fn a_typed_curp_ends_with_its_line() {
     let mut asked = command.spawn().expect("the binary runs");
     let mut typed = asked.stdin.take().expect("it reads");
     typed.write_all(b"HEGG-560427-MVZRRL-04\n").expect("it reads");
-    // What it reads from stays open until it has ended.
+    // Keep stdin open until the process exits.
     let status = asked.wait().expect("it ends");
     drop(typed);
     assert_eq!(status.code(), Some(6), "nobody is there to ask");

@@ -1,4 +1,4 @@
-//! What keeps a server from starting: each its own words, its own code, and a remedy.
+//! Tests of server startup errors. Each has its own message, exit code and remedy.
 
 use super::{cupo, text};
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use std::process::{Child, Stdio};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// A node's files in a directory of their own, on ports that were free a moment ago.
+/// A node's files in a temporary directory, with ports that were just free.
 struct Site {
     folder: tempfile::TempDir,
     port: u16,
@@ -71,15 +71,15 @@ impl Site {
     }
 }
 
-/// Whether somebody listens there. Who asks a port that is free may be given the very same one for
-/// the way out, and then meets only themself.
+/// Returns whether a server is listening on this port. Connecting to a free port can pick that same
+/// port as the source and connect to itself, which does not count.
 fn listens(port: u16) -> bool {
     TcpStream::connect(("127.0.0.1", port))
         .is_ok_and(|met| met.local_addr().ok() != met.peer_addr().ok())
 }
 
-/// Two ports side by side would do; the offset to the peers' port is a hundred. No other test gets
-/// them: it would take another's server for its own.
+/// Returns a free port whose peer port, 100 higher, is also free. Each is given to only one test,
+/// which could otherwise mistake another test's server for its own.
 fn free_port() -> u16 {
     static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     for _ in 0..100 {
@@ -94,7 +94,7 @@ fn free_port() -> u16 {
     panic!("no two free ports a hundred apart");
 }
 
-/// A server that ends with the test.
+/// A server process that is killed on drop.
 struct Server(Child);
 
 impl Drop for Server {
@@ -105,7 +105,7 @@ impl Drop for Server {
 }
 
 impl Server {
-    /// Asks it to stop as planned.
+    /// Stops the server gracefully and returns its exit code.
     fn stop(mut self) -> Option<i32> {
         let pid = self.0.id().to_string();
         let asked = std::process::Command::new("kill").args(["-TERM", &pid]).status();

@@ -1,4 +1,4 @@
-//! One row of the table, and the sentences made of it.
+//! A catalogue entry, and the formatting of its messages.
 
 pub(crate) mod table;
 
@@ -8,74 +8,76 @@ use i18n::{Localize, Message};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// What is told beside a reason, by its published keys. Texts name them in braces.
+/// An error's metadata, under its public keys. Message templates refer to the keys in braces.
 pub type Facts = BTreeMap<String, String>;
 
-/// Everything there is to say of a reason.
+/// The catalogue entry for one error reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// Its published number.
+    /// The public number.
     pub number: i32,
-    /// Its published name, without the prefix `ERROR_REASON_`.
+    /// The public name, without the prefix `ERROR_REASON_`.
     pub name: &'static str,
     /// The gRPC status code.
     pub code: Code,
-    /// The status with which a command ends.
+    /// The CLI's exit status.
     pub exit: Exit,
-    /// When the same request may be sent again, where that helps: nothing was decided.
+    /// The delay after which the same request may be retried. Set only if nothing was decided and a
+    /// retry can help.
     pub again: Option<Duration>,
-    /// What happened.
+    /// The template that describes the error.
     pub what: Message,
-    /// What to do.
+    /// The template that explains how to fix it.
     pub remedy: Message,
-    /// The command or the options that do it; empty where there are none.
+    /// The CLI command or options that apply the fix; empty if there are none.
     pub command: &'static str,
 }
 
 impl Reason {
-    /// Every reason.
+    /// Returns all reasons.
     pub fn all() -> impl Iterator<Item = &'static Self> {
         table::all()
     }
 
-    /// The reason with this published number; `UNSPECIFIED` for one of a version to come.
+    /// Returns the reason with this public number, or `UNSPECIFIED` if this version does not know
+    /// it.
     #[must_use]
     pub fn of(number: i32) -> &'static Self {
         let known = |number| Self::all().find(|reason| reason.number == number);
         known(number).or_else(|| known(0)).expect("the table has a row for 0")
     }
 
-    /// Whether the cluster decided, and will not decide otherwise about the same request: its own
-    /// refusals, and requests that cannot be read.
+    /// Returns whether the error is final, so that the same request would fail again. This covers
+    /// ledger rejections and invalid requests.
     #[must_use]
     pub const fn settles(&self) -> bool {
         self.number > 0 && self.number <= 200
     }
 
-    /// What happened and what to do, as a server tells people.
+    /// Returns the full user-facing message: the description, followed by the hint.
     #[must_use]
     pub fn told(&self, facts: &Facts, language: Language) -> String {
         let told = sentence(&self.what(facts, language));
-        // What went wrong below says what to do itself.
+        // A nested problem message already includes its own hint.
         if self.what.variables(language).contains(&"problem") {
             return told;
         }
         format!("{told} {}", sentence(&self.remedy(facts, language)))
     }
 
-    /// What happened.
+    /// Returns the description of the error.
     #[must_use]
     pub fn what(&self, facts: &Facts, language: Language) -> String {
         localize(self.what, facts, language)
     }
 
-    /// What to do.
+    /// Returns the hint on how to fix the error.
     #[must_use]
     pub fn remedy(&self, facts: &Facts, language: Language) -> String {
         localize(self.remedy, facts, language)
     }
 
-    /// What to do on the command line.
+    /// Returns the hint for the command line, including the command to run.
     #[must_use]
     pub fn remedy_here(&self, facts: &Facts) -> Texts<String> {
         Texts::each(|language| match (self.remedy(facts, language), self.command) {
@@ -84,7 +86,7 @@ impl Reason {
         })
     }
 
-    /// What a server told, without the remedy that [`Reason::remedy_here`] gives.
+    /// Strips the hint from a server's message, so that [`Reason::remedy_here`] can replace it.
     #[must_use]
     pub fn without_remedy<'a>(&self, told: &'a str, facts: &Facts) -> &'a str {
         [Language::Es, Language::En]
@@ -94,8 +96,8 @@ impl Reason {
     }
 }
 
-/// What is wrong with something that was given, by its name in `table/problems.rs`, in both
-/// languages; a name that is not there is told as it is.
+/// Formats the input problem `name` from `table/problems.rs` in both languages. An unknown name is
+/// returned unchanged.
 #[must_use]
 pub fn problem(name: &str, facts: &[(&str, &str)]) -> Texts<String> {
     let facts: Facts = facts.iter().map(|(key, fact)| ((*key).into(), (*fact).into())).collect();
@@ -123,7 +125,7 @@ fn fact<'a>(key: &str, facts: &'a Facts, language: Language) -> &'a str {
     table::word(key, value).map_or(value, |word| word.into_language(language))
 }
 
-/// A text with what its `{keys}` stand for.
+/// Replaces the `{keys}` in a template with their values.
 fn fill(text: &str, facts: &Facts, language: Language) -> String {
     let (mut filled, mut rest) = (String::new(), text);
     while let Some((before, (key, after))) =
@@ -136,7 +138,7 @@ fn fill(text: &str, facts: &Facts, language: Language) -> String {
     filled + rest
 }
 
-/// A phrase as a sentence.
+/// Capitalises a phrase and appends a full stop.
 fn sentence(phrase: &str) -> String {
     let mut letters = phrase.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);

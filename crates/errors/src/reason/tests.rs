@@ -1,4 +1,4 @@
-//! Every row can be told, and what it names is there.
+//! Tests that every catalogue entry is complete and can be formatted.
 
 use crate::{Exit, Facts, Reason, problem};
 use i18n::Language;
@@ -35,7 +35,7 @@ fn every_reason_says_what_happened_and_what_to_do() {
             assert!(!text.is_empty() && !text.contains("  "), "{text}");
         }
         assert_ne!(reason.exit, Exit::Done, "{}", reason.name);
-        // Nothing was decided about what may be sent again, and the reverse.
+        // A reason is never both final and retryable.
         assert!(!(reason.settles() && reason.again.is_some()), "{}", reason.name);
     }
     for exit in Exit::ALL.into_iter().filter(|exit| *exit != Exit::Done) {

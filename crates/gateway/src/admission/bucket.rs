@@ -14,7 +14,7 @@ use std::time::Duration;
 pub(super) struct Buckets<K: Copy + Eq + Hash> {
     /// Commands per second.
     pub rate: NonZeroU32,
-    /// The part of a bucket's capacity that stands for waiting commands.
+    /// The part of a bucket's capacity that represents waiting commands.
     queue: u32,
     limiter: DefaultKeyedRateLimiter<Option<K>, StateInformationMiddleware>,
 }

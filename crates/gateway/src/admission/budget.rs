@@ -16,7 +16,7 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 use wire::v1::ErrorReason;
 
-/// Who pays for what is asked: whoever proved who they are, and everybody else by their address.
+/// The rate-limit identity of a call: the authenticated caller, or else the client address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Payer {
     pub(super) who: Counted,
@@ -25,7 +25,7 @@ pub(crate) struct Payer {
     is_loopback: bool,
 }
 
-/// What tells one caller from another.
+/// The key that distinguishes callers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Counted {
     Caller(Author),
@@ -33,7 +33,7 @@ pub(super) enum Counted {
 }
 
 impl Payer {
-    /// Who pays for a call.
+    /// Returns the rate-limit identity of a call.
     pub fn of(proof: &Proof, origin: &Origin) -> Self {
         match proof.caller() {
             Some(caller) => {
@@ -74,7 +74,7 @@ pub(crate) struct Budgets {
 }
 
 impl Budgets {
-    /// Full budgets.
+    /// Creates the rate limiter with full buckets.
     pub fn new(settings: &Settings) -> Self {
         let limits = settings.rate_limits;
         let half = NonZeroU32::new(limits.total.get() / 2).unwrap_or(NonZeroU32::MIN);
@@ -151,7 +151,7 @@ impl Budgets {
         }
     }
 
-    /// Forgets callers whose budget is full again, now and then: the tables would only grow.
+    /// Periodically evicts callers whose buckets have refilled, to bound the tables.
     fn tidy(&self) {
         let Ok(mut tidied) = self.tidied.try_lock() else {
             return;
@@ -180,7 +180,7 @@ mod tests {
     use crate::settings::{Budget, RateLimits};
 
     const ONE: NonZeroU32 = NonZeroU32::MIN;
-    /// All that an idle bucket takes at one command a second.
+    /// The capacity of an idle bucket at one command per second.
     const CAPACITY: u32 = RATE_BURST_SECONDS + RATE_QUEUE_SECONDS;
 
     fn count(commands: u32) -> NonZeroU32 {

@@ -1,4 +1,4 @@
-//! Until when a caller waits, and in which language it reads.
+//! A call's deadline and language.
 
 use super::Who;
 use crate::errors::Complaint;
@@ -15,18 +15,18 @@ use tonic::{Code, Response, Status};
 use wire::v1;
 use wire::v1::ErrorReason;
 
-/// What is known of a call before its request is read.
+/// The context of a call, known before its request is read.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Call {
     /// The caller's language.
     pub language: Language,
-    /// When an answer must be on its way.
+    /// The deadline for sending the response.
     pub until: Instant,
-    /// The same for the ledger, by the cluster's time.
+    /// The same deadline in cluster time, for the ledger.
     pub not_after: Moment,
     /// The default deadline, when the call carried none.
     default: Option<Duration>,
-    /// Who calls.
+    /// The caller.
     pub who: Who,
 }
 
@@ -76,18 +76,18 @@ impl Call {
         })
     }
 
-    /// The same call, made by these.
+    /// Returns a copy with the given caller.
     pub const fn made_by(self, who: Who) -> Self {
         Self { who, ..self }
     }
 
-    /// The same call, made by whom its message names.
+    /// Returns a copy with the author that the request message specifies.
     pub fn by(&self, author: Option<&v1::Author>) -> Result<Self, Complaint> {
         let author = self.who.author(author)?;
         Ok(self.made_by(Who { author, ..self.who }))
     }
 
-    /// The answer to the call, in its language.
+    /// Converts a result to the gRPC response, localizing any error.
     pub fn answer<T>(&self, result: Result<T, Complaint>) -> Result<Response<T>, Status> {
         let mut response = Response::new(result.map_err(|wrong| {
             if wrong.code() == Code::Internal {
@@ -103,7 +103,7 @@ impl Call {
     }
 }
 
-/// The length that `grpc-timeout` gives: at most eight digits and a unit.
+/// Parses `grpc-timeout`: at most eight digits and a unit.
 pub(crate) fn timeout(text: &str) -> Option<Duration> {
     let (digits, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
     if digits.is_empty() || digits.len() > 8 || !digits.bytes().all(|b| b.is_ascii_digit()) {

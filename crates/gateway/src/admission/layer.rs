@@ -1,4 +1,4 @@
-//! The layer over all services.
+//! The admission layer that wraps all services.
 
 use super::budget::{Budgets, Payer};
 use super::line::{Line, Turn};
@@ -22,11 +22,11 @@ use tonic::codegen::http::{Request, Response};
 use tower::{Layer, Service};
 use wire::v1::ErrorReason;
 
-/// What calls must get past, shared by all services.
+/// The admission state shared by all services.
 pub(crate) struct Admission {
-    /// The budgets of everybody.
+    /// The rate limits.
     pub budgets: Budgets,
-    /// The places that each login has.
+    /// The per-caller quotas of places.
     pub shares: Shares,
     line: Line,
     streams: Arc<Semaphore>,
@@ -35,7 +35,7 @@ pub(crate) struct Admission {
 }
 
 impl Admission {
-    /// Admission by these settings.
+    /// Creates the admission state from the settings.
     pub fn new(settings: &Settings, clock: Arc<dyn Clock>) -> Self {
         Self {
             budgets: Budgets::new(settings),
@@ -47,15 +47,15 @@ impl Admission {
         }
     }
 
-    /// Room for one more open stream, as long as the permit lives.
+    /// Returns a permit for one more open stream.
     pub fn stream(&self) -> Result<OwnedSemaphorePermit, Complaint> {
         Arc::clone(&self.streams)
             .try_acquire_owned()
             .map_err(|_| ErrorReason::TooManyOpenStreams.into())
     }
 
-    /// Lets a call in, once it is known who makes it, or refuses it before it is read. What was
-    /// found out goes with the request.
+    /// Authenticates a call and admits or rejects it before its body is read. The results are
+    /// stored in the request's extensions.
     async fn call<B>(&self, request: &mut Request<B>) -> Result<Turn<'_>, Complaint> {
         let came = Instant::now();
         let visitor = request.extensions().get::<Visitor>();
@@ -66,12 +66,12 @@ impl Admission {
         let origin = Origin::of(visitor, headers, &settings.proxies);
         let target = request.extensions().get();
         let proof = Proof::of(settings, headers, visitor, &origin, target, self.clock.now()).await;
-        // Whoever tries one token after the other pays for each.
+        // Charge failed authentications too, to throttle token guessing.
         let payer = Payer::of(proof.as_ref().unwrap_or(&Proof::Nothing), &origin);
         let delay = self.budgets.admit(payer)?;
         let proof = proof?;
         let given = headers.get("grpc-timeout").and_then(|value| timeout(value.to_str().ok()?));
-        // The other half is for the work.
+        // Wait at most half the deadline; the rest is for the work.
         let patience = given.unwrap_or(Duration::MAX).min(settings.deadline_default) / 2;
         let right = Right::of(request.uri().path());
         if let Some(right) = right {
@@ -83,7 +83,8 @@ impl Admission {
         if let Some(slot) = request.extensions().get::<ProofSlot>() {
             slot.get_or_init(|| proof);
         }
-        // The call is counted already, so one with a short deadline goes early rather than failing.
+        // The call is already counted, so one with a short deadline proceeds early instead of
+        // failing.
         let delay = delay.min(patience);
         if !delay.is_zero() {
             tokio::time::sleep(delay).await;
@@ -97,12 +98,12 @@ impl Admission {
     }
 }
 
-/// Puts admission before a service.
+/// Wraps a service in admission.
 #[derive(Clone)]
 pub(crate) struct AdmissionLayer {
     /// Shared by all services.
     pub admission: Arc<Admission>,
-    /// The largest message the service takes, in bytes.
+    /// The maximum message size of the service, in bytes.
     pub bytes_max: usize,
 }
 
@@ -136,11 +137,11 @@ where
     }
 
     fn call(&mut self, mut request: Request<B>) -> Self::Future {
-        // Health and reflection must answer when nothing else does.
+        // Health checks and reflection must respond even under overload.
         if !request.uri().path().starts_with("/cupo.") {
             return Box::pin(self.inner.call(request));
         }
-        // The one that was asked whether it is ready is the one that is called.
+        // Call the instance that was polled for readiness, not its clone.
         let next = self.inner.clone();
         let mut inner = std::mem::replace(&mut self.inner, next);
         let AdmissionLayer { admission, bytes_max } = self.layer.clone();
@@ -162,8 +163,8 @@ where
     }
 }
 
-/// Whether the transport refused a message for its size: it says so by a code alone, where the
-/// edge itself never leaves the details out.
+/// Returns whether the transport rejected a message for its size. It sends only a code, whereas the
+/// gateway's own errors always have details.
 fn is_too_large(answer: &Response<Body>) -> bool {
     let code = answer.headers().get("grpc-status").map(|code| Code::from_bytes(code.as_bytes()));
     code == Some(Code::OutOfRange) && !answer.headers().contains_key("grpc-status-details-bin")

@@ -1,8 +1,8 @@
-//! In which order calls are served when more come than there is room for.
+//! Queues calls when the concurrency limit is reached.
 //!
-//! They wait in the order of their coming: if they were turned away, whoever repeats fastest would
-//! win. Each caller has a lane of their own that leads to the line, so that a hundred calls of one
-//! app stand behind each other and not before everybody else.
+//! Calls wait in arrival order; if they were rejected, the fastest retrier would win. Each caller
+//! has its own queue in front of the shared one, so that a burst from one client does not delay all
+//! others.
 
 use super::budget::Counted;
 use crate::errors::Complaint;
@@ -15,7 +15,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, timeout_at};
 use wire::v1::ErrorReason;
 
-/// The calls that are served, and those that wait.
+/// The running and waiting calls.
 pub(super) struct Line {
     calls_max: usize,
     served: Arc<Semaphore>,
@@ -23,13 +23,13 @@ pub(super) struct Line {
     lanes: Mutex<HashMap<Counted, Lane>>,
 }
 
-/// The calls of one caller. It is there as long as they are.
+/// One caller's queue. It exists only while the caller has calls.
 struct Lane {
     ahead: Arc<Semaphore>,
     calls: usize,
 }
 
-/// A call's place, until it is answered or given up.
+/// A call's concurrency permit, held until the call completes or is cancelled.
 pub(super) struct Turn<'a> {
     line: &'a Line,
     caller: Option<Counted>,
@@ -37,7 +37,7 @@ pub(super) struct Turn<'a> {
 }
 
 impl Line {
-    /// A line before room for so many calls.
+    /// Creates a queue that runs at most `calls_max` calls at once.
     pub fn new(calls_max: usize) -> Self {
         let calls_max = calls_max.min(Semaphore::MAX_PERMITS / LANES_MIN);
         Self {
@@ -48,7 +48,7 @@ impl Line {
         }
     }
 
-    /// Waits for a call's turn. Callers who cannot be told apart have no lane.
+    /// Waits until a call may run. Callers without a distinct identity skip the per-caller queue.
     pub async fn turn(
         &self,
         caller: Option<Counted>,
@@ -79,7 +79,7 @@ impl Line {
         Ok(Arc::clone(&lane.ahead))
     }
 
-    /// A semaphore hands what comes free to whoever has waited longest: nobody slips past.
+    /// Waits for a permit. Semaphores are FIFO, so no call overtakes another.
     async fn wait(
         &self,
         room: &Arc<Semaphore>,
@@ -116,8 +116,8 @@ mod tests {
 
     const SERVICE: Duration = Duration::from_secs(10);
 
-    /// Citizens call one after the other, all before the first is answered. Gives when each call
-    /// was served, in lengths of one service, or why it was not.
+    /// Simulates citizens' calls that all arrive before the first completes. Returns each call's
+    /// start time in units of the service time, or its error.
     async fn rush(room: usize, callers: &[u64], patience: u32) -> Vec<Result<u64, ErrorReason>> {
         let (line, began) = (Arc::new(Line::new(room)), Instant::now());
         let mut calls = Vec::new();

@@ -1,9 +1,10 @@
-//! Admission: who calls, budgets, bounded concurrency and deadlines, before any request is read.
+//! Admission: authentication, rate limits, concurrency limits and deadlines, applied before a
+//! request body is read.
 //!
-//! It is a layer over all services, so that what is served beside gRPC comes under the same rules.
-//! `proof` finds out who calls, `who` holds what a call says of itself against it, and `origin`
-//! says from where it comes. `budget`, `line` and `shares` keep one caller from crowding out
-//! others.
+//! It is a layer over all services, so other protocols follow the same rules as gRPC.
+//! `authentication` identifies the caller, `caller_context` checks the identity headers against
+//! that, and `origin` finds the client address. `rate_limiter`, `queue` and `quotas` keep one
+//! caller from crowding out others.
 
 mod bucket;
 mod budget;

@@ -1,26 +1,26 @@
-//! From where a call comes: the other end of its connection, or whom a proxy names that is trusted.
+//! A call's client address: the connection's peer, or the address that a trusted proxy reports.
 
 use crate::connections::Visitor;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 use tonic::codegen::http::HeaderMap;
 
-/// From where a call comes.
+/// The network origin of a call.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Origin {
-    /// The caller's address; none where it is not known.
+    /// The client address, if known.
     address: Option<IpAddr>,
-    /// Whether it went through a proxy, or says so.
+    /// Whether the call came through a proxy or has a forwarding header.
     passed_on: bool,
-    /// Whether it came over a connection at all.
+    /// Whether the call came over a connection, as opposed to from within this process.
     connected: bool,
 }
 
-/// Addresses of the header that are looked at: more proxies than that stand in no row.
+/// The maximum forwarding hops examined; no real proxy chain is longer.
 const HOPS_MAX: usize = 16;
 
 impl Origin {
-    /// Where a call comes from. What a proxy says counts only from those that are trusted: anybody
-    /// can write a header.
+    /// Determines a call's origin. Forwarding headers count only from trusted proxies, because any
+    /// client can forge them.
     pub fn of(visitor: Option<&Visitor>, headers: &HeaderMap, proxies: &[IpAddr]) -> Self {
         let peer = visitor.and_then(|visitor| visitor.address).map(|address| address.ip());
         let peer = peer.map(|peer| peer.to_canonical());
@@ -30,14 +30,14 @@ impl Origin {
         if !peer.is_some_and(|peer| trusted(&peer)) {
             return Self { address: peer, passed_on, connected: visitor.is_some() };
         }
-        // The last hop was written by the proxy itself, and each before it by whom that one heard.
+        // The proxy itself wrote the last hop; each earlier hop was written by the one after it.
         let hops = hops(headers);
         let caller = hops.iter().rev().find(|hop| !hop.is_some_and(|hop| trusted(&hop)));
         Self { address: caller.copied().flatten(), passed_on: true, connected: true }
     }
 
-    /// Whether somebody on the same machine calls. Where nobody has a login, what a proxy adds does
-    /// not matter, and this process may call itself.
+    /// Returns whether the call is from localhost. If authentication is not configured, forwarding
+    /// headers are ignored and in-process calls count as local.
     pub fn is_here(&self, nobody_has_logins: bool) -> bool {
         match self.address {
             Some(address) => address.is_loopback() && (nobody_has_logins || !self.passed_on),
@@ -45,7 +45,7 @@ impl Origin {
         }
     }
 
-    /// The address that is counted: of IPv6 the part that one network has.
+    /// Returns the address used for rate limiting; for IPv6, its /64 prefix.
     pub fn network(&self) -> IpAddr {
         match self.address {
             None => IpAddr::V6(Ipv6Addr::UNSPECIFIED),
@@ -57,7 +57,7 @@ impl Origin {
     }
 }
 
-/// Through whom a call came, the caller first; none for one that hides its address.
+/// Returns the forwarding hops, client first. A hop with a hidden address is `None`.
 fn hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
     let lines = |key: &str| {
         let lines = headers.get_all(key).iter().filter_map(|line| line.to_str().ok());
@@ -72,14 +72,14 @@ fn hops(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
     named[from..].iter().map(|hop| address(hop)).collect()
 }
 
-/// `for=` of one element of the header `forwarded` (RFC 7239).
+/// Returns the `for=` value of one element of the `forwarded` header (RFC 7239).
 fn of_forwarded(element: &str) -> &str {
     let pairs = element.split(';').filter_map(|pair| pair.trim().split_once('='));
     let mut whose = pairs.filter(|(key, _)| key.eq_ignore_ascii_case("for"));
     whose.next().map_or("", |(_, value)| value.trim_matches('"'))
 }
 
-/// `192.0.2.7`, `192.0.2.7:4711`, `2001:db8::1`, `[2001:db8::1]` or `[2001:db8::1]:4711`.
+/// Parses `192.0.2.7`, `192.0.2.7:4711`, `2001:db8::1`, `[2001:db8::1]` or `[2001:db8::1]:4711`.
 fn address(text: &str) -> Option<IpAddr> {
     let bare = text.trim_start_matches('[').trim_end_matches(']');
     let with_port = || text.parse::<SocketAddr>().ok().map(|address| address.ip());

@@ -1,4 +1,4 @@
-//! Who calls, as they prove it: by a token, or by the certificate of their connection.
+//! Authenticates a call by its token or its connection's certificate.
 
 use super::origin::Origin;
 use crate::connections::Visitor;
@@ -11,30 +11,30 @@ use tonic::codegen::http::HeaderMap;
 use tonic::codegen::http::header::AUTHORIZATION;
 use wire::v1::ErrorReason;
 
-/// What is known of who calls.
+/// How a call is authenticated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Proof {
-    /// They are taken at their word.
+    /// Unauthenticated, from trusted localhost: the call may claim any identity.
     #[default]
     Word,
-    /// They proved nothing, and are nobody.
+    /// Anonymous: no credentials were presented.
     Nothing,
-    /// The certificate of their connection says who they are.
+    /// Authenticated by the connection's certificate.
     Certificate(Caller),
-    /// A token does.
+    /// Authenticated by a token.
     Token(Caller),
 }
 
 /// A request extension in which admission leaves the caller for code that runs outside of it.
 pub(crate) type ProofSlot = Arc<OnceLock<Proof>>;
 
-/// The word for a token and a certificate of two callers.
+/// The error code for a token and a certificate that belong to different callers.
 const OTHER_CALLER: &str = "otherCaller";
-/// The word for a token that was ended before its time.
+/// The error code for a revoked token.
 pub(super) const ENDED: &str = "ended";
 
 impl Proof {
-    /// Who they proved to be.
+    /// Returns the authenticated caller, if any.
     pub const fn caller(&self) -> Option<&Caller> {
         match self {
             Self::Word | Self::Nothing => None,
@@ -42,8 +42,8 @@ impl Proof {
         }
     }
 
-    /// What a call's headers and connection prove at this moment. What is presented must hold, also
-    /// where nothing is needed: whoever presents it believes that it does.
+    /// Authenticates a call from its headers and connection. Presented credentials must be valid
+    /// even if the method needs none, because the caller expects them to apply.
     pub async fn of(
         settings: &Settings,
         headers: &HeaderMap,
@@ -57,7 +57,7 @@ impl Proof {
             certificate.map(|shown| by_certificate(settings, shown, now)).transpose()?;
         let certified = certified.flatten();
         if let Some((token, proof)) = token(headers)? {
-            // Without a list of issuers nobody's tokens are taken.
+            // Without a `callers` file no issuer is trusted.
             let logins = settings.logins.as_deref().ok_or(Unproven::UnknownIssuer)?;
             let caller = match proof {
                 Some(proof) => {
@@ -76,7 +76,7 @@ impl Proof {
     }
 }
 
-/// The token of a call, and the proof of its key; none where the header is there and empty.
+/// Returns a call's token and DPoP proof. An empty header counts as absent.
 fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, Unproven> {
     let mut given = headers.get_all(AUTHORIZATION).iter().filter(|given| !given.is_empty());
     let Some(first) = given.next() else { return Ok(None) };
@@ -99,7 +99,7 @@ fn token(headers: &HeaderMap) -> Result<Option<(&str, Option<&str>)>, Unproven> 
     }
 }
 
-/// Whom a certificate speaks for; a node's speaks for nobody who calls.
+/// Returns the caller that a certificate identifies. A node's certificate identifies no caller.
 fn by_certificate(
     settings: &Settings,
     shown: &Certificate,
@@ -126,8 +126,8 @@ fn by_certificate(
     Ok(Some(Caller { author, facility, institution, person, verified, issued, until }))
 }
 
-/// Who presents a token over a connection with a certificate: a facility's system passes on who
-/// works there, and everybody else is one and the same.
+/// Combines a token with the connection's certificate. A facility's system may forward its staff's
+/// tokens; otherwise both must identify the same caller.
 fn agreed(token: Caller, certified: Option<Caller>) -> Result<Caller, Complaint> {
     let Some(certified) = certified else { return Ok(token) };
     let contradicts = match certified.facility {
@@ -137,12 +137,12 @@ fn agreed(token: Caller, certified: Option<Caller>) -> Result<Caller, Complaint>
     if contradicts {
         return Err(unproven(OTHER_CALLER));
     }
-    // A facility's own token that names no place is of the place that its certificate names.
+    // A facility token that specifies no facility or institution takes the certificate's facility.
     let is_placeless = token.author.role == Role::Facility && token.institution.is_none();
     Ok(Caller { facility: token.facility.or(certified.facility.filter(|_| is_placeless)), ..token })
 }
 
-/// A login that proves nothing, by the word for why.
+/// Returns the authentication error with the given code.
 pub(crate) fn unproven(why: &str) -> Complaint {
     Complaint::with(ErrorReason::LoginUnproven, &[("why", &why)])
 }

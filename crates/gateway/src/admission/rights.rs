@@ -1,9 +1,9 @@
-//! Who may call what: one table of every method by role. A node with a method that has no row does
-//! not start, and what a row does not permit is refused.
+//! Role-based access control: one table of all methods by role. A node does not start if a method
+//! has no row, and anything that a row does not allow is rejected.
 //!
-//! A row says whether a role may do something with everything, or with what is theirs alone. What
-//! that is depends on what a call touches, and is asked in one place, `relation`. The ledger judges
-//! again what it knows of: whose a booking is, and what the law permits.
+//! A row specifies whether a role may use a method on all resources or only its own. Ownership is
+//! decided in one place, `ownership`. The ledger additionally checks what it knows: who owns a
+//! booking, and the legal basis.
 
 use crate::errors::Complaint;
 use auth::Caller;
@@ -14,34 +14,34 @@ use std::fmt::Display;
 use wire::v1;
 use wire::v1::ErrorReason;
 
-/// How far a role may go with a method.
+/// The resources on which a role may use a method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reach {
-    /// Not at all.
+    /// None.
     Never,
-    /// With what is theirs: their facility's, their institution's, their own, or in their hands.
+    /// Those of the caller, their facility or their institution, or those in their care.
     Own,
-    /// With everything.
+    /// All resources.
     All,
 }
 
-/// Nobody with a login: whoever calls, and then the roles by their numbers.
+/// The number of table columns: anonymous callers, then the roles by number.
 const COLUMNS: usize = 6;
 
-/// The right to call one method.
+/// The access rule of one method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Right {
-    /// How far each may go; first whoever proves nothing, then the roles by their numbers.
+    /// The scope for anonymous callers, then for each role by number.
     reach: [Reach; COLUMNS],
-    /// What those may say they are who are taken at their word.
+    /// The roles that unauthenticated loopback callers may claim.
     said: Roles,
     /// Whether a citizen's account must be verified.
     verified: bool,
-    /// Whether a helper may call it for the person whom they help.
+    /// Whether a helper may call it on behalf of the person they help.
     pub helpers: bool,
 }
 
-/// Methods that are alike.
+/// A group of methods with the same rule.
 type Row = (Right, &'static [&'static str]);
 
 use Reach::{All as A, Never as N, Own as O};
@@ -50,44 +50,44 @@ const fn row(reach: [Reach; COLUMNS]) -> Right {
     Right { reach, said: Roles::ANYBODY, verified: false, helpers: true }
 }
 
-/// Changes which servers there are, or looks through one.
+/// Returns a rule for methods that change the membership or inspect a server.
 const fn servers(reach: [Reach; COLUMNS]) -> Right {
     Right { said: Roles::of(&[Role::Operator, Role::Auditor]).or_nobody(), ..row(reach) }
 }
 
-/// Tells of places and rules: nobody is asked who they are.
+/// Public information about places and rules; needs no authentication.
 const EVERYBODY: Right = row([A; COLUMNS]);
-/// The same for those who have a login.
+/// Information for any authenticated caller.
 const NAMED: Right = row([N, A, A, A, A, A]);
-/// Runs the cluster and the catalogue.
+/// Administration of the cluster and the catalogue.
 const OPERATORS: Right = row([N, N, N, N, A, N]);
-/// Hands out what names everybody.
+/// Exports of data about all people.
 const REGISTER: Right = row([N, N, N, N, A, A]);
-/// Tells what is kept of somebody.
+/// Reads of a person's records.
 const RECORDS: Right = row([N, O, O, O, A, A]);
-/// Tells who they are.
+/// Reads of a person's identity.
 const PERSONAL: Right = Right { verified: true, ..RECORDS };
-/// Tells what happened to them.
+/// Reads of a person's history.
 const HISTORY: Right = Right { helpers: false, ..PERSONAL };
-/// What a facility says, and nobody else for it.
+/// Reports by a facility about itself.
 const FACILITY: Right = row([N, N, O, N, A, N]);
-/// What patients do, and those who see to them.
+/// Actions by patients and by the staff who attend them.
 const PATIENTS: Right = row([N, O, O, O, A, N]);
-/// What binds a patient: their word.
+/// Actions that legally bind a patient, and so need a verified account.
 const CONSENTING: Right = Right { verified: true, ..PATIENTS };
-/// What is done for patients and not by them.
+/// Actions taken for patients, but not by them.
 const STAFF: Right = row([N, O, O, N, A, N]);
-/// Tells staff what they have in hand.
+/// Reads of the work assigned to staff.
 const IN_HAND: Right = row([N, O, O, N, A, A]);
 
 #[rustfmt::skip]
 const TABLE: &[(&str, &[Row])] = &[
-    // Columns of a row:   nobody, desk, facility, citizen, operator, auditor
+    // Columns of a row: anonymous, desk, facility, citizen, operator, auditor.
     ("AccessService", &[
         (EVERYBODY, &["GetCaller", "GetSignInPage", "SignIn"]),
         (row([N, O, O, O, A, O]), &["EndLogins"]),
         (CONSENTING, &["ShareCalendar", "EndCalendar"]),
-        // Its secret is the right to it.
+        // The calendar's secret grants access.
         (EVERYBODY, &["GetCalendar"]),
         (RECORDS, &["GetCalendarEntry"]),
     ]),
@@ -150,7 +150,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (STAFF, &["RegisterPerson", "LinkPerson", "UnlinkPerson", "MergePersons"]),
         (STAFF, &["ChangeCredential", "RecordDeath", "AddRepresentative"]),
         (CONSENTING, &["RemoveRepresentative"]),
-        // An institution's own list is its own, whoever sends it.
+        // Even an operator may supply only their own institution's feed.
         (row([N, O, O, N, O, N]), &["FeedAffiliations"]),
         (Right { verified: true, ..row([N, N, N, O, A, N]) }, &["ErasePerson"]),
         (PERSONAL, &["GetPerson"]),
@@ -164,7 +164,7 @@ const TABLE: &[(&str, &[Row])] = &[
         (row([N, A, A, N, A, A]), &["CountersignOrder", "EndOrder"]),
         (PATIENTS, &["Justify"]),
         (REGISTER, &["ListOrders"]),
-        // Whoever is no operator or auditor is shown what they owe themselves.
+        // Callers other than operators and auditors see only the justifications that they owe.
         (NAMED, &["ListJustifications"]),
     ]),
     ("ReferralService", &[
@@ -179,24 +179,24 @@ const TABLE: &[(&str, &[Row])] = &[
 ];
 
 impl Right {
-    /// The right to the method of a path, `/cupo.v1.PeopleService/Verify`.
+    /// Returns the rule for a gRPC path such as `/cupo.v1.PeopleService/Verify`.
     pub fn of(path: &str) -> Option<Self> {
         let (service, method) = path.strip_prefix("/cupo.v1.")?.split_once('/')?;
         let (_, rows) = TABLE.iter().find(|(name, _)| *name == service)?;
         rows.iter().find(|(_, methods)| methods.contains(&method)).map(|(right, _)| *right)
     }
 
-    /// How far whoever proved to be this may go; nobody is whoever proved nothing.
+    /// Returns the scope for an authenticated author, or for an anonymous caller if `None`.
     pub fn reach(&self, author: Option<Author>) -> Reach {
         self.reach[author.map_or(0, |author| usize::from(author.role as u8))]
     }
 
-    /// Whether those who are taken at their word say nothing that bars them.
+    /// Returns whether an unauthenticated loopback caller may claim this author.
     pub const fn believes(&self, author: Option<Author>) -> bool {
         self.said.cover(author)
     }
 
-    /// Refuses whoever may not call this at all.
+    /// Rejects a caller who may not call the method at all.
     pub fn judge(&self, caller: Option<&Caller>) -> Result<(), Complaint> {
         let author = caller.map(|caller| caller.author);
         let verified = caller.is_some_and(|caller| caller.verified);
@@ -218,7 +218,7 @@ impl Right {
     }
 }
 
-/// Every method that is served, as `PeopleService/Verify`.
+/// Returns all served methods, in the form `PeopleService/Verify`.
 fn published() -> Vec<String> {
     let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET).expect("they were generated");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
@@ -229,7 +229,7 @@ fn published() -> Vec<String> {
     methods.collect()
 }
 
-/// A method that has no row, if there is one.
+/// Returns a method that has no row, if any.
 pub(crate) fn unlisted() -> Option<String> {
     published().into_iter().find(|method| Right::of(&format!("/cupo.v1.{method}")).is_none())
 }

@@ -1,8 +1,8 @@
-//! How many places one login has at a time, so that no app empties the calendars.
+//! Per-caller quotas of places, so that no client can take all slots.
 //!
-//! Of a citizen, holds and bookings count; of staff, who book for others all day, holds alone. They
-//! are counted in the ledger, so that neither another node nor a restart gives a new share. Only
-//! what is on its way through other nodes at this moment is not seen.
+//! For citizens, holds and bookings count. For staff, who book for others all day, only holds
+//! count. Usage is derived from the ledger, so switching nodes or restarting does not reset a
+//! quota. Only commands in flight through other nodes are not counted.
 
 use crate::errors::Complaint;
 use crate::limits::{CALLERS_TIDY_INTERVAL, SHARES_STEP};
@@ -17,7 +17,7 @@ use std::ops::Bound;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use wire::v1::ErrorReason;
 
-/// What each login has taken.
+/// The quotas and their usage per caller.
 pub(crate) struct Shares {
     citizen_places_max: usize,
     caller_holds_max: usize,
@@ -25,18 +25,18 @@ pub(crate) struct Shares {
 }
 
 struct Known {
-    /// The first commitment that was not looked at: their numbers only grow.
+    /// The first commitment not yet scanned. Ids only increase.
     next: CommitmentId,
-    /// All that count, and some that no longer do.
+    /// All commitments that count against a quota, plus some stale ones.
     taken: BTreeSet<(Author, CommitmentId)>,
-    /// Where the round through `taken` stands that forgets those.
+    /// The position of the sweep that removes stale entries from `taken`.
     swept: Bound<(Author, CommitmentId)>,
     asked: BTreeMap<Author, Vec<Asked>>,
     tidied: Instant,
 }
 
-/// Places that were asked for. They count until the ledger has the answer, or will never have it:
-/// hanging up frees nothing.
+/// Places requested by a command in flight. They count until the ledger has its outcome or its
+/// deadline passes, so disconnecting frees nothing.
 struct Asked {
     request: RequestId,
     places: usize,
@@ -44,7 +44,7 @@ struct Asked {
 }
 
 impl Shares {
-    /// Shares as large as the settings say.
+    /// Creates the quotas from the settings.
     pub fn new(settings: &Settings) -> Self {
         let known = Known {
             next: CommitmentId(0),
@@ -57,28 +57,29 @@ impl Shares {
         Self { citizen_places_max, caller_holds_max, known: Mutex::new(known) }
     }
 
-    /// How many places of its author's share a command asks for; nothing if shares do not matter.
+    /// Returns the number of places that a command adds to its author's usage; `None` if quotas do
+    /// not apply.
     pub fn wanted(command: &Command) -> Option<usize> {
         let is_citizen = command.author.is_some_and(|author| author.role == Role::Citizen);
         match &command.act {
             Act::Hold(hold) if is_citizen || hold.terms != Terms::Book => Some(hold.legs.len()),
             Act::BookSeries(series) if is_citizen => Some(series.starts.len()),
             Act::JoinWaiting(_) if is_citizen => Some(1),
-            // A waiting list may have held it beyond their share.
+            // A waiting list may have created the hold beyond the citizen's quota.
             Act::Confirm(_) if is_citizen => Some(0),
             _ => None,
         }
     }
 
-    /// Catches up with the ledger, in steps that keep nobody else waiting.
+    /// Catches up with the ledger in small steps, so as not to block other calls.
     pub async fn follow(&self, replica: &Replica) {
         while !replica.look_up(|view| self.known().follow(view)) {
             tokio::task::yield_now().await;
         }
     }
 
-    /// Objects to those commands of an author that go beyond their share, and counts the others.
-    /// The view is the node's newest. A repeated request counts once.
+    /// Rejects an author's commands that exceed the quota, and counts the others. `view` must be
+    /// the node's newest. A repeated request counts once.
     pub fn judge(
         &self,
         view: &View,
@@ -124,14 +125,14 @@ impl Shares {
 }
 
 impl Known {
-    /// Takes some new commitments in, and says whether those were all.
+    /// Scans a batch of new commitments, and returns whether it has caught up.
     fn follow(&mut self, view: &View) -> bool {
         let mut seen = 0;
         for (id, commitment) in view.commitments_from(self.next).take(SHARES_STEP) {
             (self.next, seen) = (CommitmentId(id.0 + 1), seen + 1);
             if let Some(author) = counted_for(commitment) {
                 self.taken.insert((author, id));
-                // Two for one, so that forgetting keeps up.
+                // Sweep two entries per insert, so that eviction keeps up.
                 self.sweep(view);
                 self.sweep(view);
             }
@@ -153,7 +154,7 @@ impl Known {
         self.taken.range(theirs).count()
     }
 
-    /// What an author has on its way.
+    /// Returns an author's requests in flight.
     fn asked(&mut self, view: &View, author: Author) -> &mut Vec<Asked> {
         let now = Instant::now();
         if now >= self.tidied + CALLERS_TIDY_INTERVAL {
@@ -170,7 +171,7 @@ fn counts(view: &View, id: CommitmentId) -> bool {
     view.commitment(id).and_then(counted_for).is_some()
 }
 
-/// Of whose share a commitment is. Referrals have a bound of their own.
+/// Returns the author whose quota a commitment counts against. Referrals have a separate limit.
 fn counted_for(commitment: &Commitment) -> Option<Author> {
     let author = commitment.author.filter(|_| commitment.referral().is_none())?;
     match commitment.status {

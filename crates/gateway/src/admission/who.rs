@@ -1,6 +1,6 @@
-//! Who calls, as the call proves or says it: `x-cupo-author: desk:17`, `x-cupo-facility:
-//! OCIMB000011`, `x-cupo-person:` and a person's number. What is proven counts, and what is said
-//! must agree with it.
+//! The caller context, from credentials and the headers `x-cupo-author: desk:17`, `x-cupo-facility:
+//! OCIMB000011` and `x-cupo-person:` with a person id. Credentials take precedence, and the headers
+//! must agree with them.
 
 use super::Proof;
 use super::proof::{ENDED, unproven};
@@ -19,31 +19,32 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
-/// What is known of who makes a call, whatever its message is.
+/// The caller of a call, independent of its request message.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Who {
-    /// Who asks; of those who are taken at their word, where the message does not say so.
+    /// The author. For unauthenticated loopback callers, the request message can override it.
     pub author: Option<Author>,
-    /// Where they work.
+    /// The caller's facility.
     pub facility: Option<Clues>,
-    /// Whose they are, where their login says so.
+    /// The caller's institution, if the credentials specify one.
     pub institution: Option<InstitutionCode>,
-    /// The person they are, or who is with them.
+    /// The caller's own person id, or that of the patient being attended.
     pub person: Option<PersonId>,
     /// Whether the request carries that person's valid signed credential.
     pub credential_presented: bool,
-    /// The person they are, where a citizen names another. [`Who::holds`] says whether they may.
+    /// The citizen's own person id, when acting for another person. [`Who::holds`] checks that this
+    /// is allowed.
     pub representative: Option<PersonId>,
-    /// Whether being that other's helper is enough for this call.
+    /// Whether a helper of that person may make this call.
     pub helpers: bool,
-    /// How that is known.
+    /// How the call is authenticated.
     pub proof: Proof,
-    /// Whether they may do what the call does with what is theirs alone.
+    /// Whether the caller may use this method only on their own resources.
     pub own_only: bool,
 }
 
 impl Who {
-    /// Reads it, and judges whether the method is theirs to call.
+    /// Reads the caller context and checks that the caller may call the method.
     pub fn read(metadata: &MetadataMap, extensions: &Extensions) -> Result<Self, Complaint> {
         let said = Self::said(metadata)?;
         let proof = extensions.get::<Proof>().copied().unwrap_or_default();
@@ -60,7 +61,7 @@ impl Who {
         Ok(Self { own_only: right.reach(who.author) == Reach::Own, helpers: right.helpers, ..who })
     }
 
-    /// What the call says by itself.
+    /// Reads the identity headers.
     fn said(metadata: &MetadataMap) -> Result<Self, Complaint> {
         let text = |key| metadata.get(key).map(|value| value.to_str().unwrap_or("?"));
         Ok(Self {
@@ -76,8 +77,8 @@ impl Who {
         })
     }
 
-    /// Who it is by their proof. Staff say who is with them, and an operator for which facility
-    /// they act: those who have no login are seen to by telephone.
+    /// Checks the headers against the credentials. Staff may specify the patient, and an operator
+    /// the facility, so that facilities without credentials can be served by telephone.
     fn proven_by(self, proof: Proof) -> Result<Self, Complaint> {
         let Some(caller) = proof.caller() else {
             let names = self.author.is_some() || self.facility.is_some() || self.person.is_some();
@@ -112,18 +113,19 @@ impl Who {
         })
     }
 
-    /// Whether their login still holds: a token may be ended, and a stream go on beyond its time.
+    /// Checks that the credentials are still valid: a token may be revoked, and a stream may
+    /// outlive it.
     ///
     /// # Errors
     /// [`ErrorReason::LoginUnproven`]; [`ErrorReason::NotYourself`] or [`Refusal::OnlyThePerson`]
-    /// where it does not reach to the person whom they name; [`ErrorReason::NotYourFacility`] where
-    /// it names a facility of another institution than its own.
+    /// if the caller may not act for the specified person; [`ErrorReason::NotYourFacility`] if the
+    /// credentials name a facility of another institution.
     pub fn holds(&self, view: &View, now: Moment) -> Result<(), Complaint> {
         let Some(caller) = self.proof.caller() else { return Ok(()) };
         if Moment::from_seconds(caller.until) <= now {
             return Err(Unproven::Expired.into());
         }
-        // An institution's provider does not speak for the hospitals of another.
+        // An institution's identity provider cannot vouch for another institution's hospitals.
         if let Some((clues, own)) = caller.facility.zip(caller.institution)
             && let Some(known) = view.resolve(&clues).and_then(|id| view.facility(id))
             && known.profile.institution != own
@@ -146,15 +148,15 @@ impl Who {
         }
     }
 
-    /// Who they proved to be; nobody for those who are taken at their word.
+    /// Returns the authenticated author; `None` for unauthenticated callers.
     pub fn proven(&self) -> Option<Author> {
         self.proof.caller().map(|caller| caller.author)
     }
 
-    /// Who asks: whoever proved it; else as the message says, or as the call does.
+    /// Returns the author: from the credentials, or else the message, or else the header.
     ///
     /// # Errors
-    /// The message names another than who calls.
+    /// If the message specifies an author other than the caller.
     pub fn author(&self, said: Option<&v1::Author>) -> Result<Option<Author>, Complaint> {
         let said = request::author(said)?;
         match (self.proof, self.author) {
@@ -165,7 +167,7 @@ impl Who {
         }
     }
 
-    /// For whom something is asked: a citizen who names nobody asks for themself.
+    /// Returns the patient of a request. For a citizen it defaults to the call's person.
     pub fn patient(&self, named: Bytes) -> Bytes {
         match self.proven() {
             Some(Author { role: Role::Citizen, .. }) if named.is_empty() => {
@@ -176,7 +178,7 @@ impl Who {
     }
 }
 
-/// Refuses to speak for another.
+/// Rejects a specified author that differs from the authenticated one.
 fn same_author(mine: Author, named: Option<Author>) -> Result<(), Complaint> {
     match named {
         Some(other) if other != mine => {
@@ -187,14 +189,14 @@ fn same_author(mine: Author, named: Option<Author>) -> Result<(), Complaint> {
     }
 }
 
-/// `desk:17`.
+/// Parses an author such as `desk:17`.
 fn author(text: &str) -> Result<Author, FieldError> {
     Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
         FieldError::new("x-cupo-author", Problem::Identifier(t!("api-written-desk-17").into()))
     })
 }
 
-/// A UUID, which is how people see a person's number.
+/// Parses a person id in its display form, a UUID.
 fn person(text: &str) -> Result<PersonId, FieldError> {
     let number = request::uuid("x-cupo-person", text)?;
     NonZeroU128::new(number)

@@ -1,4 +1,5 @@
-//! One connection, which ends by itself when nobody greets, or when there was no seat for it.
+//! One connection. It closes itself if the client sends no preface in time, or if it is over the
+//! limit.
 
 use super::linger::Linger;
 use auth::{Certificate, Stream};
@@ -13,23 +14,23 @@ use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, Sleep};
 use tonic::transport::server::Connected;
 
-/// The preface with which every client of HTTP/2 begins; before it nothing is known of a client.
+/// The preface that every HTTP/2 client sends first.
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
-/// How a connection is received.
+/// The terms on which a connection is accepted.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Welcome {
-    /// It stays, if it has greeted by then.
+    /// Within the limit: it stays open if its handshake completes by this time.
     Until(Instant),
-    /// There is no seat: it may ask, is told so, and is closed.
+    /// Over the limit: its calls get an error, and then it is closed.
     None {
-        /// When it is closed.
+        /// When the connection is closed.
         until: Instant,
     },
 }
 
 impl Welcome {
-    /// When the connection ends that has not greeted, or has no seat.
+    /// Returns when the connection closes if it is over the limit or its handshake is incomplete.
     pub fn until(self) -> Instant {
         match self {
             Self::Until(until) | Self::None { until } => until,
@@ -37,26 +38,26 @@ impl Welcome {
     }
 }
 
-/// What services know of the connection a call came by.
+/// Information about a call's connection.
 #[derive(Clone, Debug)]
 pub struct Visitor {
-    /// The other end, where it is known.
+    /// The peer's address, if known.
     pub address: Option<SocketAddr>,
-    /// Whether there was a seat for it: without one, every call is refused.
+    /// Whether the connection is within the limit. If not, every call is rejected.
     pub seated: bool,
-    /// What its other end proved by a certificate; none where it presented none.
+    /// The peer's verified certificate, if it presented one.
     pub certificate: Option<Arc<Certificate>>,
 }
 
-/// A connection with its seat.
+/// A connection and its permit.
 pub struct Connection {
     stream: Stream,
     visitor: Visitor,
-    /// Greeting bytes that have not come yet.
+    /// The number of preface bytes not yet received.
     ungreeted: usize,
-    /// When it ends, unless that is no longer so.
+    /// The timer that closes the connection; `None` once it is cancelled.
     end: Option<Pin<Box<Sleep>>>,
-    /// Whether whoever is ready has had a turn to answer before the next write.
+    /// Whether the task has yielded to other ready tasks before the next write.
     gathered: bool,
     /// Whether its first bytes differ from the preface of HTTP/2.
     is_http_1: bool,
@@ -89,8 +90,8 @@ impl Connection {
 }
 
 impl Connection {
-    /// A group's callers are answered at once. The first answer would leave before the others are
-    /// written down, and each by itself: so those who are ready have a turn before a write.
+    /// Yields once before a burst of writes. The responses to a batch become ready together;
+    /// without yielding, each would be sent in its own write.
     fn poll_gathered(&mut self, context: &Context<'_>) -> Poll<()> {
         if !self.gathered {
             self.gathered = true;
@@ -118,7 +119,7 @@ impl AsyncRead for Connection {
         if let Some(end) = &mut self.end
             && end.as_mut().poll(context).is_ready()
         {
-            // As if the other side had said its last.
+            // Report end of stream, as if the peer had closed.
             return Poll::Ready(Ok(()));
         }
         let before = buffer.filled().len();
@@ -136,9 +137,8 @@ impl AsyncRead for Connection {
     }
 }
 
-/// Writes from one buffer, not from several: h2 then gathers answers of up to a kilobyte with what
-/// follows them. Otherwise each of more than 256 bytes would leave by itself, and its trailers
-/// after it.
+/// Does not offer vectored writes, so h2 coalesces responses of up to a kilobyte with what follows.
+/// Otherwise each response over 256 bytes would be sent alone, with its trailers in another write.
 impl AsyncWrite for Connection {
     fn poll_write(
         mut self: Pin<&mut Self>,

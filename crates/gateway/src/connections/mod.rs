@@ -1,10 +1,9 @@
-//! Connections that come in, of which never more are open than there may be.
+//! Accepts incoming connections, up to a limit.
 //!
-//! Whoever comes when all seats are taken is let in for a moment, to be told so in the words of the
-//! service, while there are seats for that; beyond them the connection is closed at once. Whoever
-//! connects and says nothing is cut. Greetings under TLS take their time beside each other, so that
-//! nobody waits for one that stalls. When the system itself has no descriptor left, taking
-//! connections pauses instead of failing again and again.
+//! Over the limit, a few more connections are admitted briefly so that they get a proper API error;
+//! any further ones are closed immediately. A connection that sends nothing is closed. TLS
+//! handshakes run concurrently, so a stalled one delays no other. If the system runs out of
+//! descriptors, accepting pauses instead of spinning.
 
 mod connection;
 mod linger;
@@ -22,22 +21,23 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-/// A listener with as many seats as connections may be open.
+/// A listener with a limit on open connections.
 struct Gate {
     listener: TcpListener,
-    /// How connections are secured; none where all of them are plain.
+    /// The TLS acceptor; `None` if all connections are plaintext.
     acceptor: Option<Acceptor>,
-    /// Those that greet under TLS, each on its seat.
+    /// TLS handshakes in progress, each holding a permit.
     greeting: JoinSet<Option<Connection>>,
     seats: Arc<Semaphore>,
-    /// Seats for those who are only told that there are no others.
+    /// Permits for over-limit connections, which only receive an error.
     stools: Arc<Semaphore>,
-    /// Whether somebody was turned away since a seat was last free: it is said once.
+    /// Whether a connection was rejected since a permit was last free, so that this is logged only
+    /// once.
     is_full: bool,
 }
 
-/// The connections of a listener, of which at most so many are open at once; they are plain where
-/// there is no acceptor.
+/// Returns a listener's connections, with at most `open_max` open at once. Without an acceptor they
+/// are plaintext.
 pub fn connections(
     listener: TcpListener,
     open_max: usize,
@@ -66,7 +66,7 @@ impl Gate {
             match accepted {
                 Ok((stream, _)) => {
                     let Some((seat, welcome)) = self.seat() else { continue };
-                    // Without it, small messages wait for each other's acknowledgements.
+                    // Otherwise Nagle's algorithm delays small messages.
                     drop(stream.set_nodelay(true));
                     let Some(acceptor) = self.acceptor.clone() else {
                         let address = stream.peer_addr().ok();
@@ -74,7 +74,7 @@ impl Gate {
                     };
                     self.greeting.spawn(greet(acceptor, stream, seat, welcome));
                 }
-                // Its caller has gone again, or it never was a connection.
+                // The client disconnected before the connection was accepted.
                 Err(error) if is_its_own(&error) => {}
                 Err(error) => {
                     tracing::warn!(%error, "no connection can be taken in: a pause");
@@ -84,7 +84,7 @@ impl Gate {
         }
     }
 
-    /// A seat for a connection, or a stool; it is closed when there is neither.
+    /// Takes a regular or an overflow permit. With neither, the connection is closed.
     fn seat(&mut self) -> Option<(OwnedSemaphorePermit, Welcome)> {
         let now = Instant::now();
         if let Ok(seat) = Arc::clone(&self.seats).try_acquire_owned() {
@@ -100,7 +100,7 @@ impl Gate {
     }
 }
 
-/// Has a connection greet under TLS, within the time that it has for its whole greeting.
+/// Performs the TLS handshake within the connection's handshake deadline.
 async fn greet(
     acceptor: Acceptor,
     stream: TcpStream,
@@ -118,7 +118,7 @@ async fn greet(
     }
 }
 
-/// Whether only one connection failed, not the taking in of connections.
+/// Returns whether the error affects only one connection, not the listener.
 fn is_its_own(error: &io::Error) -> bool {
     use io::ErrorKind::{ConnectionAborted, ConnectionReset, Interrupted, TimedOut};
     matches!(error.kind(), ConnectionAborted | ConnectionReset | Interrupted | TimedOut)
@@ -133,7 +133,7 @@ mod tests {
     use tokio::io::AsyncWriteExt;
     use tonic::transport::server::Connected;
 
-    /// The first byte of a greeting under TLS.
+    /// The first byte of a TLS handshake.
     const BEGINS: &[u8] = &[0x16];
 
     #[tokio::test]
@@ -162,7 +162,7 @@ mod tests {
         let taken = taken.expect("it is taken in").expect("there are more").expect("it is good");
         assert!(taken.connect_info().seated);
 
-        // Its time is over, and its seat is free again.
+        // The stalled handshake times out and releases its permit.
         let next = tokio::time::timeout(GREETING_TIMEOUT + Duration::from_secs(1), incoming.next());
         assert!(next.await.is_err(), "nobody else comes");
         let (called, taken) = tokio::join!(tls.reach(&address), incoming.next());

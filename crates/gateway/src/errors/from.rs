@@ -1,4 +1,4 @@
-//! Errors of the rooms below as complaints.
+//! Conversions from the errors of lower layers to API errors.
 
 use super::Complaint;
 use i18n::t;

@@ -1,6 +1,6 @@
-//! Everything a call can be refused with, and the google.rpc.Status that is made of it.
+//! API errors and their conversion to google.rpc.Status.
 //!
-//! What there is to say of a reason stands in its row in `reasons`.
+//! The code and texts of each reason are defined in the `errors` crate.
 
 mod from;
 #[cfg(test)]
@@ -21,46 +21,46 @@ use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, reason, v1};
 
-/// Why a call was refused.
+/// The error with which a call is rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Complaint {
-    /// The ledger refused.
+    /// A rejection by the ledger.
     Refused(Refusal),
-    /// The same at a facility, whose clocks tell the time that it names.
+    /// A rejection by the ledger, with the facility's time zone for displaying its times.
     RefusedAt(Refusal, Zone),
-    /// The request cannot be read.
+    /// An invalid request.
     Input(InputError),
-    /// The membership stays as it is.
+    /// A rejected membership change.
     Membership {
         /// The status code, which depends on the problem.
         code: Code,
-        /// Why.
+        /// The cause.
         problem: Texts<String>,
     },
-    /// The edge refuses, before the ledger is asked or instead.
+    /// A rejection by the gateway, without a ledger outcome.
     Edge {
         /// The published reason.
         reason: ErrorReason,
-        /// What is told beside it.
+        /// The error metadata.
         facts: Facts,
-        /// When to try again, where that is known better than the reason's row has it.
+        /// A retry delay that overrides the reason's default.
         retry_after: Option<Duration>,
     },
 }
 
 impl Complaint {
-    /// A refusal by the edge with what is told beside it, by the keys its description names.
+    /// Creates a gateway error with metadata, keyed as in the reason's description.
     pub fn with(reason: ErrorReason, facts: &[(&str, &dyn Display)]) -> Self {
         let facts = facts.iter().map(|(key, value)| ((*key).to_owned(), value.to_string()));
         Self::Edge { reason, facts: facts.collect(), retry_after: None }
     }
 
-    /// A refusal by the edge that passes after this time.
+    /// Creates a gateway error that can be retried after this delay.
     pub fn until(reason: ErrorReason, retry_after: Duration) -> Self {
         Self::Edge { reason, facts: Facts::new(), retry_after: Some(retry_after) }
     }
 
-    /// A refusal by the ledger. Where it names a time, that is told in this zone.
+    /// Wraps a ledger rejection. Any times in it are displayed in this zone.
     pub fn refused_at(refusal: Refusal, zone: impl FnOnce() -> Option<Zone>) -> Self {
         let names_time = reason::metadata(&refusal).values().any(|one| rfc3339::parse(one).is_ok());
         match names_time.then(zone).flatten() {
@@ -69,37 +69,37 @@ impl Complaint {
         }
     }
 
-    /// More items than a message may have.
+    /// Creates the error for a message with too many items.
     pub fn batch_too_large(given: usize, max: usize) -> Self {
         Self::with(ErrorReason::BatchTooLarge, &[("given", &given), ("max", &max)])
     }
 
-    /// A message of more bytes than it may have.
+    /// Creates the error for a message with too many bytes.
     pub fn message_too_large(bytes_max: usize) -> Self {
         Self::with(ErrorReason::MessageTooLarge, &[("maxBytes", &bytes_max)])
     }
 
-    /// Events that are no longer kept: `first` is the first revision that is.
+    /// Creates the error for compacted events. `first` is the oldest retained revision.
     pub fn compacted(first: impl Display) -> Self {
         Self::with(ErrorReason::RevisionCompacted, &[("minRevision", &first)])
     }
 
-    /// A revision that has not come here: `newest` has.
+    /// Creates the error for a revision that this node has not reached. `newest` is its latest.
     pub fn ahead(newest: Revision) -> Self {
         Self::with(ErrorReason::RevisionAhead, &[("revision", &newest)])
     }
 
-    /// Something below went wrong.
+    /// Creates an error for a failure in a lower layer.
     pub fn failed(reason: ErrorReason, problem: impl Display) -> Self {
         Self::with(reason, &[("problem", &problem)])
     }
 
-    /// A change of the membership that cannot be.
+    /// Creates the error for an invalid membership change.
     pub fn membership(code: Code, problem: Texts<String>) -> Self {
         Self::Membership { code, problem }
     }
 
-    /// The published reason.
+    /// Returns the published reason.
     pub fn reason(&self) -> ErrorReason {
         match self {
             Self::Refused(refusal)
@@ -114,7 +114,7 @@ impl Complaint {
         }
     }
 
-    /// What a program does about it without reading the reason.
+    /// Returns the gRPC status code.
     pub fn code(&self) -> Code {
         match self {
             Self::Membership { code, .. } => *code,
@@ -122,7 +122,7 @@ impl Complaint {
         }
     }
 
-    /// When to try again, where trying again helps.
+    /// Returns the retry delay, if retrying can help.
     pub fn retry_after(&self) -> Option<Duration> {
         match self {
             Self::Edge { retry_after: Some(after), .. } => Some(*after),
@@ -130,7 +130,7 @@ impl Complaint {
         }
     }
 
-    /// What is told beside the reason, by the keys its description names.
+    /// Returns the error metadata, keyed as in the reason's description.
     pub fn metadata(&self) -> Facts {
         match self {
             // The details name the field or the resource.
@@ -144,13 +144,13 @@ impl Complaint {
         }
     }
 
-    /// The complaint about one of many commands, which was not carried out.
+    /// Converts the error to the outcome of one unapplied command in a batch.
     pub fn outcome(&self, sequence: u64) -> v1::Outcome {
         let metadata = self.metadata();
         v1::Outcome { metadata, ..outcome::unasked(sequence, self.reason()) }
     }
 
-    /// What a person reads.
+    /// Returns the user-facing message.
     pub fn text(&self, language: Language) -> String {
         let mut row = *reason::row(self.reason());
         if self.unknown().is_some() {
@@ -166,9 +166,9 @@ impl Complaint {
         row.told(&facts, language)
     }
 
-    /// The complaint as gRPC carries it: the English text for those who read logs, and details for
-    /// programs (ErrorInfo, and BadRequest, RetryInfo or ResourceInfo where they fit) and for
-    /// people (LocalizedMessage).
+    /// Converts the error to a gRPC status: an English message for logs, details for clients
+    /// (ErrorInfo, plus BadRequest, RetryInfo or ResourceInfo if applicable), and a
+    /// LocalizedMessage for users.
     pub fn status(&self, language: Language) -> Status {
         let english = self.text(Language::En);
         let mut details = ErrorDetails::new();
@@ -187,7 +187,7 @@ impl Complaint {
         Status::with_error_details(self.code(), english, details)
     }
 
-    /// The name that leads nowhere. Whom somebody means is not repeated.
+    /// Returns the resource name that was not found. Personal identifiers are never echoed.
     fn unknown(&self) -> Option<&str> {
         match self {
             Self::Input(InputError::Unknown { refusal: Refusal::UnknownPerson, .. }) => None,
@@ -196,7 +196,7 @@ impl Complaint {
         }
     }
 
-    /// What the text names, in its language.
+    /// Returns the values for the message's placeholders, in the given language.
     fn facts(&self, language: Language) -> Facts {
         let pairs = match self {
             Self::Refused(refusal) | Self::RefusedAt(refusal, _) => {
@@ -221,10 +221,10 @@ impl Complaint {
     }
 }
 
-/// What is said of a name that leads nowhere.
+/// The message for a resource that was not found.
 const UNKNOWN: Message = t!("reason-unknown-resource");
 
-/// The type of a named resource (AIP-123).
+/// Returns the type of a named resource (AIP-123).
 fn resource_type(name: &str) -> &'static str {
     match name.split('/').next() {
         Some("referrals") => "cupo.mx/Referral",

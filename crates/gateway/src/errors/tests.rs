@@ -1,4 +1,4 @@
-//! What becomes of complaints on the wire.
+//! Tests the conversion of API errors to gRPC statuses.
 
 use super::Complaint;
 use errors::Reason;

@@ -1,5 +1,5 @@
-//! One call: JSON in, one message of gRPC to the services in this process, and JSON out. Headers
-//! and what is known of the connection go with it, so admission and services see the same call.
+//! Transcodes one JSON call to an in-process gRPC call and back. Headers and connection information
+//! are passed along, so admission and services see the same call.
 
 use super::paths::Found;
 use super::{HttpServer, events, idempotency, read, refusal, write};
@@ -28,8 +28,8 @@ use tonic::{Request as Call, Status};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem};
 
-/// Messages as bytes: what is in them is known on either side. One that cannot be read is refused
-/// where the service would read it, after admission.
+/// A pass-through codec for encoded messages. An invalid request fails when the service reads it,
+/// after admission.
 #[derive(Default)]
 struct Raw;
 
@@ -67,12 +67,12 @@ impl Decoder for Raw {
     }
 }
 
-/// A request that is not read yet.
+/// A JSON request whose body is not yet read.
 struct Asked {
     rpc: MethodDescriptor,
-    /// What the path says, by field.
+    /// The path variables, by field.
     values: Vec<(String, String)>,
-    /// What the query says; unused where there is a body.
+    /// The query string, applied on top of any body.
     query: String,
     body: Option<Body>,
     /// The body's `Content-Length`; 0 if there is none.
@@ -81,11 +81,11 @@ struct Asked {
     key: Option<HeaderValue>,
     /// The caller, once the request is admitted.
     caller: ProofSlot,
-    /// The last event that a reader saw.
+    /// The `Last-Event-ID`.
     seen: Option<String>,
 }
 
-/// Answers a request for which there is a binding.
+/// Handles a request that matches an HTTP binding.
 pub(super) async fn answer(
     server: &HttpServer,
     found: Found<'_>,
@@ -94,7 +94,7 @@ pub(super) async fn answer(
     let (mut parts, body) = request.into_parts();
     let text = |name: &str| Some(parts.headers.get(name)?.to_str().ok()?.to_owned());
     let language = language::asked(text("accept-language").as_deref());
-    // Whoever waits for JSON is answered before the transport answers for gRPC.
+    // Time out slightly before the transport does, so that the error is sent as JSON.
     let limit = text("grpc-timeout").and_then(|length| timeout(&length));
     let limit = limit.map(|length| length - WAY_BACK_MAX.min(length / WAY_BACK_SHARE) / 2);
     let binding = found.binding;
@@ -108,12 +108,12 @@ pub(super) async fn answer(
         caller: ProofSlot::default(),
         seen: text("last-event-id").filter(|id| !id.is_empty()),
     };
-    // By HTTP/2 a reader is asked now and then whether it lives.
+    // HTTP/2 has keep-alive pings to detect dead readers, so its streams need no time limit.
     let length_max =
         if parts.version < Version::HTTP_2 { EVENTS_LENGTH_MAX } else { Duration::MAX };
     parts.extensions.insert(Arc::clone(&asked.caller));
     let edge = Arc::clone(&server.edge);
-    // The transport would tell of a request that cannot be read in words of its own.
+    // Keep the parse error, because the transport would replace it with its own.
     let unread = Arc::new(OnceLock::new());
     let why = Arc::clone(&unread);
     let message = stream::once(async move {
@@ -124,7 +124,7 @@ pub(super) async fn answer(
         parts.headers.remove(name);
     }
     parts.headers.remove("grpc-encoding");
-    // Whoever has no token may say so by an empty one.
+    // An empty `Authorization` header means no token.
     if parts.headers.get(header::AUTHORIZATION).is_some_and(HeaderValue::is_empty) {
         parts.headers.remove(header::AUTHORIZATION);
     }
@@ -145,7 +145,7 @@ pub(super) async fn answer(
     answered.unwrap_or_else(|status| refusal::answer(unread.get().unwrap_or(&status)))
 }
 
-/// An answer as JSON, with what the service says beside it.
+/// Converts a response and its `x-cupo-` headers to a JSON response.
 fn told(
     rpc: &MethodDescriptor,
     message: Bytes,
@@ -191,7 +191,7 @@ impl Asked {
     }
 }
 
-/// Gives a change its request id: that of its idempotency key, its own, or a new one.
+/// Sets a change's request id: from its idempotency key, or else its own, or else a new one.
 async fn identify(
     edge: &Edge,
     message: &mut DynamicMessage,
@@ -209,7 +209,7 @@ async fn identify(
     Ok(read::put_path(message, "request_id", &id.to_string())?)
 }
 
-/// The whole body, within its bound.
+/// Reads the whole body, up to the size limit.
 async fn collect(body: Body) -> Result<Bytes, Complaint> {
     let collected = Limited::new(body, JSON_BYTES_MAX).collect().await;
     collected.map(http_body_util::Collected::to_bytes).map_err(|error| {
@@ -221,7 +221,7 @@ async fn collect(body: Body) -> Result<Bytes, Complaint> {
     })
 }
 
-/// The body as JSON; an empty one says nothing.
+/// Parses the body as JSON. An empty body is an empty object.
 fn parsed(body: &[u8]) -> Result<Json, FieldError> {
     if body.iter().all(u8::is_ascii_whitespace) {
         return Ok(Json::Object(serde_json::Map::new()));
@@ -233,7 +233,7 @@ fn parsed(body: &[u8]) -> Result<Json, FieldError> {
     })
 }
 
-/// The names and values of a query.
+/// Returns the decoded names and values of a query string.
 fn pairs(query: &str) -> impl Iterator<Item = (String, String)> {
     let text = |part: &str| {
         let spaced = part.replace('+', " ");

@@ -1,5 +1,4 @@
-//! `/openapi.json`: what can be called, made of the same descriptors and comments as everything
-//! else (OpenAPI 3.1).
+//! Generates `/openapi.json` (OpenAPI 3.1) from the proto descriptors and their comments.
 
 use super::paths::{Binding, Paths, Segment};
 use super::refusal::STATUSES;
@@ -13,16 +12,16 @@ use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Fields of fields that a query may name: deeper ones go into a body.
+/// The maximum nesting depth of query parameters. Deeper fields need a body.
 const QUERY_DEPTH_MAX: usize = 4;
 
-/// The description.
+/// Returns the OpenAPI document.
 pub(super) fn text() -> Bytes {
     static TEXT: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(description().to_string()));
     TEXT.clone()
 }
 
-/// What the files of `proto/` say of each thing, by file and place.
+/// The comments in `proto/`, by file and descriptor path.
 struct Comments(BTreeMap<(String, Vec<i32>), String>);
 
 impl Comments {
@@ -77,7 +76,7 @@ fn description() -> Value {
         },
         "servers": [{ "url": "/" }],
         "tags": tags,
-        // Whoever is asked for no proof, as on a demo, gives none.
+        // The empty entry allows calls without credentials, as in a demo.
         "security": [{ "token": [] }, { "certificate": [] }, {}],
         "paths": paths,
         "components": {
@@ -92,7 +91,7 @@ fn description() -> Value {
     })
 }
 
-/// What every call may say beside its request.
+/// Returns the header parameters that calls may have.
 fn headers() -> Value {
     let header = |name: &str, said: &str, pattern: &str| {
         let schema = json!({ "type": "string", "pattern": pattern });
@@ -110,7 +109,7 @@ fn headers() -> Value {
     })
 }
 
-/// A path, and what is said of calling it.
+/// Returns a binding's path and its OpenAPI operation.
 fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (String, Value) {
     let rpc = &binding.rpc;
     let (path, mut parameters) = path(binding, schemas);
@@ -155,13 +154,14 @@ fn operation(binding: &Binding, count: usize, schemas: &mut Schemas<'_>) -> (Str
     (path, operation)
 }
 
-/// An operation's name: the method's, with a number for each further way to it.
+/// Returns the operation id: the method's name, with a number for each additional binding.
 fn name(rpc: &MethodDescriptor, count: usize) -> String {
     let further = if count > 1 { format!("_{count}") } else { String::new() };
     format!("{}_{}{further}", rpc.parent_service().name(), rpc.name())
 }
 
-/// `/v1/facilities/{facility}/services/{service}:close`, and its parameters.
+/// Returns a path template such as `/v1/facilities/{facility}/services/{service}:close`, and its
+/// parameters.
 fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
     let (mut path, mut parameters) = (String::new(), Vec::new());
     let mut before = "";
@@ -197,12 +197,12 @@ fn path(binding: &Binding, schemas: &Schemas<'_>) -> (String, Vec<Value>) {
     (path, parameters)
 }
 
-/// The first field of a path of fields: a parameter of a path has no dots in its name.
+/// Returns the first segment of a field path, because path parameter names have no dots.
 fn first(path: &str) -> &str {
     path.split('.').next().unwrap_or(path)
 }
 
-/// The field that a path of fields leads to.
+/// Resolves a dotted field path.
 fn leaf(kind: &MessageDescriptor, path: &str) -> FieldDescriptor {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     let field = kind.get_field_by_name(name).expect("a test reads every path");
@@ -212,7 +212,8 @@ fn leaf(kind: &MessageDescriptor, path: &str) -> FieldDescriptor {
     }
 }
 
-/// What identifies one of these in a name: a facility's CLUES (`-` for all), or a number.
+/// Returns the pattern of an id in a collection: a facility's CLUES (`-` for all), a code or a
+/// number.
 fn identifier(many: &str) -> &'static str {
     match many {
         "facilities" => "^([A-Z]{5}[0-9]{6}|-)$",
@@ -227,14 +228,14 @@ fn singular(many: &str) -> String {
     one.unwrap_or_else(|| many.strip_suffix('s').unwrap_or(many).to_owned())
 }
 
-/// The schemas of messages and their choices, each made once.
+/// The schemas of messages and enums, each generated once.
 struct Schemas<'a> {
     comments: &'a Comments,
     made: Map<String, Value>,
 }
 
 impl Schemas<'_> {
-    /// The fields that a query may give.
+    /// Adds the fields that can be query parameters.
     fn query(
         &self,
         kind: &MessageDescriptor,
@@ -268,7 +269,7 @@ impl Schemas<'_> {
         }
     }
 
-    /// A reference to a message's schema, which is made if it is not there yet.
+    /// Returns a reference to a message's schema, generating the schema if necessary.
     fn refer(&mut self, kind: &MessageDescriptor) -> Value {
         let name = kind.full_name().trim_start_matches("cupo.v1.").to_owned();
         let reference = json!({ "$ref": format!("#/components/schemas/{name}") });
@@ -301,7 +302,7 @@ impl Schemas<'_> {
         (field.json_name().to_owned(), schema)
     }
 
-    /// A value that is no object.
+    /// Returns the schema of a scalar field.
     fn scalar(&self, field: &FieldDescriptor) -> Value {
         let whole =
             |min: i64, max: i64| json!({ "type": "integer", "minimum": min, "maximum": max });
@@ -335,7 +336,7 @@ impl Schemas<'_> {
     }
 }
 
-/// Whether a message is written as a text.
+/// Returns whether a message is represented as a JSON string.
 fn is_text(kind: &MessageDescriptor) -> bool {
     kind.package_name() == "google.protobuf"
 }
@@ -344,7 +345,7 @@ fn list(items: &Value) -> Value {
     json!({ "type": "array", "items": items })
 }
 
-/// What every refusal looks like (AIP-193).
+/// Returns the schema of an error response (AIP-193).
 fn error() -> Value {
     let text = || json!({ "type": "string" });
     let detail = json!({

@@ -1,6 +1,6 @@
-//! Streams as server-sent events. An event's id is the revision it is complete to: whoever reads on
-//! with `Last-Event-ID` misses nothing. A stream that ends with a refusal says it in a last event
-//! of the type `error`.
+//! Streams as server-sent events. An event's id is the revision up to which the stream is complete,
+//! so a client that resumes with `Last-Event-ID` misses nothing. A stream that fails ends with an
+//! event of type `error`.
 
 use super::{read, refusal, write};
 use axum::response::IntoResponse;
@@ -15,7 +15,7 @@ use tonic::{Status, Streaming};
 use tonic_types::StatusExt;
 use wire::FieldError;
 
-/// The stream of an rpc as an answer, which goes on for so long at most.
+/// Converts an RPC's stream to a response that lasts at most `length_max`.
 pub(super) fn answer(
     rpc: &MethodDescriptor,
     messages: Streaming<Bytes>,
@@ -44,7 +44,7 @@ fn event(message: &DynamicMessage) -> Event {
     }
 }
 
-/// The refusal with which a stream ends.
+/// Returns the error event that ends a stream.
 fn last(status: &Status) -> Event {
     let event = Event::default().event("error").data(super::text(&refusal::body(status)));
     match status.get_details_retry_info().and_then(|info| info.retry_delay) {
@@ -53,8 +53,8 @@ fn last(status: &Status) -> Event {
     }
 }
 
-/// The revision up to which a reader of this message has seen everything: its own, or that of the
-/// one message in it. What comes in parts is complete with its last one.
+/// Returns the revision up to which this message completes the stream: its own, or that of its
+/// nested message. Of a multi-part message, only the last part has one.
 fn revision(message: &DynamicMessage) -> Option<u64> {
     let own = |message: &DynamicMessage| {
         let is_part = |complete: &Value| complete.as_bool() == Some(false);
@@ -66,7 +66,7 @@ fn revision(message: &DynamicMessage) -> Option<u64> {
     own(message).or_else(|| message.fields().find_map(|(_, value)| own(value.as_message()?)))
 }
 
-/// Has a stream go on after the last event that its reader saw, whatever its address says.
+/// Makes a request resume after the last event that the client received, overriding its URL.
 pub(super) fn resume(message: &mut DynamicMessage, seen: &str) -> Result<(), FieldError> {
     let has = |field| message.get_field_by_name(field).is_some();
     if has("resume_after_revision") {

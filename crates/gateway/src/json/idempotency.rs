@@ -29,7 +29,7 @@ use wire::{FieldError, Problem};
 /// The time resolution of claims. A finer one means more lookups for each request.
 const SLOT_SECONDS: u64 = 60;
 
-/// The request id for the value of an `Idempotency-Key` header. A UUIDv7 is its own request id.
+/// Returns the request id for an `Idempotency-Key` header value. A UUIDv7 is its own request id.
 pub(super) async fn request_id(
     edge: &Edge,
     proof: Proof,
@@ -96,7 +96,7 @@ impl Key {
         RequestId::Unique(uuid_at(slot, &self.0).as_u128())
     }
 
-    /// The request id that follows from the first retained claim.
+    /// Returns the request id derived from the first retained claim.
     fn resolve(&self, view: &View) -> Option<Uuid> {
         let now = view.moment().seconds();
         let oldest = now.saturating_sub(REQUEST_SECONDS) / SLOT_SECONDS + 1;

@@ -1,13 +1,13 @@
-//! The same port for every app: gRPC, gRPC-Web, and plain JSON over HTTP/1.1 and HTTP/2.
+//! Serves gRPC, gRPC-Web and plain JSON on one port, over HTTP/1.1 and HTTP/2.
 //!
-//! Enter at [`Front`]. What comes as JSON becomes a message of gRPC and goes to the same services,
-//! through the same admission, with the same headers and the same connection behind it (`call`).
-//! Which path leads where stands in `proto/`, as `google.api.http` has it (`paths`); `description`
-//! tells it to programs. Streams are server-sent events (`events`).
+//! Start at [`Front`]. A JSON request is transcoded to gRPC and reaches the same services through
+//! the same admission, with the same headers and connection (`call`). Routes come from the
+//! `google.api.http` annotations in `proto/` (`paths`), and `openapi` documents them. Streams are
+//! server-sent events (`events`).
 //!
-//! Invariants: no rule is judged here that gRPC is not judged by; nothing is read before it is
-//! admitted; a field or value that means nothing is refused by name; a page in a browser is
-//! answered only if its site is named in the settings.
+//! Invariants: JSON is subject to exactly the rules of gRPC; no body is read before admission; an
+//! unknown field or value is rejected by name; a browser request is served only if its origin is
+//! configured.
 
 mod call;
 mod description;
@@ -48,19 +48,19 @@ use tonic_web::{GrpcWebLayer, GrpcWebService};
 use tower::{Layer, Service};
 use wire::v1::{ErrorReason, FILE_DESCRIPTOR_SET};
 
-/// What the messages and services look like, with how they are called by HTTP.
+/// The descriptors of all messages and services, with their HTTP bindings.
 static POOL: LazyLock<DescriptorPool> = LazyLock::new(|| {
     DescriptorPool::decode(FILE_DESCRIPTOR_SET).expect("the description is generated")
 });
 
-/// Everything that is served on the port.
+/// Dispatches all requests on the client port by protocol.
 #[derive(Clone)]
 pub(crate) struct Front {
     grpc: GrpcWebService<Routes>,
     server: Arc<HttpServer>,
 }
 
-/// Serves what is not gRPC: JSON and the pages.
+/// Serves everything except gRPC: JSON and the web UI.
 struct HttpServer {
     routes: Routes,
     paths: Paths,
@@ -69,7 +69,7 @@ struct HttpServer {
 }
 
 impl Front {
-    /// The services of gRPC, and the ways to them by HTTP.
+    /// Wraps the gRPC services with their HTTP bindings.
     pub fn new(routes: Routes, edge: Arc<Edge>, site: Option<Arc<dyn Site>>) -> Self {
         let routes = routes.prepare();
         let server = HttpServer { routes: routes.clone(), paths: Paths::of(&POOL), edge, site };
@@ -137,7 +137,7 @@ impl Service<Request<Body>> for Front {
 
 impl HttpServer {
     async fn answer(&self, request: Request<Body>) -> Response<axum::body::Body> {
-        // Whoever asks for the head alone is answered in full: the transport leaves out the rest.
+        // HEAD is handled as GET; the transport omits the body.
         let verb = match request.method() {
             &Method::HEAD => &Method::GET,
             verb => verb,
@@ -162,7 +162,7 @@ impl HttpServer {
         answer
     }
 
-    /// What is told of the server itself.
+    /// Serves the server's own endpoints: index, health checks and OpenAPI.
     fn own(&self, path: &str, request: &Request<Body>) -> Option<Response<axum::body::Body>> {
         let text = |status: StatusCode, text: &'static str| {
             let mut answer = Response::new(axum::body::Body::from(text));
@@ -182,7 +182,7 @@ impl HttpServer {
     }
 }
 
-/// What a proof of possession is made for. Admission sees only the rpc that a request leads to.
+/// Returns the request target for DPoP. Admission itself sees only the resulting RPC.
 fn target(request: &Request<Body>) -> Target {
     let named = || request.headers().get(header::HOST)?.to_str().ok();
     let host = request.uri().authority().map(|host| host.as_str()).or_else(named);
@@ -198,7 +198,7 @@ fn headers_fit(request: &Request<Body>) -> bool {
     sizes.sum::<usize>() <= HEADER_BYTES_MAX as usize
 }
 
-/// Characters of an unknown path that a refusal repeats.
+/// The maximum characters of an unknown path included in an error.
 const PATH_SHOWN_MAX: usize = 128;
 
 fn greeting(language: Language) -> &'static str {
@@ -214,7 +214,7 @@ fn refuse(request: &Request<Body>, complaint: &Complaint) -> Response<axum::body
     refusal::answer(&complaint.status(spoken(request)))
 }
 
-/// An answer in JSON.
+/// Returns a JSON response.
 fn json(value: &impl Serialize) -> Response<axum::body::Body> {
     as_json(Bytes::from(text(value)))
 }
@@ -226,7 +226,7 @@ fn as_json(text: Bytes) -> Response<axum::body::Body> {
     answer
 }
 
-/// A value as JSON. Every value that is told can be written: its keys are texts.
+/// Serializes a value as JSON. This should not fail, because all map keys are strings.
 fn text(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_else(|error| {
         tracing::error!(%error, "an answer could not be written as JSON");
@@ -234,7 +234,7 @@ fn text(value: &impl Serialize) -> String {
     })
 }
 
-/// Whether a field's bytes are the number of a person, which people and programs copy as a UUID.
+/// Returns whether a bytes field holds a person id, which JSON represents as a UUID.
 fn identifies(field: &FieldDescriptor) -> bool {
     field.kind() == Kind::Bytes
         && ["person", "number", "into", "merged_from", "representative"].contains(&field.name())

@@ -1,18 +1,18 @@
-//! Which pages of which sites may call from a browser: those that the settings name, and no other.
-//! Browsers say the site in `origin`; programs have none.
+//! CORS: only the configured origins may call from a browser. Other clients send no `origin`
+//! header.
 
 use tonic::body::Body;
 use tonic::codegen::http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 
-/// How long a browser remembers what it may send, in seconds: two hours, which is the most that
-/// browsers accept.
+/// How long a browser caches a preflight response, in seconds. Two hours is the most that browsers
+/// accept.
 const REMEMBERED_SECONDS: u64 = 7_200;
 
-/// What a page may read beside the answer.
+/// The response headers that a page may read.
 const SHOWN: &str = "grpc-status, grpc-message, grpc-status-details-bin, retry-after, \
                      x-cupo-deadline-default";
 
-/// The site whose page calls; `Err` if it may not, nothing if no page calls.
+/// Returns the request's origin if it is allowed, `Err` if not, and `None` if the request has none.
 pub(super) fn asked(
     headers: &HeaderMap,
     allowed: &[String],
@@ -24,13 +24,13 @@ pub(super) fn asked(
     Err(origin.clone())
 }
 
-/// Whether a browser only asks what it may send.
+/// Returns whether the request is a CORS preflight.
 pub(super) fn is_question(request: &Request<Body>) -> bool {
     let asks = request.headers().contains_key(header::ACCESS_CONTROL_REQUEST_METHOD);
     request.method() == Method::OPTIONS && asks
 }
 
-/// The answer to that: everything that the browser names.
+/// Returns a preflight response that allows the requested method and headers.
 pub(super) fn permission(request: &Request<Body>) -> Response<Body> {
     let mut answer = Response::new(Body::empty());
     *answer.status_mut() = StatusCode::NO_CONTENT;
@@ -48,7 +48,7 @@ pub(super) fn permission(request: &Request<Body>) -> Response<Body> {
     answer
 }
 
-/// Lets the pages of a site read an answer.
+/// Adds the headers that let the origin read the response.
 pub(super) fn show(answer: &mut Response<Body>, origin: HeaderValue) {
     let to = answer.headers_mut();
     to.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);

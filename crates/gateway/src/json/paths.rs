@@ -1,4 +1,4 @@
-//! By which method and path of HTTP each rpc is called, as its `google.api.http` option says.
+//! The HTTP method and path of each RPC, from its `google.api.http` option.
 
 use percent_encoding::percent_decode_str;
 use prost_reflect::{DescriptorPool, DynamicMessage, MethodDescriptor, Value};
@@ -6,41 +6,41 @@ use std::ops::Range;
 use tonic::codegen::http::Method;
 use tonic::codegen::http::uri::PathAndQuery;
 
-/// One way to call an rpc by HTTP.
+/// One HTTP binding of an RPC.
 pub(super) struct Binding {
-    /// The method of HTTP.
+    /// The HTTP method.
     pub verb: Method,
-    /// The path's parts between slashes.
+    /// The path segments.
     pub segments: Vec<Segment>,
-    /// What stands behind a colon at the path's end; empty for nothing.
+    /// The custom verb after a colon at the end of the path; empty if there is none.
     pub action: String,
-    /// The fields that the path gives.
+    /// The fields bound to path segments.
     pub variables: Vec<Variable>,
-    /// Whether the other fields stand in the body; otherwise they stand in the query.
+    /// Whether the remaining fields come from the body, as opposed to the query.
     pub has_body: bool,
-    /// What is called.
+    /// The RPC.
     pub rpc: MethodDescriptor,
-    /// The same as gRPC names it.
+    /// The RPC's gRPC path.
     pub path: PathAndQuery,
 }
 
-/// A part of a path.
+/// A segment of a path template.
 pub(super) enum Segment {
-    /// This text.
+    /// A literal.
     Text(String),
-    /// Any text.
+    /// A wildcard.
     Any,
 }
 
-/// A field that is given by some parts of a path.
+/// A field bound to path segments.
 pub(super) struct Variable {
     /// The field's path, such as `person.number`.
     pub field: String,
-    /// The parts, whose text is its value.
+    /// The segments that form its value.
     pub segments: Range<usize>,
 }
 
-/// A binding that fits a request, with the values of its variables.
+/// A binding that matches a request, with the values of its variables.
 pub(super) struct Found<'a> {
     /// The binding.
     pub binding: &'a Binding,
@@ -48,11 +48,11 @@ pub(super) struct Found<'a> {
     pub values: Vec<(&'a str, String)>,
 }
 
-/// All the ways to call.
+/// All HTTP bindings.
 pub(super) struct Paths(pub Vec<Binding>);
 
 impl Paths {
-    /// The ways that these descriptors know.
+    /// Collects the bindings from the descriptors.
     pub fn of(pool: &DescriptorPool) -> Self {
         let Some(http) = pool.get_extension_by_name("google.api.http") else {
             return Self(Vec::new());
@@ -72,7 +72,7 @@ impl Paths {
         Self(bindings)
     }
 
-    /// The binding for a request. If only the method of HTTP does not fit: those that would.
+    /// Finds a request's binding. On failure, returns the HTTP methods that would match the path.
     pub fn find(&self, verb: &Method, path: &str) -> Result<Found<'_>, Vec<&Method>> {
         let (path, action) = split(path);
         let parts: Vec<&str> = path.split('/').collect();
@@ -117,7 +117,7 @@ impl Binding {
         Some(binding)
     }
 
-    /// Reads `/v1/{name=holds/*}:confirm`.
+    /// Parses a template such as `/v1/{name=holds/*}:confirm`.
     fn read(&mut self, template: &str) {
         let (mut rest, action) = split(template);
         action.clone_into(&mut self.action);
@@ -156,7 +156,7 @@ impl Segment {
     }
 }
 
-/// A path without its first slash, and what stands behind a colon in its last part.
+/// Strips a path's leading slash and splits off its custom verb.
 fn split(path: &str) -> (&str, &str) {
     let path = path.strip_prefix('/').unwrap_or(path);
     let is_action = |action: &str| !action.contains(['/', '}']);

@@ -1,5 +1,5 @@
-//! Requests from JSON, paths and queries: proto3 JSON, in which persons are UUIDs. What no field
-//! has and what no value can be is refused by the field's name.
+//! Parses requests from JSON, paths and queries. The format is proto3 JSON, with person ids as
+//! UUIDs. Unknown fields and invalid values are rejected by field name.
 
 use super::identifies;
 use base64::Engine;
@@ -14,7 +14,7 @@ use serde_json::Value as Json;
 use std::collections::HashMap;
 use wire::{FieldError, Problem};
 
-/// What a value must be, in Spanish and English.
+/// The expected form of a value, in Spanish and English.
 type Form = Message;
 
 const OBJECT: Form = t!("api-object-braces");
@@ -34,12 +34,12 @@ const NAMED: Form = t!("api-field-request-openapi-json");
 const SIMPLE: Form = t!("api-simple-field");
 const SAME: Form = t!("api-path-header-left-out");
 
-/// A refusal of the value in question; its field's name is put before it on the way out.
+/// Returns the error for an invalid value. Callers prepend the field name.
 fn wrong(form: Form) -> FieldError {
     FieldError::new("", Problem::Json(t!("api-must-form", form)))
 }
 
-/// The same refusal, seen from the message that has the field.
+/// Prepends a field name or index to an error's path.
 fn under(name: &str, error: FieldError) -> FieldError {
     if error.field.is_empty() || error.field.starts_with('[') {
         return FieldError { field: format!("{name}{}", error.field), ..error };
@@ -47,7 +47,7 @@ fn under(name: &str, error: FieldError) -> FieldError {
     error.within(name)
 }
 
-/// A message from an object.
+/// Parses a message from a JSON object.
 pub(super) fn message(
     kind: &MessageDescriptor,
     given: &Json,
@@ -61,7 +61,7 @@ pub(super) fn message(
     Ok(message)
 }
 
-/// Puts what the path of a request says into its message; the body must say the same of it.
+/// Sets a field from a path variable. If the body also sets it, the values must be equal.
 pub(super) fn put_path(
     message: &mut DynamicMessage,
     path: &str,
@@ -81,7 +81,7 @@ fn has(message: &DynamicMessage, path: &str) -> bool {
     inner.is_some_and(|inner| inner.as_message().is_some_and(|inner| has(inner, rest)))
 }
 
-/// Puts a text where a path of fields leads, such as `need.bed.area`.
+/// Sets the field at a dotted path, such as `need.bed.area`, from text.
 pub(super) fn put_text(
     message: &mut DynamicMessage,
     path: &str,
@@ -115,7 +115,7 @@ pub(super) fn put_text(
     put(message).map_err(|error| under(field.name(), error))
 }
 
-/// The field of a name, as JSON or as the description writes it.
+/// Finds a field by its JSON or proto name.
 fn field(kind: &MessageDescriptor, name: &str) -> Result<FieldDescriptor, FieldError> {
     let found = kind.get_field_by_json_name(name).or_else(|| kind.get_field_by_name(name));
     found.ok_or_else(|| {
@@ -143,7 +143,7 @@ fn put(
     Ok(())
 }
 
-/// Refuses a second one of fields of which there may be one.
+/// Rejects a second field of the same oneof.
 fn alone(message: &DynamicMessage, field: &FieldDescriptor) -> Result<(), FieldError> {
     let rivals = field.containing_oneof();
     let mut rivals = rivals.iter().flat_map(|oneof| oneof.fields());
@@ -163,7 +163,7 @@ fn map(field: &FieldDescriptor, given: &Json) -> Result<Value, FieldError> {
     Ok(Value::Map(entries))
 }
 
-/// One value, or one of a list.
+/// Parses a singular value or one list item.
 fn one(field: &FieldDescriptor, given: &Json) -> Result<Value, FieldError> {
     match field.kind() {
         Kind::Message(kind) => return nested(&kind, given).map(Value::Message),
@@ -186,7 +186,7 @@ fn one(field: &FieldDescriptor, given: &Json) -> Result<Value, FieldError> {
     .map_err(wrong)
 }
 
-/// A whole number; those of 64 bits come as text, too, and 1e3 is one.
+/// Parses an integer. Strings (used for 64-bit values) and forms such as 1e3 are accepted.
 fn whole<T: TryFrom<i128>>(given: &Json) -> Option<T> {
     let number = match given {
         Json::String(text) => text.parse().ok()?,
@@ -221,7 +221,7 @@ fn bytes(field: &FieldDescriptor, given: &Json) -> Result<Bytes, FieldError> {
     read.map(Bytes::from).map_err(|_| wrong(form))
 }
 
-/// A message within another: times and their lengths are texts.
+/// Parses a nested message. Timestamps and durations are strings.
 fn nested(kind: &MessageDescriptor, given: &Json) -> Result<DynamicMessage, FieldError> {
     let mut read = DynamicMessage::new(kind.clone());
     let text = given.as_str().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Refusals as AIP-193 has them in HTTP: the same code, texts and details as by gRPC.
+//! HTTP error responses according to AIP-193, with the same code, texts and details as in gRPC.
 
 use crate::errors::Complaint;
 use crate::limits::HEADER_BYTES_MAX;
@@ -10,7 +10,7 @@ use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
 
-/// The statuses of HTTP with which a call may be refused, and what each is about.
+/// The HTTP error statuses and their descriptions.
 pub(super) const STATUSES: [(u16, &str); 12] = [
     (400, "The request is wrong, or does not fit how things stand."),
     (401, "Nobody is signed in, or the token is no longer good."),
@@ -26,7 +26,7 @@ pub(super) const STATUSES: [(u16, &str); 12] = [
     (504, "The time was over; ask again under the same `request_id`."),
 ];
 
-/// The status of HTTP for a code of gRPC (google/rpc/code.proto), and the code's name.
+/// Returns the HTTP status and the name of a gRPC code (google/rpc/code.proto).
 pub(super) const fn http(code: Code) -> (StatusCode, &'static str) {
     match code {
         Code::Ok => (StatusCode::OK, "OK"),
@@ -50,7 +50,8 @@ pub(super) const fn http(code: Code) -> (StatusCode, &'static str) {
     }
 }
 
-/// The same for a refusal: what is too large is so however often it is sent.
+/// Returns the HTTP status of an error. Oversized requests get 413 or 431, because retrying cannot
+/// help.
 fn spoken(status: &Status) -> (StatusCode, &'static str) {
     let (http, name) = http(status.code());
     let info = status.get_details_error_info();
@@ -79,7 +80,7 @@ pub(super) fn headers_too_large(language: Language, is_grpc: bool) -> Response<B
     if is_grpc { status.into_http() } else { answer(&status).map(Body::new) }
 }
 
-/// What is told of a refusal.
+/// Returns the JSON body of an error.
 pub(super) fn body(status: &Status) -> Value {
     let (http, name) = spoken(status);
     let told = status.get_error_details();
@@ -113,7 +114,7 @@ pub(super) fn body(status: &Status) -> Value {
     json!({ "error": { "code": code, "status": name, "message": message, "details": details } })
 }
 
-/// A refusal as an answer.
+/// Returns the HTTP response for an error.
 pub(super) fn answer(status: &Status) -> Response<axum::body::Body> {
     let mut answer = super::json(&body(status));
     *answer.status_mut() = spoken(status).0;

@@ -1,4 +1,4 @@
-//! One row for each rule of the mapping.
+//! Table-driven tests of the JSON mapping.
 
 use super::paths::{Binding, Paths, Segment};
 use super::{POOL, description, identifies, read, text, write};
@@ -12,7 +12,7 @@ fn request(name: &str) -> DynamicMessage {
     DynamicMessage::new(kind.unwrap_or_else(|| panic!("there is no {name}")))
 }
 
-/// Reads a message and writes it again, or says what is wrong with which field.
+/// Parses a message and serializes it again, or returns the field error.
 fn again(name: &str, given: &Value) -> Result<Value, String> {
     use prost_reflect::ReflectMessage;
     let read = read::message(&request(name).descriptor(), given);
@@ -193,7 +193,7 @@ fn paths_lead_to_their_methods() {
     }
 }
 
-/// A request that two bindings fit would reach only the first.
+/// A request that matches two bindings would reach only the first.
 #[test]
 fn no_path_leads_to_two_methods() {
     let Paths(all) = Paths::of(&POOL);
@@ -217,7 +217,7 @@ fn no_path_leads_to_two_methods() {
     }
 }
 
-/// Every method that is called without a stream of the caller's, with schemas that exist.
+/// Covers every method without client streaming, and checks that all schema references resolve.
 #[test]
 fn the_description_has_every_method() {
     let told: Value = serde_json::from_slice(&description::text()).expect("it is JSON");
@@ -239,7 +239,7 @@ fn the_description_has_every_method() {
     }
 }
 
-/// New bytes are looked at here: whose number are they, or what else?
+/// Fails on a new bytes field, to force a decision on whether it holds a person id.
 #[test]
 fn of_all_bytes_the_numbers_of_persons_are_uuids() {
     let messages = POOL.all_messages().filter(|message| message.package_name() == "cupo.v1");

@@ -1,5 +1,5 @@
-//! Answers as proto3 JSON, in which persons are UUIDs. Numbers, flags and lists are always there;
-//! everything else only where it says something.
+//! Serializes responses as proto3 JSON, with person ids as UUIDs. Numbers, booleans and lists are
+//! always present; other fields only if set.
 
 use super::identifies;
 use base64::Engine;
@@ -8,13 +8,13 @@ use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MapKey, ReflectMessag
 use serde::ser::{Error, Serialize, SerializeMap, Serializer};
 use std::collections::BTreeMap;
 
-/// A message to be written.
+/// A message serialized as JSON.
 pub(super) struct Told<'a>(pub &'a DynamicMessage);
 
-/// A field's value; of a list, all of them.
+/// A field's whole value, which may be a list or map.
 struct Field<'a>(&'a FieldDescriptor, &'a Value);
 
-/// One value, or one of a list.
+/// A singular value or one list item.
 struct One<'a>(&'a FieldDescriptor, &'a Value);
 
 impl Serialize for Told<'_> {
@@ -43,7 +43,7 @@ impl Serialize for Told<'_> {
     }
 }
 
-/// Whether a field is written although it has the value that it begins with.
+/// Returns whether a field is written even if it has its default value.
 fn is_always_told(field: &FieldDescriptor) -> bool {
     let is_silent =
         matches!(field.kind(), Kind::String | Kind::Bytes | Kind::Enum(_) | Kind::Message(_));
@@ -84,7 +84,7 @@ impl Serialize for One<'_> {
             Value::Bool(flag) => to.serialize_bool(*flag),
             Value::I32(number) => to.serialize_i32(*number),
             Value::U32(number) => to.serialize_u32(*number),
-            // JavaScript's numbers are not exact enough for these.
+            // JavaScript numbers cannot represent 64-bit integers exactly.
             Value::I64(number) => to.collect_str(number),
             Value::U64(number) => to.collect_str(number),
             Value::F32(number) => to.serialize_f32(*number),

@@ -1,4 +1,5 @@
-//! What each act touches. An act that does not say so does not compile.
+//! Maps each operation to the resources that it accesses. The match is exhaustive, so a new
+//! operation must be added here.
 
 use crate::ownership::relation::{Care, Touched};
 use calendar::Zone;
@@ -12,7 +13,8 @@ use ledger::operations::{
 };
 use ledger::{Act, Refusal, View};
 
-/// Makes the match: acts that name one thing, by how that is looked up, and then the others.
+/// Builds the match: first operations that access one resource, grouped by lookup method, then the
+/// others.
 macro_rules! touched {
     ($read:ident, $act:ident, { $($how:ident $field:ident: $($name:ident)+;)* } $($others:tt)*) => {
         match $act {
@@ -22,10 +24,10 @@ macro_rules! touched {
     };
 }
 
-/// Everything that an act touches, as a picture of the ledger has it.
+/// Returns the resources that an operation accesses in a view.
 ///
 /// # Errors
-/// What it names is not there.
+/// If a referenced record does not exist.
 pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
     let read = Reading(view);
     Ok(touched!(read, act, {
@@ -34,7 +36,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
         agenda agenda: BlockSlots WithdrawAgenda;
         booking commitment: Confirm Release Extend Cancel Transfer Correct;
         booking commitment: AttachEnvelope ShredEnvelope Attend SetModality;
-        // What happens at a facility is its own to say, whoever booked.
+        // Only the facility reports on a visit, regardless of who booked it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope;
         referral referral: TriageReferral AdvanceReferral ReturnReferral;
         consent consent: RevokeConsent CountersignConsent;
@@ -57,7 +59,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
             origin.into_iter().chain(act.person.map(Touched::Patient)).collect()
         }
 
-        // Whoever consents or is entered in the register stands before who writes it down.
+        // A person who consents or registers is present with the staff who record it.
         Act::GrantConsent(act) => vec![Touched::Patient(act.person)],
         Act::RegisterPerson(act) => vec![Touched::Patient(act.person)],
         Act::DisputeConsent(act) => {
@@ -65,7 +67,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
             vec![Touched::Record(consent.person)]
         }
         Act::AnswerConsentRequest(act) => vec![read.question(act.request)?],
-        // An institution's right to look is for the law to judge, and its own.
+        // The ledger checks an institution's legal basis, so no ownership of the record is needed.
         Act::Disclose(act) if act.institution.is_some() => vec![Touched::Patient(act.person)],
         Act::Disclose(Disclose { person, .. })
         | Act::ErasePerson(ErasePerson { person })
@@ -89,7 +91,7 @@ pub(crate) fn by(view: &View, act: &Act) -> Result<Vec<Touched>, Refusal> {
     ))
 }
 
-/// The zone of the first facility that an act touches.
+/// Returns the time zone of the first facility that an operation accesses.
 pub(crate) fn zone(view: &View, act: &Act) -> Option<Zone> {
     let facility = by(view, act).ok()?.into_iter().find_map(|touched| match touched {
         Touched::Facility(facility) | Touched::Place(facility) => Some(facility),
@@ -99,10 +101,10 @@ pub(crate) fn zone(view: &View, act: &Act) -> Option<Zone> {
     Zone::parse(&view.facility(facility)?.profile.zone).ok()
 }
 
-/// Somebody's turn on a waiting list. Whether they have one is told to nobody whose it is not.
+/// Returns the resource for a waiting-list entry, without revealing whether the entry exists.
 ///
 /// # Errors
-/// There is no such service.
+/// If the service does not exist.
 pub(crate) fn waiting(view: &View, id: ServiceId, person: PersonId) -> Result<Touched, Refusal> {
     let service = view.service(id).ok_or(Refusal::UnknownService)?;
     let author = view.waiter(service, person).map(|waiter| waiter.author);
@@ -114,7 +116,7 @@ pub(crate) fn waiting(view: &View, id: ServiceId, person: PersonId) -> Result<To
     }))
 }
 
-/// Looks up what an act names.
+/// Resolves an operation's references to resources.
 struct Reading<'a>(&'a View);
 
 impl Reading<'_> {
@@ -159,7 +161,8 @@ impl Reading<'_> {
         touched.extend(act.person.map(Touched::Patient));
         touched.extend(act.overcapacity.as_ref().map(|_| Touched::Overcapacity));
         touched.extend(act.triage.map(|_| Touched::Triage));
-        // A full ward must take an emergency; a clinic alone overfills its appointments.
+        // A full ward must take an emergency, but only the clinic itself may overbook its
+        // appointments.
         for place in act.legs.iter().flat_map(|leg| &leg.candidates) {
             if act.overcapacity.is_some() && matches!(place, Place::Slot(_)) {
                 touched.push(Touched::Facility(self.place(*place)?));
@@ -168,7 +171,7 @@ impl Reading<'_> {
         Ok(touched)
     }
 
-    /// Some place of a service, for somebody.
+    /// Returns the resources for requesting any place of a service for a patient.
     fn wanted(&self, id: ServiceId, person: Option<PersonId>) -> Result<Vec<Touched>, Refusal> {
         let service = self.0.service(id).ok_or(Refusal::UnknownService)?;
         Ok([Touched::Place(service.facility)]
@@ -226,7 +229,7 @@ impl Reading<'_> {
         Ok(care.map_or(Touched::Patient(person), Touched::Care))
     }
 
-    /// An emergency is justified by who took it for one.
+    /// An emergency is justified by the author who declared it.
     fn owed(&self, id: JustificationId) -> Result<Touched, Refusal> {
         let owed = self.0.justifications_from(id).next().filter(|(found, _)| *found == id);
         let (_, owed) = owed.ok_or(Refusal::UnknownJustification)?;
@@ -234,7 +237,7 @@ impl Reading<'_> {
         Ok(Touched::Care(Care { person, author, ..Care::default() }))
     }
 
-    /// The facility that was asked answers, and no other.
+    /// Only the facility that received an offer may answer it.
     fn offer(&self, id: ReferralId, number: u32) -> Result<Touched, Refusal> {
         let known = self.0.referral(id).ok_or_else(|| self.0.missing_referral(id))?;
         self.service(known.offer(number).ok_or(Refusal::UnknownOffer)?.service)

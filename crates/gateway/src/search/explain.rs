@@ -1,11 +1,11 @@
-//! A decision's costs, computed again from what was known when it was taken.
+//! Recomputes a routing decision's costs from its recorded inputs.
 
 use crate::search::cost;
 use ledger::View;
 use ledger::model::Decision;
 use wire::v1;
 
-/// Completes a decision's message with what it comes to today.
+/// Adds the recomputed costs and the check result to a decision's message.
 pub(crate) fn check(view: &View, decision: &Decision, told: &mut v1::Decision) {
     let Some(rows) = router::recompute(view, decision) else {
         told.check = v1::DecisionCheck::PolicyUnknown.into();

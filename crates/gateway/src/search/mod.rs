@@ -1,4 +1,4 @@
-//! Searching: needs from outside, and candidates for outside.
+//! Search: converts requests to router queries, and candidates to API messages.
 
 pub(crate) mod explain;
 pub(crate) mod slots;
@@ -21,8 +21,8 @@ use wire::convert::{capacity, need, place, request, service};
 use wire::{FieldError, Problem, names, time, v1};
 
 impl Edge {
-    /// Places for whoever calls, or for whom they name. What staff find out about somebody by it is
-    /// remembered.
+    /// Searches for the caller or the specified patient. A search by staff for a patient is
+    /// audited.
     pub async fn search_for(
         &self,
         call: &Call,
@@ -48,7 +48,7 @@ impl Edge {
         self.search(view, &asked, slots::booker(view, call, author)).await
     }
 
-    /// Places for a need, cheapest first.
+    /// Returns the places for a need, lowest cost first.
     pub async fn search(
         &self,
         view: &Arc<View>,
@@ -60,7 +60,7 @@ impl Edge {
         let detail = detail(asked.view)?;
         known(view, &query.seeker, now)?;
         let atlas = self.map.of(view).await;
-        // The full view counts by the day.
+        // The full view counts free slots per day instead.
         let counts = detail == CandidateView::Basic;
         let ranking = router::rank(&atlas, view, &Query { counts, ..query.clone() }, now);
         if detail == CandidateView::Basic {
@@ -75,7 +75,7 @@ impl Edge {
                 return v1::Candidate { same_day, free: 1, ..whole(found) };
             }
             let mut days = days(view, asked, &query, found, now);
-            // Of an appointment it is told how many there are on its day.
+            // For an appointment, report the number of free slots on its day.
             let free = days.first().map_or(found.free, |first| first.free);
             days.truncate(usize::try_from(asked.days).unwrap_or_default());
             v1::Candidate { days, free, ..whole(found) }
@@ -98,7 +98,8 @@ impl Edge {
     }
 }
 
-/// The next days with room at a place that was found: as many as were asked for, and the first.
+/// Returns the next days with free slots at a candidate's service: as many as requested, and at
+/// least one.
 fn days(
     view: &View,
     asked: &v1::SearchPlacesRequest,
@@ -113,8 +114,8 @@ fn days(
     slots::free_days(view, found.service, &hours, window, limit, (query.booker, now)).0
 }
 
-/// Whether somebody is there for whom to look: a search that leaves everything out would not say
-/// that it is the person who is unknown.
+/// Checks that the patient exists. Otherwise the search would exclude everything without reporting
+/// that the person is unknown.
 fn known(view: &View, seeker: &Seeker, now: Moment) -> Result<(), Complaint> {
     let Some((institution, _)) = view.institutions().next().filter(|_| seeker.person.is_some())
     else {
@@ -161,9 +162,9 @@ fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     let author = request::author(asked.author.as_ref())?;
     let known_at = Some(&asked.known_at).filter(|name| !name.is_empty());
     let person = request::person("person", &asked.person)?;
-    // An emergency is somebody's word: who says so must be known.
+    // Only an identified author may declare an emergency.
     let triage = request::triage("triage", asked.triage)?.filter(|_| author.is_some());
-    // What is found must be bookable: not the last place, to which somebody else was invited.
+    // Results must be bookable, so exclude a last place to which another patient is invited.
     let waits = author.is_none_or(|one| !matches!(one.role, Role::Facility | Role::Operator));
     Ok(Query {
         seeker: Seeker { person, triage, asks: asked.ask },
@@ -177,7 +178,7 @@ fn query(view: &View, asked: &v1::SearchPlacesRequest, now: Moment) -> Result<Qu
     })
 }
 
-/// The further visits that are wanted on the same day.
+/// Returns the additional appointments requested for the same day.
 fn same_day(
     asked: &v1::SearchPlacesRequest,
     need: &v1::Need,
@@ -194,12 +195,12 @@ fn same_day(
     asked.same_day.iter().map(kind).collect()
 }
 
-/// How much is told of each place.
+/// Parses the requested level of detail.
 fn detail(given: i32) -> Result<CandidateView, FieldError> {
     CandidateView::try_from(given).map_err(|_| FieldError::new("view", Problem::Choice { given }))
 }
 
-/// What was found, each place told by `tell`.
+/// Builds the response, converting each candidate with `tell`.
 fn response(
     view: &View,
     ranking: &Ranking,
@@ -217,7 +218,7 @@ fn response(
     }
 }
 
-/// What a program needs that books what it finds.
+/// Converts a candidate to the basic view: just what a client needs to book it.
 fn brief(view: &View, found: &Candidate) -> v1::Candidate {
     let start = matches!(found.place, Place::Slot(_)).then(|| view.start_of(found.place));
     v1::Candidate {
@@ -265,7 +266,7 @@ fn candidate(view: &View, found: &Candidate, now: Moment) -> v1::Candidate {
     }
 }
 
-/// What a candidate costs, part by part.
+/// Converts a candidate's cost breakdown to its message.
 pub(crate) fn cost(cost: &Cost) -> v1::Cost {
     v1::Cost {
         total_seconds: cost.total(),

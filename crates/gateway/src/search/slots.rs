@@ -1,4 +1,4 @@
-//! Which slots suit somebody, and the next days on which a service has room.
+//! Slot filters, and the next days on which a service has free slots.
 
 use crate::admission::Call;
 use crate::limits::PAGE_SIZE_MAX;
@@ -10,22 +10,22 @@ use router::limits::SLOTS_LOOKED_AT_MAX;
 use std::sync::{Arc, Mutex, PoisonError};
 use wire::{FieldError, Problem, names, time, v1};
 
-/// The zone of a service's facility.
+/// Returns the time zone of a service's facility.
 ///
 /// # Errors
-/// When this program's zone data do not have it.
+/// If it is not in this binary's time zone data.
 pub(crate) fn zone_of(view: &View, service: &Service) -> Result<Zone, FieldError> {
     let zone = view.facility(service.facility).and_then(|at| Zone::parse(&at.profile.zone).ok());
     zone.ok_or_else(|| FieldError::new("facility.time_zone", Problem::Zone))
 }
 
-/// What a caller who asks as this author is to quotas.
+/// Returns the caller's role for slot quotas when acting as `author`.
 pub(crate) fn booker(view: &View, call: &Call, author: Option<Author>) -> Booker {
     view.booker(author, call.who.facility.and_then(|code| view.resolve(&code)))
 }
 
-/// When the first slot of a service begins that somebody can still book: at its counter that may be
-/// in the past.
+/// Returns the start of a service's first slot that `booker` can still book. At the service's own
+/// counter it may be in the past.
 pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Moment) -> Moment {
     let own = view.service(id).filter(|service| booker.counter == Some(service.facility));
     let begun = own.into_iter().flat_map(|service| service.agendas.iter()).filter_map(|id| {
@@ -35,10 +35,10 @@ pub(crate) fn bookable_from(view: &View, id: ServiceId, booker: Booker, now: Mom
     begun.map(|(_, start, _)| start).min().unwrap_or(now)
 }
 
-/// Which days and hours suit; all where nobody says.
+/// Parses the acceptable days and hours; `None` means all.
 ///
 /// # Errors
-/// When a day is none, or a part of the day ends before it begins.
+/// If a weekday is invalid, or the time range is empty or out of bounds.
 pub(crate) fn hours(given: Option<&v1::Hours>) -> Result<Option<Hours>, FieldError> {
     let Some(given) = given else { return Ok(None) };
     let read = || {
@@ -66,10 +66,10 @@ fn within(field: &str, given: u32, min: u32, max: u32) -> Result<u16, FieldError
     minute.ok_or_else(|| FieldError::new(field, problem))
 }
 
-/// The stretches that suit within a window, by zone.
+/// A cache entry: a zone, a window, and the acceptable intervals in it.
 type Known = (String, [Moment; 2], Arc<[(Moment, Moment)]>);
 
-/// Hours that suit, with what they come to in the zones that a search has met.
+/// Acceptable hours, with their intervals cached for each zone that a search encounters.
 #[derive(Debug)]
 pub(crate) struct Suiting {
     hours: Hours,
@@ -77,7 +77,7 @@ pub(crate) struct Suiting {
 }
 
 impl Suiting {
-    /// These hours.
+    /// Creates a filter for these hours.
     pub const fn new(hours: Hours) -> Self {
         Self { hours, known: Mutex::new(Vec::new()) }
     }
@@ -98,7 +98,7 @@ impl Suits for Suiting {
     }
 }
 
-/// The slots of an agenda that begin from a moment on and before another, in order.
+/// Returns an agenda's slots that start in `from..until`, in order.
 pub(crate) fn between(
     id: AgendaId,
     agenda: &Agenda,
@@ -109,7 +109,7 @@ pub(crate) fn between(
     listed.map(move |index| (agenda.shape.slot_start(index), SlotId { agenda: id, index }))
 }
 
-/// The upcoming times of a service that were closed by hand, with adjacent slots merged.
+/// Returns a service's upcoming manually blocked times, with adjacent slots merged.
 pub(crate) fn blocked_times(
     view: &View,
     service: &Service,
@@ -147,8 +147,8 @@ pub(crate) fn blocked_times(
     times.collect()
 }
 
-/// The next days of a service with room in suitable slots, at most so many; and from when on there
-/// may be more.
+/// Returns up to `limit` next days on which a service has acceptable free slots, and the time from
+/// which there may be more.
 pub(crate) fn free_days(
     view: &View,
     id: ServiceId,
@@ -163,7 +163,7 @@ pub(crate) fn free_days(
     let Some(zone) = zone else { return Default::default() };
     let agendas = service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)));
     let agendas: Vec<_> = agendas.collect();
-    // Its own counter may have tickets earlier than anybody else finds room.
+    // The service's own counter may have slots earlier than other callers can book.
     let skips = booker.counter != Some(service.facility) && earliest >= now;
     let earliest = if skips { earliest.max(view.opens(id)) } else { earliest };
     let (mut days, mut looked_at) = (Vec::new(), 0);

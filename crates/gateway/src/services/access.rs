@@ -1,4 +1,4 @@
-//! For whom the cluster takes a caller, and ending logins.
+//! The access service: caller identity, sign-in and token revocation.
 
 use super::{calendars, sign_in};
 use crate::admission::{Call, Proof};

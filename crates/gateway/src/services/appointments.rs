@@ -1,4 +1,4 @@
-//! Keeping appointments: confirming one, exchanging two, and waiting for one.
+//! Appointment management: attendance confirmation, exchanges and waiting lists.
 
 use super::booking::taken;
 use crate::admission::Call;
@@ -16,7 +16,7 @@ use prost::bytes::Bytes;
 use wire::convert::{commitment, request};
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// Records that a patient will come, or frees their place.
+/// Records that a patient will attend, or cancels the booking.
 pub(super) async fn attend(
     edge: &Edge,
     call: &Call,
@@ -31,7 +31,7 @@ pub(super) async fn attend(
     edge.plain(call, asked, |_, _| Ok(act.clone())).await
 }
 
-/// Lets two patients change places, and tells the new bookings where those are appointments.
+/// Swaps two patients' places. For appointments, returns the new bookings.
 pub(super) async fn exchange(
     edge: &Edge,
     call: &Call,
@@ -56,7 +56,7 @@ pub(super) async fn exchange(
     })
 }
 
-/// Enters somebody in a waiting list.
+/// Adds a patient to a waiting list.
 pub(super) async fn join(
     edge: &Edge,
     call: &Call,
@@ -77,7 +77,7 @@ pub(super) async fn join(
     edge.plain(call, asked, act).await
 }
 
-/// Takes somebody off a waiting list.
+/// Removes a patient from a waiting list.
 pub(super) async fn leave(
     edge: &Edge,
     call: &Call,
@@ -91,7 +91,7 @@ pub(super) async fn leave(
     edge.plain(call, asked, act).await
 }
 
-/// A waiting list, or one person on it.
+/// Returns a waiting list, or one patient's entry.
 pub(super) async fn waiting(
     edge: &Edge,
     call: &Call,
@@ -133,7 +133,7 @@ fn clinic(view: &View, name: &str) -> Result<(ServiceId, Zone), InputError> {
     Ok((id, zone_of(view, view.service(id).ok_or_else(unknown)?)?))
 }
 
-/// Who is named, or else the citizen who calls.
+/// Returns the specified patient, or else the calling citizen.
 pub(super) fn patient(call: &Call, named: &Bytes) -> Result<Option<PersonId>, FieldError> {
     request::person("person", &call.who.patient(named.clone()))
 }

@@ -1,4 +1,4 @@
-//! The journal for auditors: signed heads, proofs, and who saw whom.
+//! The audit service: signed journal heads, Merkle proofs and access logs.
 
 use super::booking::history;
 use crate::admission::Call;
@@ -21,7 +21,7 @@ use wire::convert::{event, request};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, names, time, v1};
 
-/// The auditors' service.
+/// The audit service.
 pub(crate) struct Audit(pub Arc<Edge>);
 
 impl AuditService for Audit {
@@ -133,7 +133,7 @@ async fn who_saw(
     })
 }
 
-/// A proof that is not signed yet.
+/// A Merkle proof whose heads are not yet signed.
 struct Proof {
     leaf: replica::history::Leaf,
     inclusion: Vec<::audit::Hash>,

@@ -1,4 +1,5 @@
-//! Beds and slots as they stand, and the facilities' own acts.
+//! The capacity service: current beds and slots, and the operations by which facilities report
+//! them.
 
 use super::booking::stranded;
 use super::catalogue::{next_page, read_institution};
@@ -151,7 +152,8 @@ async fn list_capacities(
     Ok(v1::ListCapacitiesResponse { capacities, next_page_token, revision: view.revision().0 })
 }
 
-/// The slots of a service by time, or its days with room. A slot stands for its service.
+/// Lists a service's slots by time, or its days with free slots. A slot name as parent means its
+/// service.
 async fn list_slots(
     edge: &Edge,
     call: &Call,
@@ -206,12 +208,12 @@ async fn list_slots(
     Ok(v1::ListSlotsResponse { slots, next_page_token, revision, ..Default::default() })
 }
 
-/// What orders slots: when they begin, and their number.
+/// Returns a slot's sort key: start time, then number.
 fn key(start: Moment, slot: SlotId) -> [u64; 2] {
     [start.micros(), place::number(Place::Slot(slot))]
 }
 
-/// Which slots of a service are listed.
+/// The filter for listing a service's slots.
 pub(super) struct Window {
     pub hours: Option<Hours>,
     pub earliest: Moment,
@@ -223,7 +225,7 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// The first slots of the window, by time and then by number.
+    /// Returns the first matching slots, by time and then by number.
     pub fn slots(&self, view: &View, service: ServiceId, limit: usize) -> Vec<(Moment, SlotId)> {
         let Some(service) = view.service(service) else { return Vec::new() };
         let stretches = match (&self.hours, view.facility(service.facility)) {

@@ -24,7 +24,7 @@ use wire::convert::{catalogue, request};
 use wire::outcome;
 use wire::{FieldError, Problem, names, v1};
 
-/// The catalogue's service.
+/// The catalogue service.
 pub(crate) struct Catalogue(pub Arc<Edge>);
 
 impl CatalogueService for Catalogue {
@@ -143,7 +143,7 @@ impl CatalogueService for Catalogue {
     }
 }
 
-/// Imports rows: those that cannot be read have their own outcome, the others are one proposal.
+/// Imports rows. Each invalid row gets its own outcome; the valid ones form one proposal.
 async fn import(
     edge: &Edge,
     call: &Call,
@@ -162,7 +162,8 @@ async fn import(
         match read_row(row) {
             Err(error) => outcomes.push(outcome::unfit(sequence.into(), &error.into())),
             Ok(mut put) => {
-                // A catalogue that was imported before an upgrade is imported during it too.
+                // Drop addresses below the required level, so that the same file can be imported
+                // during an upgrade.
                 put.profile.address.0.take_if(|_| !level.supports(Feature::FacilityAddresses));
                 asked_of.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
@@ -225,7 +226,7 @@ async fn list_facilities(
     Ok(v1::ListFacilitiesResponse { facilities, next_page_token, revision: view.revision().0 })
 }
 
-/// An institution's three letters as a filter; none when empty.
+/// Parses an institution code filter; `None` if it is empty.
 pub(super) fn read_institution(code: &str) -> Result<Option<InstitutionCode>, FieldError> {
     if code.is_empty() {
         return Ok(None);
@@ -278,8 +279,8 @@ async fn list_institutions(
 }
 
 impl Edge {
-    /// The view of a page, and the key it begins with: as fresh as is asked, and never older than
-    /// the page before.
+    /// Returns the view and start key of a page. The view has the requested consistency, and is
+    /// never older than the previous page's.
     pub(super) async fn page<K: Key>(
         &self,
         call: &Call,
@@ -295,7 +296,7 @@ impl Edge {
     }
 }
 
-/// The token of the page that begins with this key; empty when there is none.
+/// Returns the token of the page that starts at this key; empty if there is none.
 pub(super) fn next_page(view: &View, next: Option<impl Key>, filter: u64) -> String {
     next.map_or_else(String::new, |key| Token::new(view.revision(), key, filter).text())
 }

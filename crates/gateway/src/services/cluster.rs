@@ -1,4 +1,4 @@
-//! The cluster itself.
+//! The cluster service: status, membership, upgrades and snapshots.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -19,7 +19,7 @@ use v1::cluster_service_server::ClusterService;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 
-/// The cluster's service.
+/// The cluster service.
 pub(crate) struct Cluster(pub Arc<Edge>);
 
 impl ClusterService for Cluster {
@@ -121,8 +121,8 @@ impl ClusterService for Cluster {
             let late = || Complaint::failed(ErrorReason::SnapshotFailed, "it goes on");
             let written = tokio::time::timeout_at(call.until, self.0.replica.checkpoint_now());
             written.await.map_err(|_| late())??;
-            // What was written may stand further than what was seen when it was asked for. Before
-            // anything was agreed there is nothing to write.
+            // The checkpoint may be newer than the view read above. Before the first commit there
+            // is no checkpoint.
             let newest = self.0.replica.newest_checkpoint().map_err(problem)?;
             let (revision, digest) = newest.map_or_else(
                 || (view.revision(), view.digest()),
@@ -169,7 +169,8 @@ impl ClusterService for Cluster {
 }
 
 impl Cluster {
-    /// The members after a change; it goes on when its caller no longer waits.
+    /// Applies a membership change and returns the members. The change continues after the caller's
+    /// deadline.
     async fn changed(
         &self,
         call: &Call,
@@ -182,7 +183,7 @@ impl Cluster {
     }
 }
 
-/// A number that voted is never used again, and one voter cannot stand for two.
+/// Rejects reusing a voter's id, and replacing one voter with another existing voter.
 fn check_replacement(
     members: &[MemberStatus],
     dead: NodeId,
@@ -204,7 +205,7 @@ fn check_replacement(
     }
 }
 
-/// Somebody has to be left who decides.
+/// Rejects removing the last voter.
 fn check_removal(members: &[MemberStatus], id: NodeId) -> Result<(), Complaint> {
     let mut voters = members.iter().filter(|known| known.votes);
     let last = voters.next().is_some_and(|known| known.member.id == id) && voters.next().is_none();
@@ -251,7 +252,8 @@ fn list_members(
     asked: &v1::ListMembersRequest,
 ) -> Result<v1::ListMembersResponse, Complaint> {
     let status = edge.replica.status();
-    // Members are few and change rarely: a page is of the present ones, and says so.
+    // Members are few and rarely change, so each page uses the current list and reports its
+    // revision.
     let token = pagination::Token::<u64>::read(&asked.page_token, 0)?;
     let from = token.map_or(0, |token| usize::try_from(token.key).unwrap_or(usize::MAX));
     let size = pagination::size(asked.page_size, PAGE_SIZE_MAX)?;

@@ -1,4 +1,4 @@
-//! Counts of beds by people, and by programs without a stream.
+//! Bed counts reported by people, or by clients that do not use a stream.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -11,7 +11,7 @@ use wire::convert::{capacity, request};
 use wire::outcome;
 use wire::{names, v1};
 
-/// Carries counts out, each on its own, and shows the beds as they are then.
+/// Applies each count independently and returns the resulting capacities.
 pub(super) async fn report(
     edge: &Edge,
     call: &Call,

@@ -1,4 +1,5 @@
-//! What identifies a patient, sealed: attached by a desk, handed to the facility that accepted.
+//! Envelopes: encrypted patient identity, attached by a desk and released to the accepting
+//! facility.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -14,7 +15,7 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, v1};
 
-/// Publishes a facility's key, under the code that it names.
+/// Builds the operation that publishes a facility's key under the CLUES code in the request.
 pub(super) fn publish(
     view: &View,
     asked: &v1::PublishEnvelopeKeyRequest,
@@ -29,8 +30,7 @@ pub(super) fn publish(
     Ok(Act::PublishEnvelopeKey(PublishEnvelopeKey { facility, clues, public, fingerprint }))
 }
 
-/// Attaches an envelope. Whether it is one, and to which key it is sealed, is seen from outside;
-/// what is in it, is not.
+/// Attaches an envelope. Its format and recipient key can be checked; its contents cannot.
 pub(super) async fn attach(
     edge: &Edge,
     call: &Call,
@@ -58,8 +58,8 @@ fn read(bytes: &[u8]) -> Result<(Sealed, Envelope), FieldError> {
     Ok((sealed, envelope))
 }
 
-/// Hands an envelope over, once its release is agreed on and journalled: every time anew, since the
-/// permission may have been withdrawn since this was asked first.
+/// Returns an envelope after its release is committed and journalled. Every call commits a new
+/// release, because consent may have been withdrawn since the last.
 pub(super) async fn release(
     edge: &Edge,
     call: &Call,
@@ -72,9 +72,9 @@ pub(super) async fn release(
         let act = Act::ReleaseEnvelope(ReleaseEnvelope { commitment });
         let revision = edge.look(call, author, vec![act]).await?;
         let view = edge.at_least(call, revision).await.ok_or(ErrorReason::OutcomeUnknown)?;
-        // It may have been shredded a moment ago.
+        // It may have just been destroyed.
         let envelope = view.envelope(commitment).ok_or(Refusal::NoEnvelope)?;
-        // Or another took its place, and is to be released itself before it is handed over.
+        // Or it was replaced, and the new one needs its own release.
         if released(edge, call, revision).await? == envelope.hash {
             return Ok(v1::ReleaseEnvelopeResponse {
                 sealed: envelope.sealed.bytes().to_vec().into(),
@@ -85,7 +85,7 @@ pub(super) async fn release(
     }
 }
 
-/// The hash of the envelope whose release was journalled at a revision.
+/// Returns the hash of the envelope whose release was journalled at a revision.
 async fn released(edge: &Edge, call: &Call, revision: Revision) -> Result<[u8; 32], Complaint> {
     let before = Revision(revision.0.saturating_sub(1));
     let happened = edge.watch_after(before, call.until).await?.next().await?;

@@ -1,6 +1,8 @@
-//! One file per service: requests become acts and reads, answers become messages.
+//! The gRPC services, one file each: they convert requests to operations and reads, and results to
+//! messages.
 
-/// Methods that a function answers, from the edge, the call and the request or a reference to it.
+/// Defines unary methods that delegate to a function of the gateway state, the call context and the
+/// request (by value or reference).
 macro_rules! unary {
     ($($method:ident($($request:tt)+) -> $response:ident = $answer:path;)*) => {
         $(unary!(@one $method, $response, $answer, $($request)+);)*

@@ -1,4 +1,4 @@
-//! The register of people.
+//! The people service: the patient registry.
 
 use super::catalogue::next_page;
 use super::{representatives, verify};
@@ -201,8 +201,8 @@ impl PeopleService for People {
 }
 
 impl Edge {
-    /// Carries out a change of the register, for which somebody answers: whom it is about can see
-    /// who it was.
+    /// Applies a registry change. It requires an author, so that the person concerned can see who
+    /// made it.
     async fn enter<T: Changing + Sync>(
         &self,
         call: &Call,
@@ -213,7 +213,7 @@ impl Edge {
         self.change(call, asked, act).await
     }
 
-    /// Somebody a request names.
+    /// Parses a request's reference to a person.
     pub(super) fn named(
         &self,
         field: &str,
@@ -222,7 +222,8 @@ impl Edge {
         named(self.settings.identity_keys.as_deref(), field, given)
     }
 
-    /// Somebody a request names by an identifier: a number alone registers nobody.
+    /// Parses a reference that must be an identifier, because a person id cannot be used to
+    /// register.
     fn identified(
         &self,
         field: &str,
@@ -281,7 +282,7 @@ async fn feed(
     Ok(response)
 }
 
-/// A line of a feed whose identifier is forgotten already.
+/// A feed line whose identifier is already pseudonymized.
 struct Line {
     whom: Named,
     coverage: ledger::model::Coverage,
@@ -309,7 +310,8 @@ impl Line {
     fn act(&self, view: &View, request: u128) -> AffiliationLine {
         let (person, link) = match &self.whom {
             Named::Number(id) => (*id, None),
-            // The same whether they are known already or not: a part may be sent twice.
+            // Gives the same result whether or not the person is registered yet, because a part may
+            // be sent twice.
             Named::Identified(known) => (known.number(view, request), Some(known.link(view))),
         };
         AffiliationLine {
@@ -354,7 +356,8 @@ async fn change_credential(
     })
 }
 
-/// The year of birth: a CURP tells it, and a request that contradicts one is refused.
+/// Returns the year of birth. A CURP encodes it, and a request that contradicts the CURP is
+/// rejected.
 fn birth_year(whom: &Named, given: u32) -> Result<u16, Complaint> {
     let told = whom.born().map(|(year, _)| year);
     let year = u16::try_from(given).ok().filter(|year| *year > 0).or(told);

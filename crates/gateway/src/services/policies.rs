@@ -1,4 +1,5 @@
-//! The policy, judicial orders, and emergencies that must still be justified.
+//! The policy service: the policy, judicial orders, and emergencies that still need a
+//! justification.
 
 use super::catalogue::next_page;
 use crate::admission::Call;
@@ -162,7 +163,8 @@ impl PolicyService for Policies {
         let (call, asked) = self.0.begin(request)?;
         let found = async {
             let author = call.who.author(asked.author.as_ref())?.ok_or(Refusal::RoleMissing)?;
-            // Whoever owes one knows for whom: to them it shows nothing new.
+            // An author who owes a justification already knows the patient, so that read is not
+            // audited.
             let owed = |view: &View, from: u64, size: usize| {
                 let all = matches!(author.role, Role::Auditor | Role::Operator);
                 let mut page = Vec::new();
@@ -187,11 +189,12 @@ impl PolicyService for Policies {
     }
 }
 
-/// So many records from a number on, each with whom it shows, and where the next page begins.
+/// A page of records, each with the person that it discloses, and the start of the next page.
 type Page<T> = (Vec<(Option<PersonId>, T)>, Option<u64>);
 
 impl Edge {
-    /// A page of records that have dense numbers, once it is journalled who looks at whom.
+    /// Returns a page of sequentially numbered records, after journalling which people it
+    /// discloses.
     pub(super) async fn numbered<T>(
         &self,
         call: &Call,

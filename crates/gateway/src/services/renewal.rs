@@ -1,4 +1,4 @@
-//! Letting people go from one key of the edge to the next.
+//! Migrates people from an older identity key to the current one.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -11,9 +11,8 @@ use wire::v1;
 use wire::v1::ErrorReason;
 
 impl Edge {
-    /// Lets whoever is known by an older key's token be known by the current one's, and by it
-    /// alone: once everybody was heard of the old key can be dropped, and it tells nothing to
-    /// whoever got hold of it.
+    /// Replaces people's tokens under older keys with tokens under the current key. Once everyone
+    /// is migrated, the old key can be removed, and a leaked copy reveals nothing.
     pub(super) async fn renew<'a>(
         &self,
         call: &Call,
@@ -34,7 +33,7 @@ impl Edge {
             Act::LinkPerson(LinkPerson { person: *person, link: *link })
         };
         let linked = self.relink(call, author, outdated.iter().map(link)).await?;
-        // Nobody loses what leads to them before they can be found by the other.
+        // Remove an old token only after the new one is linked.
         let found = outdated.into_iter().zip(&linked);
         let found = found.filter(|(_, applied)| matches!(applied.outcome, Outcome::Done(_)));
         let unlink =
@@ -45,7 +44,7 @@ impl Edge {
         Ok(())
     }
 
-    /// Has links changed. To do it twice changes nothing, so that no request answers for it.
+    /// Proposes link changes. They are idempotent, so they need no request id.
     async fn relink(
         &self,
         call: &Call,

@@ -1,4 +1,4 @@
-//! Recording who acts for whom.
+//! Records who may act on behalf of a person.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -13,10 +13,10 @@ use wire::{FieldError, Problem, time, v1};
 /// The age of majority: Código Civil Federal, art. 646.
 const ADULT_YEARS: i32 = 18;
 
-/// For how many days one acts for another where nobody says.
+/// The default duration of a representation, in days.
 const USUAL_DAYS: u16 = 365;
 
-/// Lets somebody act for a person.
+/// Adds a representative for a person.
 pub(super) async fn add(
     edge: &Edge,
     call: &Call,
@@ -45,7 +45,7 @@ pub(super) async fn add(
     edge.change(call, asked, act).await
 }
 
-/// Ends that.
+/// Ends a representation.
 pub(super) async fn remove(
     edge: &Edge,
     call: &Call,
@@ -61,8 +61,8 @@ pub(super) async fn remove(
     edge.change(call, asked, act).await
 }
 
-/// The first day of the month in which somebody comes of age: the day itself would put their
-/// birthday into the log.
+/// Returns the first day of the month in which a person comes of age. The exact day would reveal
+/// their birthday in the log.
 fn adult((year, month): (u16, u8)) -> Option<Day> {
     let year = (i32::from(year) + ADULT_YEARS).max(2_000);
     LocalDate::new(year, month.into(), 1).ok().map(LocalDate::day)

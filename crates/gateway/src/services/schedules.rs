@@ -1,4 +1,5 @@
-//! A clinic's hours: local times become moments here, and a change is tried before it is proposed.
+//! Clinic schedules. Local times are converted to timestamps here, and each change is dry-run
+//! before it is proposed.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -22,25 +23,25 @@ use wire::Changing;
 use wire::convert::{commitment, request, schedule};
 use wire::{FieldError, Problem, names, time, v1};
 
-/// What every change of hours says.
+/// The fields common to all schedule changes.
 struct Terms<'a> {
     service: &'a str,
     preview: bool,
     strand: bool,
 }
 
-/// What a change of hours starts from.
+/// The state on which a schedule change is based.
 struct Before {
     schedule: Option<Schedule>,
     today: Day,
     zone: Zone,
     /// Whether the shifts of different practitioners may overlap.
     is_staffed: bool,
-    /// Whether this very request was answered already.
+    /// Whether this request was already applied.
     repeated: bool,
 }
 
-/// Replaces the usual hours of a service.
+/// Replaces a service's regular schedule.
 pub(super) async fn publish(
     edge: &Edge,
     call: &Call,
@@ -101,12 +102,12 @@ pub(super) async fn except(
     change(edge, call, asked, terms, edit).await
 }
 
-/// Whether a closure is about a shift.
+/// Returns whether a closure applies to a shift's practitioner.
 fn is_of(closure: &Closure, shift: &Shift) -> bool {
     closure.practitioner.0.is_none() || closure.practitioner == shift.practitioner
 }
 
-/// Computes the slots ahead again, from the same hours.
+/// Recomputes the future slots from the unchanged schedule.
 pub(super) async fn recompute(
     edge: &Edge,
     call: &Call,
@@ -116,7 +117,7 @@ pub(super) async fn recompute(
     change(edge, call, asked, terms, |before| Ok(before.schedule.ok_or(Refusal::NoSchedule)?)).await
 }
 
-/// The hours of a facility's services.
+/// Returns the schedules of a facility's services.
 pub(super) async fn of_facility(
     edge: &Edge,
     call: &Call,
@@ -129,7 +130,8 @@ pub(super) async fn of_facility(
     Ok(v1::GetSchedulesResponse { schedules, revision: view.revision().0 })
 }
 
-/// Refuses a link or a number that nobody would ever be told.
+/// Rejects a video link or telephone number on an outpatient service, where it would never be
+/// shown.
 fn judge_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldError> {
     let (Some(contact), ServiceKind::Outpatient(_)) = (&schedule.contact.0, kind) else {
         return Ok(());
@@ -139,7 +141,7 @@ fn judge_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
     Err(FieldError::new(field, Problem::Unfit(texts)))
 }
 
-/// Refuses shifts that are held at the same time.
+/// Rejects overlapping shifts.
 fn apart(field: &str, shifts: &[Shift], before: &Before) -> Result<(), FieldError> {
     let overlap = if before.is_staffed { practitioner_overlap } else { overlap };
     let Some((both, date)) = overlap(shifts, before.today) else { return Ok(()) };
@@ -170,7 +172,7 @@ async fn change(
     let schedule = known.map(|known| known.schedule.clone());
     let mut schedule = edit(Before { schedule, today, zone, is_staffed, repeated })?;
     judge_contact(&schedule, service.profile.kind)?;
-    // Those of yesterday may reach over midnight.
+    // Keep yesterday's, which may extend past midnight.
     let yesterday = Day(today.0.saturating_sub(1));
     schedule.closures.retain(|closure| closure.last >= yesterday);
     schedule.extras.retain(|extra| extra.last >= yesterday);
@@ -184,7 +186,7 @@ async fn change(
     let (act, mut after) = tried.await.map_err(|_| Refusal::Internal)??;
     let mut revision = view.revision();
     if !terms.preview {
-        // The ledger knows no clocks: it only sees who loses their slot.
+        // The ledger has no time zones, so it detects only bookings that lose their slot.
         act.judge_stranded(moved(&view, &view, id, zone, now).into_keys().collect())?;
         revision =
             edge.change(call, asked, |_, _| Ok(Act::PutSchedule(act.clone()))).await?.revision;
@@ -203,7 +205,7 @@ async fn change(
     })
 }
 
-/// The act that puts hours in force, whoever is booked.
+/// Builds the operation that applies a schedule, even if it strands bookings.
 fn act(
     view: &View,
     id: ServiceId,
@@ -227,7 +229,7 @@ fn act(
     Some(PutSchedule { service: id, timetable, shapes, sessions, practitioners, strands: true })
 }
 
-/// The slots of a service that lie ahead and are not blocked.
+/// Returns a service's future slots that are not blocked.
 fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     let mut found = BTreeSet::new();
     for id in view.service(id).into_iter().flat_map(|service| service.agendas.iter()) {
@@ -239,8 +241,8 @@ fn in_use(view: &View, id: ServiceId, now: Moment) -> BTreeSet<SlotId> {
     found
 }
 
-/// The appointments ahead at which clocks show another hour than they were taken to `before`, each
-/// with the moment at which they show that hour.
+/// Returns the future appointments whose local time differs from that in `before`, each with the
+/// timestamp that has its original local time.
 fn moved(
     before: &View,
     view: &View,
@@ -263,7 +265,7 @@ fn moved(
     moved.collect()
 }
 
-/// Who must be told, by time, and how many they are.
+/// Returns the bookings whose patients must be notified, sorted by time, and their total number.
 fn affected(
     edge: &Edge,
     call: &Call,

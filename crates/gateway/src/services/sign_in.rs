@@ -1,6 +1,6 @@
-//! How citizens get a token: by Llave MX, or at a counter or kiosk.
+//! Citizen sign-in, through Llave MX or at a counter or kiosk.
 //!
-//! Of what Llave MX tells only the CURP is taken, and of that only tokens are left here.
+//! Of the Llave MX data only the CURP is used, and only its pseudonymous tokens are retained.
 
 use crate::admission::{Call, Proof, Who, unproven};
 use crate::errors::Complaint;
@@ -20,10 +20,10 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, time, v1};
 
-/// Characters of an app's `state`.
+/// The maximum characters of an app's `state`.
 const STATE_MAX: usize = 256;
 
-/// Where to sign in.
+/// Returns the sign-in URL.
 pub(super) fn page(
     edge: &Edge,
     asked: &v1::GetSignInPageRequest,
@@ -37,7 +37,7 @@ pub(super) fn page(
     Ok(v1::GetSignInPageResponse { uri })
 }
 
-/// Signs somebody in.
+/// Signs a citizen in.
 pub(super) async fn sign_in(
     edge: &Edge,
     call: &Call,
@@ -81,7 +81,7 @@ fn signed_in(
     v1::SignInResponse { token, expire_time, person: request::person_bytes(Some(person)), verified }
 }
 
-/// The person of this CURP, who is entered in the register, by themself, if they are not in it.
+/// Returns the person with this CURP, self-registering them if necessary.
 async fn registered(
     edge: &Edge,
     call: &Call,
@@ -113,7 +113,7 @@ fn register(known: &Identified, view: &View, request: u128) -> Act {
     Act::RegisterPerson(RegisterPerson { person, standing: known.standing, link })
 }
 
-/// A citizen who has just proved who they are.
+/// Returns the caller context of a citizen who has just authenticated.
 fn themself(person: PersonId, verified: bool, until: Moment) -> Who {
     let (author, until) = (Citizens::author(person), until.seconds());
     let (facility, institution, person) = (None, None, Some(person));
@@ -121,7 +121,7 @@ fn themself(person: PersonId, verified: bool, until: Moment) -> Who {
     Who { author: Some(author), person, proof: Proof::Token(caller), ..Who::default() }
 }
 
-/// Whose credential staff have before them. That they signed somebody in is journalled.
+/// Returns the holder of the credential presented to staff, and journals the sign-in.
 async fn at_counter(
     edge: &Edge,
     call: &Call,
@@ -148,7 +148,7 @@ async fn at_counter(
     Ok(person)
 }
 
-/// The person, if this generation of their credential is valid.
+/// Returns the person, if this generation of their credential is valid.
 fn holder(view: &View, id: PersonId, generation: u16, now: Moment) -> Result<PersonId, Complaint> {
     let (id, person) = view.person(id)?;
     person
@@ -157,7 +157,8 @@ fn holder(view: &View, id: PersonId, generation: u16, now: Moment) -> Result<Per
         .ok_or_else(|| unproven("credential"))
 }
 
-/// The holder of a scanned credential, if it is genuine and has not been replaced or revoked.
+/// Returns the holder of a scanned credential, if it is genuine and has not been replaced or
+/// revoked.
 pub(super) fn scanned(edge: &Edge, view: &View, code: &str) -> Result<PersonId, Complaint> {
     let now = edge.now(view);
     let verifier = edge.settings.credentials.as_ref().ok_or(ErrorReason::SignInNotOffered)?;

@@ -1,4 +1,4 @@
-//! Who takes part in a teleconsultation, and how they connect.
+//! The participants of a teleconsultation, and their connection details.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 use wire::convert::{agenda, commitment, schedule};
 use wire::{FieldError, Problem, names, time, v1};
 
-/// Says how a teleconsultation is held.
+/// Sets a teleconsultation's modality.
 pub(super) async fn set_modality(
     edge: &Edge,
     call: &Call,
@@ -24,7 +24,8 @@ pub(super) async fn set_modality(
     edge.plain(call, asked, |_, _| Ok(Act::SetModality(SetModality { commitment, modality }))).await
 }
 
-/// The teleconsultation that a commitment is a side of, as a caller may know it now.
+/// Returns the teleconsultation that a commitment is part of, with the details that the caller may
+/// see now.
 pub(super) fn message(
     view: &View,
     call: &Call,
@@ -37,7 +38,7 @@ pub(super) fn message(
     let shape = view.agenda(slot.agenda)?.shape;
     let start = shape.slot_start(slot.index).seconds();
     let opens = Moment::from_seconds(start.saturating_sub(CONNECT_EARLY_SECONDS));
-    // The counter books slots that are over.
+    // The counter can book slots that have already ended.
     let closes = shape.slot_end(slot.index).max(booking.granted).plus_seconds(CONNECT_LATE_SECONDS);
     let is_open = (opens..closes).contains(&now)
         && matches!(booking.status, Status::Booked | Status::Arrived)
@@ -68,7 +69,7 @@ pub(super) fn message(
     })
 }
 
-/// The link to the room of one booking, which says nothing of it or of any other.
+/// Returns a booking's video link, which reveals nothing about this or any other booking.
 fn link(contact: &Contact, booking: CommitmentId) -> String {
     let room = Sha256::digest([contact.salt, booking.0].map(u64::to_be_bytes).concat());
     contact.link.replace(schedule::ROOM, &audit::hexadecimal(&room[..12]))

@@ -1,7 +1,8 @@
-//! What a clinic's counter asks: may this person be seen here now, and by what right.
+//! Eligibility checks at a clinic's counter: whether a person may be seen here now, and on what
+//! legal basis.
 //!
-//! About an institution's own people any node answers, without a majority too; and so it refuses
-//! another's, which is journalled beside the answer.
+//! For an institution's own patients any node responds, even without a quorum. The same holds for
+//! denying another institution's patient, which is journalled asynchronously.
 
 use crate::admission::Call;
 use crate::disclosure::Looker;
@@ -20,7 +21,7 @@ use wire::outcome;
 use wire::v1::ErrorReason;
 use wire::{reason, time, v1};
 
-/// One person at one counter.
+/// Verifies one person.
 pub(super) async fn one(
     edge: &Edge,
     call: &Call,
@@ -34,7 +35,7 @@ pub(super) async fn one(
     Ok(response)
 }
 
-/// A waiting room, all of one revision.
+/// Verifies a waiting room of people, all at one revision.
 pub(super) async fn many(
     edge: &Edge,
     call: &Call,
@@ -51,14 +52,14 @@ pub(super) async fn many(
             Ok(question) => question.ask(edge, call, &view, asked, &mut denied).await,
             Err(complaint) => Err(complaint),
         };
-        // One mistyped CURP does not keep everybody else waiting.
+        // One mistyped CURP must not fail the whole batch.
         responses.push(answer.unwrap_or_else(|complaint| unanswered(&view, index, complaint)));
     }
     edge.note(call, denied);
     Ok(v1::VerifyManyResponse { responses, revision: view.revision().0 })
 }
 
-/// What is said of somebody about whom a waiting room's question has no answer.
+/// Returns the response for a batch item that failed.
 fn unanswered(view: &View, index: usize, complaint: Complaint) -> v1::VerifyResponse {
     let (reason, metadata) = match complaint {
         Complaint::Input(error) => {
@@ -70,7 +71,7 @@ fn unanswered(view: &View, index: usize, complaint: Complaint) -> v1::VerifyResp
     v1::VerifyResponse { reason, metadata, revision: view.revision().0, ..Default::default() }
 }
 
-/// A question that was read: of an identifier only tokens are left.
+/// A parsed verification request, with its identifier pseudonymized.
 struct Question {
     whom: Named,
     institution: InstitutionCode,
@@ -97,8 +98,8 @@ impl Question {
         })
     }
 
-    /// The answer. What another right than their own institution permits to be shown is shown only
-    /// once it is journalled that somebody looked.
+    /// Returns the verification result. Data disclosed under a legal basis other than affiliation
+    /// is returned only after the read is journalled.
     async fn ask(
         &self,
         edge: &Edge,
@@ -112,7 +113,8 @@ impl Question {
         if answer.basis.is_none() {
             let known = self.whom.find("person", view).ok();
             if answer.permitted {
-                // Their own institution needs no right; that it asked is remembered.
+                // The person's own institution needs no legal basis, but the read is still
+                // journalled.
                 edge.told(&call.by(author)?, known, institution, self.purpose);
             } else if let Some(person) = known {
                 let purpose = self.purpose;
@@ -141,7 +143,7 @@ impl Question {
         };
         match self.whom.find("person", view) {
             Ok(id) => self.judge(view, id, edge.now(view), response),
-            // Not to be registered is an answer, not a mistake of who asks.
+            // An unregistered person is a valid result, not a caller error.
             Err(_) => refused(response, &Refusal::UnknownPerson),
         }
     }
@@ -165,7 +167,7 @@ impl Question {
         let said = person.affiliations().find(|said| said.institution == self.institution);
         let coverage = said.map_or(0, |said| said.coverage as i32);
         let response = v1::VerifyResponse { coverage, ..response };
-        // Whoever may not see them is told why, and nothing that leads further.
+        // A denied caller gets the reason and no further data.
         let permitted = |deed| view.permitted(id, self.institution, deed, self.purpose, now);
         let is_statement = |basis: &Option<Basis>| {
             let consent = basis.filter(|basis| basis.kind == BasisKind::Consent);
@@ -177,7 +179,7 @@ impl Question {
         match permitted(deed).or_else(received) {
             Err(refusal) => refused(response, &refusal),
             Ok(basis) => {
-                // One staff member's statement opens nothing of the person's record.
+                // One staff member's statement discloses nothing of the person's record.
                 let hidden = is_statement(&basis);
                 let answering =
                     view.answering(id, now).ok().filter(|_| !hidden).unwrap_or_default();
@@ -202,7 +204,7 @@ impl Question {
     }
 }
 
-/// For which institution somebody asks: their own, also where they do not say.
+/// Returns the institution that the request is for; by default the caller's own.
 fn institution(call: &Call, view: &View, code: &str) -> Result<InstitutionCode, Complaint> {
     if code.is_empty()
         && call.who.proven().is_some()
@@ -214,8 +216,8 @@ fn institution(call: &Call, view: &View, code: &str) -> Result<InstitutionCode, 
     call.who.on_behalf_of(view, Some(asked)).map(|_| asked)
 }
 
-/// Since when what they may be seen by has held: their affiliation, their permission, or an order
-/// that says from when it counts.
+/// Returns the start date of the applicable basis: the affiliation, the consent, or an order that
+/// specifies one.
 fn since(view: &View, own: Option<&Affiliation>, basis: Option<&Basis>) -> Option<Day> {
     let Some(basis) = basis else { return own.map(|own| own.from) };
     let began = match basis.kind {

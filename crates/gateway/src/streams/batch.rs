@@ -1,4 +1,5 @@
-//! One message's commands: read one by one, proposed at once, answered in order.
+//! The commands of one stream message: parsed individually, proposed together and answered in
+//! order.
 
 use crate::admission::Who;
 use crate::errors::Complaint;
@@ -13,28 +14,28 @@ use wire::{InputError, v1};
 pub(super) struct Batch {
     who: Who,
     commands: Vec<Command>,
-    /// Outcomes of all, once one of them could not be read; until then there are none.
+    /// The outcomes of all items, once one has failed to parse; empty until then.
     outcomes: Vec<v1::Outcome>,
-    /// Which outcomes are the commands'.
+    /// The index in `outcomes` of each command.
     asked_of: Vec<usize>,
 }
 
-/// What became of a message's commands.
+/// The outcomes of a message's commands.
 pub(super) struct Answered {
-    /// Each one's outcome, in order.
+    /// The outcome of each item, in order.
     pub outcomes: Vec<v1::Outcome>,
-    /// When to send them again, where none could be carried out for now, in milliseconds.
+    /// The retry delay in milliseconds, if the whole batch failed.
     pub retry_after_millis: Option<u32>,
 }
 
 impl Batch {
-    /// Room for this many commands of somebody.
+    /// Creates a caller's batch with capacity for `commands` commands.
     pub fn with_capacity(who: Who, commands: usize) -> Self {
         let commands = Vec::with_capacity(commands);
         Self { who, commands, outcomes: Vec::new(), asked_of: Vec::new() }
     }
 
-    /// Adds a command, or the outcome of one that could not be read.
+    /// Adds a command, or the outcome of an item that failed to parse.
     pub fn push(&mut self, command: Result<Command, InputError>) {
         match command {
             Ok(command) => {
@@ -55,7 +56,7 @@ impl Batch {
         }
     }
 
-    /// Proposes the commands, unless the message was refused already, and answers each.
+    /// Proposes the commands, unless the message was already rejected, and returns each outcome.
     pub async fn carry_out(
         mut self,
         edge: &Edge,
@@ -103,7 +104,7 @@ impl Batch {
     }
 }
 
-/// The hold that an act turns into a booking.
+/// Returns the hold that an operation confirms, if any.
 const fn confirmed(act: &Act) -> Option<CommitmentId> {
     match act {
         Act::Confirm(confirm) => Some(confirm.commitment),
@@ -111,8 +112,8 @@ const fn confirmed(act: &Act) -> Option<CommitmentId> {
     }
 }
 
-/// What else its person has that is in the way of what was granted or confirmed, as far as this
-/// node has heard.
+/// Returns the person's commitments that conflict with the one granted or confirmed, according to
+/// the local view.
 fn in_the_way(edge: &Edge, applied: &Applied, confirmed: Option<CommitmentId>) -> Vec<u64> {
     let first = match &applied.outcome {
         Outcome::Done(Done::Granted(granted)) => Some(granted.first),

@@ -1,4 +1,4 @@
-//! Operations in bulk: one message up is one proposal and one message down.
+//! Bulk operations: each request message is one proposal and gets one response message.
 
 use super::batch::Batch;
 use super::{Answer, broken, until_closing};
@@ -19,11 +19,11 @@ use tonic::Streaming;
 use wire::convert::{bulk, request};
 use wire::{FieldError, InputError, Problem, v1};
 
-/// The stream's answers.
+/// The response stream.
 pub(crate) type Answers = Answer<v1::StreamBookingsResponse>;
 
-/// Opens a stream. Messages are proposed in the order in which they come, several at a time, and
-/// answered in that order.
+/// Opens a stream. Messages are proposed in arrival order, several at a time, and answered in that
+/// order.
 pub(crate) fn open(
     edge: &Arc<Edge>,
     call: Call,
@@ -59,7 +59,7 @@ struct Bulk {
     opened: Option<Opened>,
 }
 
-/// What the first message said.
+/// The stream's parameters, from its first message.
 #[derive(Clone, Copy)]
 struct Opened {
     stream: u128,
@@ -77,8 +77,8 @@ struct Message {
 }
 
 impl Bulk {
-    /// Reads a message. What is wrong with one operation is that operation's outcome; what is
-    /// wrong with the message ends the stream.
+    /// Parses a message. An invalid operation gets an error outcome; an invalid message ends the
+    /// stream.
     async fn read(&mut self, message: &v1::StreamBookingsRequest) -> Result<Message, Complaint> {
         let opened = self.opened(message)?;
         let given = message.operations.len();

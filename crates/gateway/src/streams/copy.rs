@@ -1,4 +1,4 @@
-//! The newest checkpoint of this node, on its way to somebody who keeps it.
+//! Streams this node's newest checkpoint to a client, as a backup.
 
 use super::{Answer, destination, until_closing};
 use crate::admission::Call;
@@ -13,7 +13,7 @@ use v1::copy_snapshot_response::Part;
 use wire::v1;
 use wire::v1::ErrorReason;
 
-/// A checkpoint, part after part.
+/// A checkpoint, as a stream of parts.
 pub(crate) type SnapshotCopy = Answer<v1::CopySnapshotResponse>;
 
 /// Opens the newest checkpoint. Each chunk is read when the connection can take it.
@@ -44,7 +44,7 @@ pub(crate) async fn open(
     Ok(until_closing(edge, call, parts))
 }
 
-/// A chunk; the end behind the last one.
+/// Returns chunk `at`, or the end marker after the last chunk.
 fn part(copy: &CheckpointCopy, at: usize) -> Result<Part, Complaint> {
     let Some(chunk) = copy.chunk(at) else {
         return Ok(Part::End(v1::SnapshotEnd {

@@ -1,4 +1,4 @@
-//! What happens, as watchers are told it.
+//! Converts a replica watch to event messages and bookmarks.
 
 use crate::errors::Complaint;
 use crate::limits::{BOOKMARK_INTERVAL, EVENTS_PER_MESSAGE_MAX};
@@ -15,28 +15,28 @@ use wire::{time, v1};
 
 /// One message to a watcher.
 pub(super) enum Told {
-    /// Something happened.
+    /// New events.
     Events(v1::Events),
-    /// Nothing happened for a while.
+    /// The current revision, sent after a period without events.
     Bookmark(v1::Bookmark),
 }
 
-/// Which events a watcher is told, and how.
+/// A watcher's event filter and conversion.
 #[derive(Clone, Copy)]
 pub(super) struct Interest {
-    /// Only this facility's.
+    /// If set, only this facility's events.
     pub facility: Option<FacilityId>,
-    /// As a message; `None` for an event that is of no interest.
+    /// Converts an event to its message, or returns `None` to skip it.
     pub message: fn(&View, &Event) -> Option<v1::Event>,
 }
 
-/// Everything that happened, in names.
+/// Converts any event to its message.
 pub(super) fn everything(view: &View, event: &Event) -> Option<v1::Event> {
     Some(event::message(view, event))
 }
 
 impl Edge {
-    /// Begins to watch after a revision, waiting for it when it has not come here yet.
+    /// Starts a watch after a revision, first waiting for this node to reach it.
     pub(crate) async fn watch_after(
         &self,
         revision: Revision,
@@ -52,7 +52,7 @@ impl Edge {
     }
 }
 
-/// What happens after `seen`, until the reader is cut.
+/// Streams the events after `seen` until the watch fails.
 pub(super) fn told(
     edge: Arc<Edge>,
     watching: Watch,
@@ -81,15 +81,15 @@ struct Watcher {
     edge: Arc<Edge>,
     watching: Watch,
     interest: Interest,
-    /// Everything up to here was told, or is in the rest.
+    /// All events up to this revision are sent or in `rest`.
     seen: Revision,
     moment: Moment,
     bookmark_due: Instant,
     rest: Option<Rest>,
 }
 
-/// What is left to tell of one entry: shared with everybody who watches, and put into words only
-/// as far as the reader takes it, so that a thousand who do not read cost no more than one.
+/// The unsent events of one entry. They are shared by all watchers and converted only as the
+/// consumer reads, so stalled consumers cost almost no memory.
 struct Rest {
     events: Arc<[Event]>,
     next: usize,
@@ -102,7 +102,7 @@ impl Watcher {
                 self.bookmark_due = Instant::now() + BOOKMARK_INTERVAL;
                 return Ok(Told::Events(events));
             }
-            // A long past may have nothing of interest, and be told without a pause.
+            // Check the timer first: a long backlog without matching events would never time out.
             if Instant::now() < self.bookmark_due
                 && let Ok(happenings) = timeout_at(self.bookmark_due, self.watching.next()).await
             {
@@ -117,16 +117,16 @@ impl Watcher {
 
     fn take(&mut self, happenings: Happenings) {
         self.seen = happenings.through;
-        // An entry of the journal in which nothing happened does not say when that was.
+        // A journal entry without events has no timestamp.
         self.moment = self.moment.max(happenings.moment);
         self.rest = Some(Rest { events: happenings.events, next: 0 });
     }
 
-    /// The next message of what is left; nothing when none of it is of interest.
+    /// Returns the next message from the unsent events; `None` if none matches.
     fn part(&mut self) -> Option<v1::Events> {
         let Rest { events, mut next } = self.rest.take()?;
         let Interest { facility, message } = self.interest;
-        // Made only for what is told: whoever holds a view makes every write copy.
+        // Created lazily, because holding a view forces every write to copy.
         let view = LazyCell::new(|| self.edge.replica.view());
         let told = |at: usize| {
             let event = events.get(at)?;
@@ -138,8 +138,8 @@ impl Watcher {
             part.extend(told(next));
             next += 1;
         }
-        // The part names a revision after which nothing of what follows is lost, which is what
-        // comes before the next event that is told.
+        // Report the revision just before the next matching event, so that resuming from it loses
+        // nothing.
         let following = (next..events.len()).find_map(|at| Some((at, told(at)?.revision)));
         let revision = following.map_or(self.seen.0, |(_, revision)| revision.saturating_sub(1));
         if let Some((next, _)) = following {

@@ -1,6 +1,6 @@
-//! Streams: bulk operations, facilities, watches, and copies of checkpoints. None has a task of its
-//! own: each is a chain of futures that runs when its connection can take more, so a reader that
-//! does not read holds back only itself.
+//! Streaming RPCs: bulk operations, facility streams, watches and checkpoint backups. None has its
+//! own task: each is polled only when its connection can take more, so a slow consumer delays only
+//! itself.
 
 pub(crate) mod audit;
 mod batch;
@@ -26,22 +26,22 @@ use tonic::{Code, Request, Status};
 use wire::v1::ErrorReason;
 use wire::{FieldError, Problem, v1};
 
-/// A stream of answers.
+/// A response stream.
 pub(crate) type Answer<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 
-/// Who pays for what comes over a stream.
+/// Returns the rate-limit identity for a stream's messages.
 pub(crate) fn payer<T>(request: &Request<T>) -> Payer {
     request.extensions().get().copied().unwrap_or_default()
 }
 
-/// Whether somebody reads who answers for the register: that they have the events of a facility is
-/// journalled, where the facility itself reads them all day long.
+/// Returns whether the reader is an operator or auditor. Their reads of a facility's events are
+/// journalled as exports, unlike the facility's own continuous reads.
 fn of_register(call: &Call, author: Option<&v1::Author>) -> Result<bool, Complaint> {
     let author = call.who.author(author)?;
     Ok(author.is_some_and(|author| matches!(author.role, Role::Operator | Role::Auditor)))
 }
 
-/// Where something that is carried away goes, which must be where the cluster's data may be.
+/// Parses an export's destination, which must be an allowed jurisdiction.
 fn destination(edge: &Edge, asked: &str) -> Result<Jurisdiction, Complaint> {
     if asked.is_empty() {
         return Err(FieldError::new("jurisdiction", Problem::Missing).into());
@@ -59,7 +59,7 @@ fn destination(edge: &Edge, asked: &str) -> Result<Jurisdiction, Complaint> {
     }
 }
 
-/// What became of a message that did not come whole: one that is too large is told so.
+/// Converts a transport error on an incoming message, giving an oversized one a descriptive error.
 fn broken(status: Status, language: Language, bytes_max: usize) -> Status {
     if status.code() == Code::OutOfRange {
         return Complaint::message_too_large(bytes_max).status(language);
@@ -67,8 +67,8 @@ fn broken(status: Status, language: Language, bytes_max: usize) -> Status {
     status
 }
 
-/// The same stream, which ends as soon as the node stops or its caller's login ends, and then says
-/// so.
+/// Ends a stream, with the reason as its last item, when the node stops or the caller's credentials
+/// become invalid.
 fn until_closing<T: Send + 'static>(
     edge: &Arc<Edge>,
     call: &Call,
@@ -77,7 +77,7 @@ fn until_closing<T: Send + 'static>(
     let (language, who, mut closing) = (call.language, call.who, edge.closing.clone());
     let (looking, telling) = (Arc::clone(edge), Arc::clone(edge));
     let stop = Box::pin(async move {
-        // A node that is gone without a word has stopped as well.
+        // A dropped sender also means that the node has stopped.
         let closed = closing.wait_for(|closing| *closing);
         if who.proven().is_none() {
             drop(closed.await);

@@ -1,4 +1,4 @@
-//! Watches: what stands first, where asked for, and then what happens.
+//! Watches: the current state first, if requested, and then the changes.
 
 use super::happenings::{self, Interest, Told};
 use super::{Answer, of_register, until_closing};
@@ -19,7 +19,7 @@ use wire::{names, v1};
 
 /// A watch of beds and slots.
 pub(crate) type CapacityWatch = Answer<v1::WatchCapacityResponse>;
-/// A watch of everything.
+/// A watch of all events.
 pub(crate) type Watch = Answer<v1::WatchResponse>;
 
 /// Opens a watch of beds and slots.
@@ -53,7 +53,7 @@ pub(crate) async fn open_capacity(
     Ok(until_closing(edge, call, messages))
 }
 
-/// Opens a watch of everything.
+/// Opens a watch of all events.
 pub(crate) async fn open(
     edge: &Arc<Edge>,
     call: &Call,
@@ -61,7 +61,7 @@ pub(crate) async fn open(
 ) -> Result<Watch, Complaint> {
     let permit = edge.admission.stream()?;
     let view = edge.replica.view();
-    // Whoever may see one facility alone need not name it.
+    // A caller restricted to one facility need not specify it.
     let own = call.who.facility.filter(|_| call.who.own_only);
     let own = own.and_then(|code| view.resolve(&code));
     let facility = read_facility(&view, &asked.facility)?.or(own);
@@ -95,7 +95,7 @@ fn read_facility(view: &View, name: &str) -> Result<Option<FacilityId>, Complain
     Ok(Some(names::facility(view, "facility", name)?))
 }
 
-/// The beds as they stand, in parts.
+/// Returns the current bed capacities, split into messages.
 fn current(view: &View, facility: Option<FacilityId>, now: Moment) -> Vec<v1::CurrentCapacities> {
     let services = view.services_from(ServiceId(0));
     let wanted = services.filter(|(_, found)| facility.is_none_or(|id| id == found.facility));
@@ -117,7 +117,7 @@ fn current(view: &View, facility: Option<FacilityId>, now: Moment) -> Vec<v1::Cu
     parts
 }
 
-/// What changes how much room there is; whose room it is stays untold.
+/// Converts an event that changes capacity, with its personal data removed.
 fn beds_and_slots(view: &View, happened: &Event) -> Option<v1::Event> {
     let changes_room = matches!(
         happened.happening,

@@ -1,4 +1,4 @@
-//! Confirming an appointment, waiting for one, and series.
+//! Attendance confirmation, waiting lists and series.
 
 use crate::callers::{HOSPITAL, Served};
 use crate::schedules::{ROOM, clinic, hour, slots, soon};
@@ -10,7 +10,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 
 pub const DESK: Option<v1::Author> = Some(v1::Author { principal: 1, role: v1::Role::Desk as i32 });
 
-/// A changing request with these fields.
+/// Builds a change request with these fields and a new request id.
 macro_rules! asked {
     ($request:ident { $($field:ident: $value:expr),* }) => {
         v1::$request { $($field: $value,)* request_id: request_id(), ..Default::default() }

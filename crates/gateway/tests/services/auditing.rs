@@ -1,4 +1,4 @@
-//! What an auditor is told: heads, proofs, exports, and what happened, from any revision on.
+//! The audit service: tree heads, proofs, exports and event streams.
 
 use crate::world::{World, book, reason, ward};
 use audit::{Inclusion, Jurisdiction, SignedHead, Signer, leaf, verify};
@@ -16,7 +16,7 @@ fn signer() -> Signer {
     Signer::new(&[4; 32])
 }
 
-/// A node that signs, and whose data may be in Mexico.
+/// Returns settings with a signing key and Mexico as the only jurisdiction.
 pub fn signing() -> Settings {
     let attestation = Attestation {
         cluster: "three".to_owned(),
@@ -28,7 +28,7 @@ pub fn signing() -> Settings {
     Settings { attestation: Some(attestation), ..Settings::default() }
 }
 
-/// A node that signs, with two hospitals.
+/// Starts a signing node with two hospitals.
 async fn ready() -> (World, AuditServiceClient<Channel>) {
     let world = World::tuned(1, signing()).await;
     for clues in [HOSPITAL, OTHER] {
@@ -39,14 +39,14 @@ async fn ready() -> (World, AuditServiceClient<Channel>) {
     (world, auditor)
 }
 
-/// Books for somebody; the revision.
+/// Books a bed for a person and returns the revision.
 async fn taken(world: &World, clues: &str, person: u8) -> u64 {
     let request = v1::BookRequest { person: vec![person; 16].into(), ..book(&ward(clues)) };
     let granted = world.booking().await.book(request).await.expect("there is room");
     granted.into_inner().revision
 }
 
-/// The signed head at a revision, once the index has come so far.
+/// Returns the signed head at a revision, once the index has reached it.
 async fn head(auditor: &mut AuditServiceClient<Channel>, revision: u64) -> v1::SignedHead {
     for _ in 0..100 {
         match auditor.get_head(v1::GetHeadRequest { revision: Some(revision) }).await {

@@ -1,4 +1,4 @@
-//! Holding and booking, one call at a time.
+//! Holding and booking through unary calls.
 
 use crate::world::{World, book, leg, reason, request_id, ward};
 use tonic_types::StatusExt;

@@ -1,4 +1,4 @@
-//! Operations in bulk.
+//! Bulk operations.
 
 use crate::world::{World, reason, request_id};
 use tokio_stream::wrappers::ReceiverStream;
@@ -30,7 +30,7 @@ fn message(stream: &str, first: u64, operations: Vec<v1::Operation>) -> v1::Stre
     }
 }
 
-/// Sends messages on one stream and collects the answers.
+/// Sends messages on one stream and collects the responses.
 async fn send(
     world: &World,
     messages: Vec<v1::StreamBookingsRequest>,

@@ -1,4 +1,4 @@
-//! Calendars that telephones subscribe to: whose they are, and until when.
+//! Calendar subscriptions: ownership and revocation.
 
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::reads::readers;
@@ -23,7 +23,7 @@ async fn share(by: &Asked, asked: v1::ShareCalendarRequest) -> Result<String, St
     shared.map(|shared| shared.into_inner().secret).map_err(|status| reason(&status))
 }
 
-/// How many appointments somebody without a login is shown.
+/// Returns the number of entries that an anonymous caller gets with this secret.
 async fn shown(served: &Served, secret: &str) -> Result<usize, String> {
     let asked = v1::GetCalendarRequest { secret: secret.into() };
     let found = Access::new(served.nobody()).get_calendar(asked).await;

@@ -1,4 +1,4 @@
-//! Callers who prove who they are, as they meet the table of rights: every method with every role.
+//! Authenticated callers against the access table: every method with every role.
 
 use crate::tokens::login;
 use crate::world::{World, book, reason, report, request_id, ward};
@@ -33,15 +33,15 @@ use wire::v1::referral_service_client::ReferralServiceClient;
 pub const HOSPITAL: &str = "OCIMB000010";
 const NEIGHBOUR: &str = "OCIMB000020";
 
-/// The services as somebody finds them whose connection comes from elsewhere.
+/// The gateway's services, as seen from a remote connection.
 pub type Asked = BoxCloneService<http::Request<Body>, http::Response<Body>, Infallible>;
 
-/// A node with two hospitals that serves those who have a login.
+/// A node with two hospitals that requires authentication.
 pub struct Served {
     pub world: World,
     routes: Routes,
     issuer: Issuer,
-    /// Without it the node has stopped.
+    /// Kept alive, because dropping it counts as the node stopping.
     _gateway: Gateway,
 }
 
@@ -50,7 +50,7 @@ impl Served {
         Self::with("").await
     }
 
-    /// The same, whose citizens sign in by a Llave MX that is asked so.
+    /// Like `new`, with these Llave MX settings for citizen sign-in.
     pub async fn with(llave_mx: &str) -> Self {
         let world = World::new(1).await;
         world.newest_level().await;
@@ -74,17 +74,17 @@ impl Served {
         Self { world, routes, issuer, _gateway: gateway }
     }
 
-    /// The services for whoever has a token with this login.
+    /// Returns the services for a caller with a token for these claims.
     pub fn signed_in(&self, login: &Login) -> Asked {
         self.bearing(&self.issuer.issue(login).expect("it may be issued"))
     }
 
-    /// The services for whoever has no login.
+    /// Returns the services for an anonymous caller.
     pub fn nobody(&self) -> Asked {
         self.by("nobody")
     }
 
-    /// The services for whoever has this token.
+    /// Returns the services for a caller with this token.
     pub fn bearing(&self, token: &str) -> Asked {
         let value = format!("Bearer {token}").parse::<http::HeaderValue>().expect("plain text");
         let sign = move |mut request: http::Request<Body>| {
@@ -94,7 +94,7 @@ impl Served {
         BoxCloneService::new(self.by("nobody").map_request(sign))
     }
 
-    /// The services for whoever has this certificate, which ends so much later.
+    /// Returns the services for a caller with this certificate, which expires in `seconds` seconds.
     fn shown(&self, certified: Option<Certified>, seconds: u64) -> Asked {
         let now = SystemTime::UNIX_EPOCH.elapsed().expect("it is later than 1970").as_secs();
         let certificate = certified.map(|certified| {
@@ -119,7 +119,7 @@ impl Served {
     }
 }
 
-/// What the file of callers says of citizens, with the files that it names.
+/// Writes the citizen sign-in files and returns the matching part of the `callers` file.
 fn citizens(folder: &Path, llave_mx: &str) -> String {
     let [own, published, asked] =
         ["own.toml", "own.json", "llave-mx.toml"].map(|name| folder.join(name));
@@ -143,7 +143,7 @@ fn facility(clues: &str) -> Certified {
     Certified::Facility { cluster: "three".into(), clues }
 }
 
-/// Every published method: its path.
+/// Returns the path of every published method.
 fn methods() -> Vec<String> {
     let files = FileDescriptorSet::decode(v1::FILE_DESCRIPTOR_SET).expect("they were generated");
     let files = files.file.iter().filter(|file| file.package() == "cupo.v1");
@@ -155,7 +155,7 @@ fn methods() -> Vec<String> {
     methods.collect()
 }
 
-/// Sends an empty message, and says whether the caller was let in to say more.
+/// Sends an empty message and returns whether the caller passed authorization.
 async fn is_let_in(asked: &Asked, path: &str) -> bool {
     let empty = http::Request::post(format!("http://cupo{path}"))
         .header("content-type", "application/grpc")
@@ -168,7 +168,7 @@ async fn is_let_in(asked: &Asked, path: &str) -> bool {
     !matches!(&*reason(&status), "LOGIN_MISSING" | "OTHER_ROLE")
 }
 
-/// The table as its readers know it. A new method is shown here before anybody may call it.
+/// A snapshot of the access table, so that each new method's rule gets reviewed.
 #[tokio::test]
 async fn each_role_calls_its_own_methods_and_no_other() {
     const CALLERS: [&str; 6] = ["nobody", "desk", "facility", "citizen", "operator", "auditor"];
@@ -306,7 +306,7 @@ async fn who_presents_something_wrong_is_refused_also_where_nothing_is_needed() 
     assert_eq!(found.proof(), v1::CallerProof::Certificate);
     assert_eq!((&*found.facility, &*found.institution_code), ("facilities/OCIMB000010", "IMB"));
     assert!(found.expire_time.is_some());
-    // Whoever is on the same machine is taken at their word.
+    // Localhost callers are trusted without authentication.
     let channel = served.world.channel(0).await;
     let here = AccessServiceClient::new(channel).get_caller(v1::GetCallerRequest {}).await;
     assert_eq!(here.expect("it answers").into_inner().proof(), v1::CallerProof::Word);

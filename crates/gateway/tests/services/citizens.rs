@@ -1,4 +1,4 @@
-//! Citizens who sign in: by Llave MX, or at a counter.
+//! Citizen sign-in, through Llave MX or at a counter.
 
 use crate::callers::Served;
 use crate::people::{by_curp, curp, register};
@@ -17,7 +17,7 @@ use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 
-/// A Llave MX on this machine, which knows one person by every code: where it is, for a file.
+/// Starts a local Llave MX mock that maps every code to one person, and returns its settings file.
 fn llave_mx(curp: &str, level: &str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = listener.local_addr().expect("it listens");
@@ -29,7 +29,7 @@ fn llave_mx(curp: &str, level: &str) -> String {
             let _ = stream.read(&mut asked);
             let head = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n", person.len());
             let _ = write!(stream, "{head}connection: close\r\n\r\n{person}");
-            // Closing with a part of the question unread would reset the connection.
+            // Closing with part of the request unread would reset the connection.
             let _ = stream.shutdown(std::net::Shutdown::Write);
             let _ = std::io::copy(&mut stream, &mut std::io::sink());
         }
@@ -41,10 +41,10 @@ fn llave_mx(curp: &str, level: &str) -> String {
     )
 }
 
-/// The day so many days from now.
+/// Returns the day `ahead` days from now.
 fn day(ahead: i32) -> Day {
     let now = SystemTime::UNIX_EPOCH.elapsed().expect("it is later than 1970").as_secs();
-    // Through its date, as `cupo credential sign` reads a day.
+    // Convert through the date text, as `cupo credential sign` does.
     let today = wire::time::day_text(ledger::model::Day::of(Moment::from_seconds(now)));
     Day(Day::parse(&today).expect("a date").0 + ahead)
 }
@@ -53,7 +53,7 @@ fn signer(seed: u8) -> Issuer {
     Issuer::generate(&Fresh::new([seed; 32]))
 }
 
-/// What takes the credentials of the first signer.
+/// Returns a verifier that trusts signer 1.
 pub fn verifier() -> Arc<Verifier> {
     let key = PublishedKey::of(&signer(1), day(-2), day(9), day(9)).expect("its days are in order");
     Arc::new(Verifier::new(PublishedKeys::new(vec![key]).expect("it is one")))

@@ -1,4 +1,4 @@
-//! The worker beside the leader: whoever asks is offered places without anybody's doing.
+//! The dispatcher: referrals get offers automatically.
 
 use crate::world::{World, request_id};
 use gateway::Settings;
@@ -38,7 +38,7 @@ async fn refer(client: &mut Client, triage: v1::Triage) -> String {
     created.name
 }
 
-/// A referral's whole story, once this node's history tells of its acceptance.
+/// Returns a referral's history, once the index includes its acceptance.
 async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
     for _ in 0..200 {
         let asked = v1::ListReferralHistoryRequest {
@@ -61,7 +61,7 @@ async fn story(client: &mut Client, name: &str) -> Vec<v1::ReferralChange> {
     panic!("the history does not tell of {name}");
 }
 
-/// The referral once it has reached this stage.
+/// Waits for a referral to reach this stage and returns it.
 async fn at(client: &mut Client, name: &str, stage: v1::ReferralStage) -> v1::Referral {
     for _ in 0..200 {
         let asked = v1::GetReferralRequest { name: name.into(), consistency: None };
@@ -113,7 +113,7 @@ async fn who_cannot_wait_has_a_bed_at_once_and_who_can_gets_what_is_left() {
     let red = refer(&mut client, v1::Triage::Red).await;
     at(&mut client, &red, v1::ReferralStage::Accepted).await;
     let green = refer(&mut client, v1::Triage::Green).await;
-    // There is no bed now: it waits, and the record says why.
+    // No bed is left: the referral waits, and its decision records why.
     let waiting = loop {
         let found = at(&mut client, &green, v1::ReferralStage::Searching).await;
         if found.decision.is_some() {
@@ -125,7 +125,7 @@ async fn who_cannot_wait_has_a_bed_at_once_and_who_can_gets_what_is_left() {
     assert_eq!(why.rows, []);
     let reasons: Vec<_> = why.exclusions.iter().map(|left| (left.reason, left.count)).collect();
     assert_eq!(reasons, [(v1::ExclusionReason::Full as i32, 1)]);
-    // A bed is freed, and offered at once to who waits.
+    // A freed bed is offered to the waiting referral immediately.
     world.report("OCIMB000022", 2, 3).await;
     at(&mut client, &green, v1::ReferralStage::Offered).await;
 }

@@ -1,4 +1,4 @@
-//! What identifies a patient, from the desk that seals it to the facility that opens it.
+//! Envelopes, from sealing at the desk to opening at the facility.
 
 use crate::permission::{DESK, FACILITY, HOSPITAL, Story, story};
 use crate::world::{reason, request_id};
@@ -7,7 +7,7 @@ use ledger::model::{Clues, CommitmentId, PersonId};
 use std::num::NonZeroU128;
 use wire::v1;
 
-/// Ana's booking, by its name, and what an envelope of hers is sealed for.
+/// Books for Ana, and returns the booking's name and the envelope destination.
 async fn booked(story: &Story) -> (String, Destination) {
     let held = story.permitted().await;
     story.confirm(&held).await.expect("she said yes");
@@ -25,7 +25,7 @@ fn key() -> FacilityKey {
     FacilityKey::generate(facility, &Fresh::new([7; 32]))
 }
 
-/// The hospital publishes a key.
+/// Publishes an envelope key for the hospital.
 async fn publish(story: &Story, public: &[u8], author: v1::Author) -> Result<(), tonic::Status> {
     let request = v1::PublishEnvelopeKeyRequest {
         name: format!("facilities/{HOSPITAL}"),
@@ -37,8 +37,8 @@ async fn publish(story: &Story, public: &[u8], author: v1::Author) -> Result<(),
     story.world.catalogue().await.publish_envelope_key(request).await.map(drop)
 }
 
-/// A desk finds the newest key in the catalogue, and what is sealed to a key that nobody published
-/// there is refused before it reaches a facility that could not open it.
+/// A desk finds the newest key in the catalogue. An envelope sealed to an unpublished key is
+/// rejected, because the facility could not open it.
 #[tokio::test]
 async fn an_envelope_is_sealed_to_a_key_of_the_catalogue() {
     let story = story().await;
@@ -97,7 +97,7 @@ async fn what_identifies_the_patient_is_opened_by_the_facility_alone() {
     let plain = desk.attach_envelope(attach(note.to_vec())).await.expect_err("it is not sealed");
     assert_eq!(reason(&plain), "INVALID_ARGUMENT");
     assert!(!format!("{plain:?}").contains("Ana"));
-    // She permitted a booking, and nothing was said of her documents.
+    // Her consent covers the booking, but not her documents.
     let refused = desk.attach_envelope(attach(sealed.to_bytes())).await.expect_err("not those");
     assert_eq!(reason(&refused), "NEEDS_PERMISSION");
     let documents = story.shows_her_documents().await;
@@ -119,7 +119,7 @@ async fn what_identifies_the_patient_is_opened_by_the_facility_alone() {
     let opened = open(&envelope, &key, &destination).expect("it is sealed to this key");
     assert_eq!(&opened[..], note);
 
-    // What she withdraws counts for a request that is sent again, too.
+    // Withdrawn consent also applies to a repeated request.
     story.withdraws(documents).await;
     let refused = desk.release_envelope(asked).await.expect_err("she withdrew it");
     assert_eq!(reason(&refused), "NEEDS_PERMISSION");
@@ -135,8 +135,7 @@ async fn what_identifies_the_patient_is_opened_by_the_facility_alone() {
     assert_eq!(reason(&gone), "NO_ENVELOPE");
 }
 
-/// However often an envelope is replaced while it is asked for, what is handed out is what was
-/// journalled.
+/// Even while an envelope is being replaced, the one returned is the one journalled.
 #[tokio::test]
 async fn what_is_handed_over_is_what_was_released() {
     let story = story().await;

@@ -15,11 +15,11 @@ const OTHER: &str = "OCIMB000022";
 struct Facility {
     up: mpsc::Sender<v1::StreamCapacityRequest>,
     down: Streaming<v1::StreamCapacityResponse>,
-    /// Changes that were heard and not looked at yet.
+    /// Changes received but not yet consumed.
     heard: VecDeque<Change>,
 }
 
-/// How a commitment changed, and from where the stream may be resumed.
+/// A commitment change, with the revision from which the stream can resume.
 type Change = (v1::commitment_change::Kind, v1::CommitmentChange, u64);
 
 impl Facility {
@@ -47,7 +47,7 @@ impl Facility {
         message.expect("the stream goes on").message.expect("it says something")
     }
 
-    /// The next change of a commitment, whatever comes between.
+    /// Returns the next commitment change, skipping other messages.
     async fn change(&mut self) -> Change {
         loop {
             if let Some(change) = self.heard.pop_front() {
@@ -110,7 +110,7 @@ async fn reports_go_up_and_commitments_come_down() {
     use v1::commitment_change::Kind::{Arrived, Ended};
     assert_eq!(kinds, [Arrived, Ended]);
 
-    // Who was cut off before the answers came says it again, on whatever stream.
+    // A facility that was disconnected before the outcomes arrived can resend on any stream.
     let mut again = Facility::open(&world, None).await;
     again.say(vec![item(1, Item::Discharged(change.id))]).await;
     assert_eq!(again.outcomes().await[0].reason(), v1::ErrorReason::Unspecified);
@@ -219,11 +219,11 @@ async fn who_counts_beds_needs_no_numbers() {
         (ward.outcome.as_ref().map(v1::Outcome::reason), free)
     };
     use v1::ErrorReason::{UnknownFacility, Unspecified};
-    // Six beds are two more than are registered, and one is for the patient who is still to come.
+    // Six beds are two more than registered, and one is held for the expected patient.
     let [known, unknown] = [(Some(Unspecified), Some(2)), (Some(UnknownFacility), None)];
     assert_eq!(wards.iter().map(told).collect::<Vec<_>>(), [known, unknown, known, known]);
     assert_eq!(wards[2].outcome.as_ref().and_then(|said| said.claim_held_above), Some(4));
     assert_eq!(wards[3].name, ward(HOSPITAL));
-    // The hospital's own system goes on with its numbers.
+    // The hospital's own system continues with its sequence numbers.
     assert_eq!(world.report(HOSPITAL, 8, 2).await.newest_sequence, None);
 }

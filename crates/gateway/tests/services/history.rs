@@ -1,4 +1,4 @@
-//! What happened to bookings.
+//! Booking history.
 
 use crate::world::{World, book, reason, request_id, ward};
 use std::time::{Duration, Instant, SystemTime};

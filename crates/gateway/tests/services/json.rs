@@ -1,4 +1,4 @@
-//! Whoever speaks no gRPC: JSON over HTTP/1.1 and HTTP/2, events, pages in browsers.
+//! Clients without gRPC: JSON over HTTP/1.1 and HTTP/2, server-sent events and browsers.
 
 use crate::tokens::{accepting, login};
 use crate::world::{World, reason, request_id, ward};
@@ -18,7 +18,7 @@ use wire::v1;
 
 const CLUES: &str = "OCIMB000011";
 
-/// What came back: the status, the headers as they stand, and the body.
+/// An HTTP response: status, raw headers and body.
 struct Answer {
     status: u16,
     head: String,
@@ -34,7 +34,7 @@ impl Answer {
         String::from_utf8_lossy(&self.body).into_owned()
     }
 
-    /// The detail of a refusal of this type.
+    /// Returns the error detail of this type.
     fn detail(&self, kind: &str) -> Value {
         let (told, kind) = (self.json(), format!("type.googleapis.com/google.rpc.{kind}"));
         let mut details = told["error"]["details"].as_array().into_iter().flatten();
@@ -42,7 +42,7 @@ impl Answer {
     }
 }
 
-/// Sends a request over HTTP/1.1: the first line, further headers, and a body.
+/// Sends an HTTP/1.1 request with this request line, extra headers and body.
 async fn open(world: &World, line: &str, headers: &str, body: &[u8]) -> BufReader<TcpStream> {
     open_at(world.nodes[0].address, line, headers, body).await
 }
@@ -140,7 +140,7 @@ async fn refusals_say_what_is_wrong_and_what_to_do() {
     assert_eq!(late.detail("ErrorInfo")["reason"], "DEADLINE_TOO_LONG");
 }
 
-/// The same budget as gRPC's, and it is said when to try again.
+/// JSON shares gRPC's rate limit, and reports the retry delay.
 #[tokio::test]
 async fn json_comes_under_the_same_admission() {
     let one = Budget { per_second: NonZeroU32::MIN, burst: NonZeroU32::MIN };
@@ -166,7 +166,7 @@ async fn the_server_tells_of_itself_before_it_is_ready() {
     assert_eq!(ask(&world, "GET /readyz", &Value::Null).await.status, 200);
 }
 
-/// The next event of a stream: its id and what it says.
+/// Returns the id and data of a stream's next event.
 async fn event(stream: &mut BufReader<TcpStream>) -> (String, Value) {
     let (mut id, mut said) = (String::new(), Value::Null);
     loop {
@@ -222,7 +222,7 @@ async fn pages_call_only_from_sites_that_are_named() {
         assert_eq!(refused.status, 403, "{line}");
         assert!(!refused.head.contains("access-control"), "{}", refused.head);
     }
-    // gRPC-Web: a flag, a length and a message; its trailers are a frame of their own.
+    // gRPC-Web framing: a flag, a length and a message. Trailers are a separate frame.
     let frames = format!("{ours}content-type: application/grpc-web+proto\r\nx-grpc-web: 1\r\n");
     let path = "POST /cupo.v1.CatalogueService/ListInstitutions";
     let told = ask_with(&world, path, &frames, &[0; 5]).await;
@@ -249,7 +249,7 @@ async fn json_goes_over_http_2_as_well() {
     );
 }
 
-/// Books so many beds at a node under an idempotency key, with further headers.
+/// Books `beds` beds at a node with an idempotency key and extra headers.
 async fn book_with_key(node: SocketAddr, key: &str, headers: &str, beds: usize) -> Answer {
     let legs = vec![json!({ "candidates": [{ "name": ward(CLUES) }] }); beds];
     let body = json!({ "legs": legs }).to_string();

@@ -1,10 +1,10 @@
-//! The catalogue, and lists page by page.
+//! The catalogue and paginated lists.
 
 use crate::world::{World, book, hospital, reason, request_id, ward};
 use calendar::LocalDate;
 use wire::v1;
 
-/// Codes of so many hospitals of the state of Oaxaca.
+/// Returns the CLUES codes of `count` hospitals in Oaxaca.
 fn codes(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("OCIMB{number:05}0")).collect()
 }
@@ -65,7 +65,7 @@ async fn a_list_goes_on_however_many_read_and_whatever_changes() {
     let world = nation(25).await;
     let mut catalogue = world.catalogue().await;
     let asked = v1::ListFacilitiesRequest { page_size: 10, ..Default::default() };
-    // Every reader begins at another revision.
+    // Each reader starts at a different revision.
     let mut readers = Vec::new();
     for number in 0..40 {
         let page = catalogue.list_facilities(asked.clone()).await.expect("a page").into_inner();
@@ -178,7 +178,7 @@ async fn beds_slots_and_bookings_are_listed() {
     };
     let first = desk.list_bookings(asked.clone()).await.expect("a page").into_inner();
     asked.page_token = first.next_page_token;
-    // Nobody is left out because somebody before them is gone.
+    // Removing an earlier entry does not make the next page skip one.
     let cancel = v1::CancelBookingRequest {
         name: first.commitments[0].name.clone(),
         request_id: request_id(),
@@ -191,7 +191,7 @@ async fn beds_slots_and_bookings_are_listed() {
     assert_eq!((numbers(&second.commitments), second.next_page_token), (vec![3], String::new()));
 }
 
-/// First the days with room, then the slots of one of them; one slot stands for its service.
+/// Lists the days with free slots, then one day's slots, using a slot name to identify the service.
 async fn days_are_chosen(world: &World, service: &str) {
     let mut capacity = world.capacity().await;
     let mut days = Vec::new();

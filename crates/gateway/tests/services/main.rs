@@ -1,4 +1,4 @@
-//! The services as clients see them: real sockets, real agreement, disks in memory.
+//! Tests the services as clients see them, with real sockets and consensus, and in-memory disks.
 
 mod appointments;
 mod auditing;

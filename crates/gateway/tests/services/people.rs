@@ -1,4 +1,4 @@
-//! People at the edge: an identifier comes in, a number goes on.
+//! The people service: identifiers are pseudonymized in the gateway and mapped to person ids.
 
 use crate::world::{World, reason, request_id, serve};
 use gateway::Settings;
@@ -9,10 +9,10 @@ use tonic_types::StatusExt;
 use wire::v1;
 use wire::v1::person_reference::Person as Named;
 
-/// Somebody of the register.
+/// An operator of the registry.
 const ASKER: v1::Author = v1::Author { principal: 3, role: v1::Role::Operator as i32 };
 
-/// A CURP of nobody: its last digit is the one the rule asks for.
+/// Completes a fictitious CURP with its check digit.
 pub fn curp(first: &str) -> String {
     let all = (0..10).map(|digit| format!("{first}{digit}"));
     all.into_iter().find(|text| Curp::parse(text).is_ok()).expect("one digit fits")
@@ -22,7 +22,7 @@ pub fn by_curp(curp: &str) -> Option<v1::PersonReference> {
     Some(v1::PersonReference { person: Some(Named::Curp(curp.to_owned())), ..Default::default() })
 }
 
-/// Keys of the edge: those before the current one are being rotated out.
+/// Returns settings with identity keys 1 to `current`. The older ones are being rotated out.
 pub fn keys(current: u8) -> Settings {
     keys_since(1, current)
 }
@@ -49,7 +49,7 @@ fn show(person: Option<v1::PersonReference>) -> v1::GetPersonRequest {
     v1::GetPersonRequest { person, author: Some(ASKER), ..Default::default() }
 }
 
-/// A part of a feed that says nothing yet.
+/// Returns a feed part without lines.
 fn feed(sequence: u64) -> v1::FeedAffiliationsRequest {
     v1::FeedAffiliationsRequest {
         institution_code: "IMB".into(),
@@ -99,8 +99,8 @@ async fn an_identifier_leads_to_one_person_whoever_asks_and_under_whatever_key()
     assert_eq!((person.standing(), person.links), (v1::Standing::Registered, 1));
 }
 
-/// A key is rotated out: whoever was known by it is known by the next one, and by that one alone,
-/// once they are registered again or an institution speaks of them.
+/// During a key rotation, a person moves to the new key, and loses the old token, when they are
+/// registered again or appear in a feed.
 #[tokio::test]
 async fn people_go_from_one_key_to_the_next() {
     let old = World::tuned(1, keys(1)).await;
@@ -134,7 +134,7 @@ async fn people_go_from_one_key_to_the_next() {
     }
 }
 
-/// Somebody's identifier was linked to another, who is rid of it again.
+/// An identifier that was linked to the wrong person is unlinked again.
 #[tokio::test]
 async fn a_wrong_link_is_undone() {
     let world = World::tuned(1, keys(1)).await;
@@ -249,8 +249,8 @@ async fn feeds_go_on_where_they_stopped() {
     );
 }
 
-/// Whoever had themselves erased cannot be told, by an identifier, from whoever never was: nothing
-/// leads to them any more. Whoever still has the number is told that nobody is behind it.
+/// By identifier, an erased person is indistinguishable from one who was never registered. A lookup
+/// by the old person id reports the erasure.
 #[tokio::test]
 async fn whoever_was_erased_is_nobody_to_a_counter() {
     let world = World::tuned(1, keys(1)).await;

@@ -1,4 +1,4 @@
-//! Permission across institutions, from the counter to the journal.
+//! Cross-institution consent, from the counter to the journal.
 
 use crate::people::{by_curp, curp, keys, register};
 use crate::world::{World, leg, reason, request_id, ward};
@@ -10,14 +10,15 @@ use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 
 pub const HOSPITAL: &str = "OCIMB000010";
-/// How long the history may take to follow.
+/// Time allowed for the index to catch up.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(10);
 pub const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator as i32 };
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
 pub const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 };
 pub const FACILITY: v1::Author = v1::Author { principal: 6, role: v1::Role::Facility as i32 };
 
-/// Everything by consent; a place may wait for an answer; an emergency counts for booking.
+/// Returns a policy in which consent permits everything, a pending consent request permits a hold,
+/// and an emergency permits booking.
 pub fn policy() -> v1::Policy {
     use v1::{BasisKind, Deed, Purpose};
     let rule = |basis: BasisKind, deeds: &[Deed], purposes: &[Purpose]| v1::Rule {
@@ -47,7 +48,7 @@ pub fn policy() -> v1::Policy {
     }
 }
 
-/// A hospital of IMB with four free beds, and Ana, for whom IMS answers.
+/// An IMB hospital with four free beds, and Ana, who is covered by IMS.
 pub struct Story {
     pub world: World,
     ana: String,
@@ -89,7 +90,7 @@ pub async fn story() -> Story {
 }
 
 impl Story {
-    /// Ana, by her number.
+    /// Returns a reference to Ana by person id.
     pub fn by_number(&self) -> Option<v1::PersonReference> {
         let person = Some(v1::person_reference::Person::Number(self.number.clone()));
         Some(v1::PersonReference { person, ..Default::default() })
@@ -132,7 +133,7 @@ impl Story {
         self.world.booking().await.confirm_hold(confirm).await.map(drop)
     }
 
-    /// Ana permits that her documents are read at the hospital; gives the permission's number.
+    /// Grants Ana's consent for the hospital to read her documents, and returns its id.
     pub async fn shows_her_documents(&self) -> u64 {
         let grant = v1::GrantConsentRequest {
             person: by_curp(&self.ana),
@@ -151,7 +152,7 @@ impl Story {
         granted.expect("before a witness").into_inner().id
     }
 
-    /// The first event about a person of which this holds, once the journal has it.
+    /// Waits for the first matching person event in the journal.
     pub async fn event(&self, wanted: impl Fn(&v1::Event) -> bool) -> v1::PersonChange {
         let mut auditor = AuditServiceClient::new(self.world.channel(0).await);
         let asked = v1::TailEventsRequest { follow: true, ..Default::default() };
@@ -183,7 +184,7 @@ impl Story {
         self.world.consents().await.revoke_consent(revoke).await.expect("it stood");
     }
 
-    /// Holds a place while Ana is asked, and she says yes.
+    /// Holds a place with a consent request, which Ana then grants.
     pub async fn permitted(&self) -> v1::GrantResponse {
         let asking = v1::CreateHoldRequest { ask_person: true, ..self.hold() };
         let held = self.world.booking().await.create_hold(asking).await.expect("it waits");
@@ -237,7 +238,7 @@ async fn a_counter_is_told_who_may_be_seen_and_nothing_about_others() {
     assert_eq!(other, nothing, "who may not see her is told why, and no more");
 }
 
-/// By her permission she may be seen since the day she gave it.
+/// With consent, the start date is the day on which it was given.
 #[tokio::test]
 async fn a_counter_is_told_since_when_a_permission_holds() {
     let story = story().await;
@@ -260,8 +261,8 @@ async fn a_counter_is_told_since_when_a_permission_holds() {
     assert!([before, today()].contains(&told.since_date), "{told:?}");
 }
 
-/// A waiting room: a mistyped CURP, and somebody at whom nobody may look without saying who they
-/// are, are told of where they stand, and keep nobody else waiting.
+/// In a batch, a mistyped CURP and a read that needs an author each get their own error, without
+/// failing the others.
 #[tokio::test]
 async fn one_who_cannot_be_verified_holds_up_nobody() {
     let story = story().await;
@@ -401,7 +402,7 @@ async fn an_emergency_crosses_institutions_and_is_justified_afterwards() {
     let owed = policies.list_justifications(list.clone()).await.expect("it reads").into_inner();
     assert!(owed.justifications.is_empty());
 
-    // One that was none leaves its booking to the person's word.
+    // After an emergency declared in error, the patient decides on the booking.
     let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..story.hold() };
     let held = desk.create_hold(red).await.expect("it is said to be urgent").into_inner();
     story.confirm(&held).await.expect("it still is");
@@ -416,7 +417,8 @@ async fn an_emergency_crosses_institutions_and_is_justified_afterwards() {
     assert_eq!(waiting, [(held.grants[0].id, true)]);
 }
 
-/// Where somebody was seen, and for what, is told to nobody whom they cannot see.
+/// Only an identified reader may see a history, and the read appears in the access log of that
+/// person.
 #[tokio::test]
 async fn whoever_looks_at_what_happened_to_somebody_is_journalled() {
     let story = story().await;
@@ -456,8 +458,7 @@ async fn whoever_looks_at_what_happened_to_somebody_is_journalled() {
     }
 }
 
-/// What an institution may not see of another's people it is told at once, and the person later
-/// that it tried.
+/// An institution is denied immediately, and the person can later see the attempt.
 #[tokio::test]
 async fn a_refused_verification_is_journalled() {
     let story = story().await;

@@ -1,4 +1,4 @@
-//! What each caller is shown of a clinic's slots, and when a teleconsultation's link is told.
+//! The slots that each caller can see, and when a teleconsultation's link is revealed.
 
 use crate::appointments::{DESK, asked};
 use crate::schedules::{ROOM, clinic, hour, soon};
@@ -10,7 +10,7 @@ use wire::v1;
 const ZONE: &str = "America/Tijuana";
 const REMOTE: &str = "facilities/OCIMB000010/services/room";
 
-/// A request of a desk at the facility of this service.
+/// Wraps a message in a request from a desk at this service's facility.
 fn at<T>(service: &str, message: T) -> Request<T> {
     let mut request = Request::new(message);
     let clues = service.split('/').nth(1).expect("it names a facility");
@@ -20,7 +20,7 @@ fn at<T>(service: &str, message: T) -> Request<T> {
     request
 }
 
-/// What the counter of a service is shown.
+/// Returns the slots listed at a service's own counter.
 async fn listed(world: &World, service: &str) -> Vec<v1::Slot> {
     let asked = v1::ListSlotsRequest { parent: service.into(), ..Default::default() };
     world.capacity().await.list_slots(at(service, asked)).await.expect("a list").into_inner().slots
@@ -84,7 +84,8 @@ async fn the_counter_is_shown_the_session_that_is_under_way() {
     world.booking().await.book(at(ROOM, book(&own[0].name))).await.expect("there is room");
 }
 
-/// A clinic, and in another zone a specialist whose slots of a day each begin in ten minutes.
+/// Sets up a clinic and, in another time zone, a specialist whose day-long slots start in ten
+/// minutes.
 async fn remote() -> (World, v1::PublishScheduleRequest) {
     let (world, _) = clinic(ZONE, 8).await;
     let mut record = hospital("OCIMB000010", 1);

@@ -1,4 +1,4 @@
-//! Reads that nobody waits for are journalled too: a facility's own, and those without a majority.
+//! Asynchronous read auditing: a facility's own reads, and reads without a quorum.
 
 use crate::callers::HOSPITAL;
 use crate::people::{curp, keys, register};
@@ -13,7 +13,7 @@ use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::event::Happening;
 
-/// Who read the hospital's lists, once the journal has so many.
+/// Waits for `count` reads of the hospital's lists in the journal, and returns their readers.
 pub async fn readers(world: &World, count: usize) -> Vec<u64> {
     let reader = |event: v1::Event| match event.happening? {
         Happening::Cluster(read) if read.read_time.is_some() && read.name.ends_with(HOSPITAL) => {

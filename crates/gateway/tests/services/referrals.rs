@@ -1,4 +1,4 @@
-//! Referrals, from the request for a place until the patient is back.
+//! Referrals, from the request for a place to the counter-referral.
 
 use crate::world::{World, book, reason, request_id, ward};
 use ledger::model::{
@@ -25,7 +25,7 @@ const ANA: [u8; 16] = [7; 16];
 
 pub(crate) type Client = ReferralServiceClient<Channel>;
 
-/// A small hospital that refers, and a larger one with three free beds.
+/// Sets up a referring hospital and a receiving one, each with three free beds.
 pub(crate) async fn ready() -> (World, Client) {
     let world = World::new(1).await;
     for clues in [ORIGIN, HOSPITAL] {
@@ -129,7 +129,7 @@ fn service_of(world: &World, clues: &str) -> ServiceId {
     facility.service(&code).expect("it has a ward")
 }
 
-/// What a search proposes: a bed at a hospital, and why.
+/// Proposes an offer of a bed at a hospital, as the dispatcher would.
 async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str) -> Applied {
     let service = service_of(world, clues);
     let row = Row {
@@ -176,7 +176,7 @@ async fn offer(world: &World, id: u64, round: u32, mode: OfferMode, clues: &str)
     one
 }
 
-/// Slots of the consulting room of the origin, from tomorrow on; the first of them.
+/// Publishes slots for the origin's consulting room from tomorrow on, and returns the first.
 async fn agenda(world: &World) -> String {
     let service = format!("{}/services/room", facility(ORIGIN));
     let shape = v1::AgendaShape {
@@ -199,7 +199,8 @@ async fn agenda(world: &World) -> String {
     format!("{}/slots/{}-0", facility(ORIGIN), published.agenda)
 }
 
-/// A referral that searches: only who is triaged at once is looked for a place at once.
+/// Creates a searching referral. It is triaged in a second step, so that no place is assigned
+/// immediately.
 async fn searching(client: &mut Client) -> v1::ReferralChangeResponse {
     let made = client.create_referral(create()).await.expect("it is asked for").into_inner();
     let triaged = client.triage_referral(triage(&made.name)).await.expect("it waits for that");
@@ -226,7 +227,7 @@ async fn whoever_is_triaged_as_they_are_referred_is_answered_with_a_place() {
         let made = made.into_inner();
         assert!(made.commitment.starts_with(kept) && made.commitment.is_empty() == kept.is_empty());
         stages.push(made.stage());
-        // Somewhere else there is more room by now: it is the same request, and has one answer.
+        // The best place has changed, but a retry must still get the original response.
         world.report(HOSPITAL, 2 + u64::from(made.id as u32), 1).await;
         let again = client.create_referral(asked).await.expect("it is a retry").into_inner();
         assert_eq!(again, made);
@@ -307,7 +308,8 @@ async fn a_patient_is_followed_until_they_are_back() {
     told(&world, made.id).await;
 }
 
-/// The return is owed, booked, given up, and at last it is said why there is none.
+/// Checks that the counter-referral is due, then books it, cancels it, and finally closes it with a
+/// reason.
 async fn returned(world: &World, client: &mut Client, name: &str) {
     use v1::ReferralStage as Stage;
     let owed = |parent: &str, origin: &str| v1::ListReturnsRequest {
@@ -348,7 +350,7 @@ async fn returned(world: &World, client: &mut Client, name: &str) {
     assert_eq!(reason(&refused), "REFERRAL_CLOSED");
 }
 
-/// The whole story is in the journal, under the person's number.
+/// Checks that the journal has the referral's whole history under the patient's id.
 async fn told(world: &World, id: u64) {
     use v1::referral_change::Kind;
     let asked =
@@ -455,7 +457,7 @@ async fn whoever_was_merged_keeps_what_they_sent() {
     }
 }
 
-/// Who sends themself is their state's by what is near them.
+/// A self-referral belongs to the state of the nearest facility.
 #[tokio::test]
 async fn a_state_sees_whom_it_has_to_see_to() {
     let (_world, mut client) = ready().await;
@@ -518,7 +520,7 @@ async fn the_way_begins_at_the_origin_unless_said_and_no_home_is_kept() {
     assert_eq!(field(client.create_referral(asked("", None)).await), "need.near");
 }
 
-/// The field that a refusal names.
+/// Returns the field that an error names.
 #[track_caller]
 pub(crate) fn field<T>(answered: Result<T, Status>) -> String {
     let status = answered.err().expect("it is wrong");
@@ -629,7 +631,7 @@ async fn what_is_not_there_is_told_apart_from_what_is_wrong() {
     assert_eq!(reason(&refused), "ROLE_MISSING");
 }
 
-/// Whose bed is gone by then has nothing left to do.
+/// A ward that accepted has nothing left to do, even if its bed was gone by then.
 #[tokio::test]
 async fn who_said_yes_is_asked_no_more() {
     let (world, mut client) = ready().await;

@@ -1,4 +1,4 @@
-//! Refusals as clients get them: code, reason, field, language, and when to try again.
+//! Errors as clients receive them: code, reason, field, language and retry delay.
 
 use crate::world::{World, book, leg, reason, request_id, ward, within};
 use gateway::{Budget, Settings};
@@ -10,7 +10,7 @@ use wire::v1;
 
 const HOSPITAL: &str = "OCIMB000010";
 
-/// What a request is refused with, and the field that is named.
+/// Returns the reason and the field with which a request is rejected.
 async fn refused(world: &World, asked: v1::BookRequest) -> (String, String) {
     let status = world.booking().await.book(asked).await.expect_err("it is wrong");
     let details = status.get_error_details();

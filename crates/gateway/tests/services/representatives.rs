@@ -1,4 +1,4 @@
-//! Citizens who act for another.
+//! Citizens who act on behalf of another person.
 
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::people::{by_curp, curp};

@@ -1,4 +1,4 @@
-//! What the journal no longer keeps is refused by name, with the first revision that is there.
+//! Requests for pruned journal entries are rejected, with the first retained revision in the error.
 
 use crate::world::{World, member, reason, serve, settings};
 use audit::{Jurisdiction, Signer, verify};
@@ -20,7 +20,7 @@ use wire::v1::audit_service_client::AuditServiceClient;
 
 const SIX_YEARS: Duration = Duration::from_secs(6 * 366 * 86_400);
 
-/// A clock that shows what was some time ago.
+/// A clock that lags by a fixed duration.
 struct Late(SystemClock, Duration);
 
 impl Clock for Late {
@@ -33,7 +33,7 @@ impl Clock for Late {
     }
 }
 
-/// A node by itself, so long ago.
+/// Starts a single replica whose clock lags by `late`.
 async fn live(disk: &MemoryDisk, late: Duration) -> Replica {
     let mut parts = Parts::new(
         Arc::new(disk.clone()),
@@ -48,7 +48,7 @@ async fn live(disk: &MemoryDisk, late: Duration) -> Replica {
 }
 
 async fn ask(replica: &Replica, author: Option<Author>, act: Act) {
-    // Nobody leads in the first moment of a life.
+    // There is no leader immediately after a start.
     while replica.age().is_none() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
@@ -92,7 +92,7 @@ async fn keep_five_years(replica: &Replica) {
     ask(replica, author, Act::PutPolicy(PutPolicy { replaces: None, policy })).await;
 }
 
-/// A node whose journal has lost its beginning; the first revision it keeps.
+/// Returns a node whose journal has been pruned, and its first retained revision.
 async fn aged() -> (World, u64) {
     let disk = MemoryDisk::new(1);
     let replica = live(&disk, SIX_YEARS).await;
@@ -111,7 +111,7 @@ async fn aged() -> (World, u64) {
         assert!(Instant::now() < until, "nothing leaves");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    // Several segments are old; one leaves after the other.
+    // Several segments have expired, and they are pruned one at a time.
     let mut kept = 0;
     while kept != replica.first_kept().0 {
         kept = replica.first_kept().0;
@@ -145,7 +145,7 @@ async fn what_is_not_kept_is_refused_and_what_is_kept_holds() {
             ("prove", auditor.prove(prove(first, None)).await.err()),
         ];
         if first == 1 {
-            // Where the journal stood right before what is kept is known.
+            // The tree head just before the first retained revision is still available.
             refused.push(("head", auditor.get_head(head).await.err()));
             refused.push(("since", auditor.prove(prove(kept, Some(1))).await.err()));
         }

@@ -1,5 +1,5 @@
-//! The worker that looks ahead: an appointment after the end of an affiliation comes onto its
-//! person's list without anybody's doing.
+//! The review worker: an appointment after the end of an affiliation automatically needs the
+//! patient's decision.
 
 use crate::permission::{DESK, HOSPITAL, OPERATOR, Story, later, policy, story};
 use crate::world::{book, request_id};
@@ -9,10 +9,10 @@ use wire::v1;
 
 const DAY: i64 = 86_400;
 
-/// How long the worker may take: it looks four times a second.
+/// Time allowed for the worker, which scans four times a second.
 const PATIENCE: Duration = Duration::from_secs(10);
 
-/// The first slot of a consulting room, in three days.
+/// Publishes slots for a consulting room in three days, and returns the first.
 async fn slot(story: &Story) -> String {
     let shape = v1::AgendaShape {
         start_time: Some(later(3 * DAY)),
@@ -59,7 +59,7 @@ async fn who_will_not_be_answered_for_is_asked_in_time() {
     let name = booked.into_inner().grants[0].name.clone();
     assert!(story.permissions().await.undecided.is_empty(), "there is time yet");
 
-    // Whoever has five days to say something is asked ten days before.
+    // With five days to decide, the patient is asked ten days ahead.
     let decide_within = Some(prost_types::Duration { seconds: 5 * DAY, nanos: 0 });
     let put = v1::PutPolicyRequest {
         policy: Some(v1::Policy { decide_within, ..policy() }),

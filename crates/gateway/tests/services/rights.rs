@@ -1,4 +1,4 @@
-//! Who may do what, as callers meet it: what a call says of who makes it, and what is journalled.
+//! Authorization as callers see it: identity headers, and what is journalled.
 
 use crate::auditing::signing;
 use crate::world::{World, book, reason, request_id, ward};
@@ -16,7 +16,7 @@ const OPERATOR: v1::Author = v1::Author { principal: 1, role: v1::Role::Operator
 const DESK: v1::Author = v1::Author { principal: 5, role: v1::Role::Desk as i32 };
 const CITIZEN: v1::Author = v1::Author { principal: 9, role: v1::Role::Citizen as i32 };
 
-/// A call that says this of who makes it.
+/// Wraps a message in a request with these identity headers.
 pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
     let mut request = Request::new(message);
     for (key, value) in said {
@@ -26,7 +26,7 @@ pub fn by<T>(said: &[(&'static str, &str)], message: T) -> Request<T> {
     request
 }
 
-/// A node whose cluster has the newest level, with a hospital and somebody in the register.
+/// Starts a node at the newest feature level, with a hospital and one registered person.
 async fn ready() -> (World, Uuid) {
     let keys = crate::people::keys(1);
     let settings = Settings { identity_keys: keys.identity_keys, ..signing() };
@@ -42,7 +42,7 @@ async fn ready() -> (World, Uuid) {
     (world, number)
 }
 
-/// What a person can see of who saw them, once the index has come to this role.
+/// Waits for a disclosure to this role in a person's access log, and returns it.
 pub async fn seen(world: &World, person: Uuid, role: v1::Role) -> v1::Event {
     let mut auditor = AuditServiceClient::new(world.channel(0).await);
     for _ in 0..100 {
@@ -107,7 +107,7 @@ async fn what_names_everybody_is_handed_to_auditors_and_leaves_an_event() {
     let export = || v1::ExportRequest { jurisdiction: "MX".into(), ..Default::default() };
     let mut handed = None;
     for _ in 0..100 {
-        // The index may still be on its way.
+        // The index may still be catching up.
         match auditor.export(by(&[("x-cupo-author", "auditor:3")], export())).await {
             Ok(answer) => {
                 handed = answer.into_inner().message().await.expect("it begins");

@@ -14,7 +14,7 @@ async fn the_first_day_is_found_on_which_both_fit_in_either_order() {
     let kind = Some(v1::ServiceKind { kind });
     record.services.push(v1::ServiceRecord { code: "teeth".into(), kind, ..Default::default() });
     world.import(vec![record]).await;
-    // One slot a day, which ends as the room's first one begins.
+    // One slot a day, which ends when the room's first slot starts.
     (hours.service, hours.request_id) = (hours.service.replace("room", "teeth"), request_id());
     (hours.shifts[0].from_minute, hours.shifts[0].until_minute) = (420, 480);
     world.capacity().await.publish_schedule(hours).await.expect("they are hours");

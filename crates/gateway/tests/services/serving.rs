@@ -1,4 +1,4 @@
-//! Health, reflection, the listener, and the cluster's own service.
+//! Health, reflection, the listener and the cluster service.
 
 use crate::world::{World, book, reason, request_id, ward};
 use gateway::{Gateway, ServeError, Settings};

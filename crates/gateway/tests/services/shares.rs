@@ -1,4 +1,4 @@
-//! One login cannot empty the calendars.
+//! Quotas and rate limits: one caller cannot take all places.
 
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::tokens::{accepting, login};
@@ -21,7 +21,7 @@ async fn with_beds(beds: u32) -> Served {
     served
 }
 
-/// The booking's name, or the reason against it.
+/// Books, and returns the booking's name or the error reason.
 async fn booked(by: &Asked, request: v1::BookRequest) -> Result<String, String> {
     let answer = BookingServiceClient::new(by.clone()).book(request).await;
     answer.map(|told| told.into_inner().grants.remove(0).name).map_err(|status| reason(&status))
@@ -32,7 +32,7 @@ async fn a_citizen_has_their_share_however_they_ask() {
     let served = with_beds(100).await;
     let (max, bed) = (Settings::default().citizen_places_max, || book(&ward(LARGE)));
     let app = served.signed_in(&login(8, Role::Citizen));
-    // This one is taken through another server than the one that counts.
+    // Book through a different gateway than the one that enforces the quota.
     let author = Some(v1::Author { principal: 8, role: v1::Role::Citizen.into() });
     let elsewhere = v1::BookRequest { author, ..bed() };
     served.world.booking().await.book(elsewhere).await.expect("there is room");
@@ -125,7 +125,7 @@ async fn only_its_own_clinic_overfills_a_slot() {
     }
 }
 
-/// A node that allows each kind of caller one command a second, with a burst of 20.
+/// Starts a node that allows each kind of caller one command a second, with a burst of 20.
 async fn with_low_rates(issuer: &Issuer) -> World {
     let [anonymous, desk, facility] = [NonZeroU32::MIN; 3];
     let rate_limits = RateLimits { anonymous, desk, facility, ..RateLimits::default() };

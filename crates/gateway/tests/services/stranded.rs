@@ -1,4 +1,4 @@
-//! Whose slots are closed: who closes them hears of it, and each has another place until they move.
+//! Stranded bookings: blocking slots reports them, and each is offered alternatives until it moves.
 
 use crate::schedules::{ROOM, clinic, slots};
 use crate::world::{World, book, request_id};
@@ -84,7 +84,7 @@ async fn who_is_booked_in_a_closed_slot_is_named_until_they_have_another() {
     assert_eq!(names(opened.into_inner()), []);
     let found = desk.get_stranded_bookings(clinic).await.expect("a list").into_inner();
     assert_eq!(found.total, 0);
-    // Any appointment has places to go to.
+    // Alternatives can be requested for any appointment.
     let found = desk.get_stranded_bookings(of(&booked[1])).await.expect("a list").into_inner();
     assert_eq!(found.bookings[0].places[0].name, slot(3));
 }

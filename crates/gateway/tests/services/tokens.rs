@@ -1,4 +1,4 @@
-//! People who sign in: what is theirs, and until when.
+//! Token-authenticated callers: ownership and revocation.
 
 use crate::callers::{Asked, HOSPITAL, Served};
 use crate::people::{curp, register};
@@ -17,7 +17,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::person_reference::Person as Named;
 
-/// A login with nothing but a number and a role, for an hour.
+/// Returns one-hour token claims with only a principal and a role.
 pub const fn login(principal: u64, role: Role) -> Login {
     Login {
         author: Author { principal, role },
@@ -30,7 +30,7 @@ pub const fn login(principal: u64, role: Role) -> Login {
     }
 }
 
-/// The settings of a node that accepts an issuer's tokens, and trusts loopback callers without one.
+/// Returns settings that accept an issuer's tokens, and trust loopback callers without one.
 pub fn accepting(issuer: &Issuer) -> Settings {
     let folder = tempfile::tempdir().expect("a temporary directory");
     let [keys, callers] = ["keys.json", "callers.toml"].map(|name| folder.path().join(name));
@@ -42,7 +42,7 @@ pub fn accepting(issuer: &Issuer) -> Settings {
     Settings { logins: Some(Arc::new(logins)), dispatch: false, ..Settings::default() }
 }
 
-/// Enters somebody in the register, and signs them in.
+/// Registers a citizen and signs them in.
 pub async fn citizen(served: &Served, principal: u64, first: &str) -> (Uuid, Asked) {
     let mut registrar = PeopleServiceClient::new(served.signed_in(&login(1, Role::Operator)));
     let asked = v1::RegisterPersonRequest { author: None, ..register(&curp(first)) };
@@ -59,7 +59,7 @@ async fn a_citizen_books_moves_and_cancels_their_own_and_reads_nothing_of_others
     let (_, his) = citizen(&served, 9, "XEXB400413HOCXXXA").await;
     let (mut hers, mut his) = (BookingServiceClient::new(hers), BookingServiceClient::new(his));
 
-    // Nobody has to say that they ask for themself.
+    // The patient defaults to the calling citizen.
     let own = hers.book(book(&ward(HOSPITAL))).await.expect("there is room").into_inner();
     let person = ana.as_bytes().to_vec();
     let (person_bytes, another) = (person.clone().into(), true);
@@ -147,7 +147,7 @@ async fn tokens_are_ended_and_others_take_their_place() {
     assert_eq!((refused.code(), &*reason(&refused)), (Code::Unauthenticated, "LOGIN_UNPROVEN"));
     assert!(refused.message().contains("it was ended"), "{refused:?}");
     assert_eq!(who(&other).await.expect("nobody ended it"), Some(18));
-    // Tokens say to the second when they were issued.
+    // Issue times have a resolution of one second.
     tokio::time::sleep(Duration::from_millis(1_100)).await;
     let again = served.signed_in(&login(17, Role::Desk));
     assert_eq!(who(&again).await.expect("it is a new one"), Some(17));

@@ -1,11 +1,11 @@
-//! What was found at triage, and the level that follows from it.
+//! Triage findings and the level suggested for them.
 
 use crate::referrals::{Client, create, field, get, ready, triage};
 use crate::world::request_id;
 use v1::Triage::{Blue, Green, Orange, Red, Yellow};
 use wire::v1;
 
-/// A grown-up with a heart of 131 a minute and pain in the chest.
+/// Returns findings for an adult with a heart rate of 131 and chest pain.
 fn found() -> v1::Findings {
     v1::Findings {
         age_months: Some(480),
@@ -65,17 +65,17 @@ async fn findings_raise_a_humans_level_and_nothing_but_other_findings_lowers_it(
         request_id: request_id(),
         ..triage(&name)
     };
-    // Lower words of a human leave the suggestion in force, and nothing is said to be suggested.
+    // A lower human triage leaves the suggestion in force, and the response has no new suggestion.
     let answered = check(again(Blue, None), [Blue, Orange, Orange]).await;
     assert_eq!(answered.suggestion, None);
-    // A human's more urgent word is in force over it.
+    // A more urgent human triage overrides it.
     let answered = check(again(Red, None), [Red, Orange, Red]).await;
     assert_eq!(answered.suggestion, None);
     check(again(Yellow, None), [Yellow, Orange, Orange]).await;
-    // Findings of which no rule speaks conclude nothing.
+    // Findings that match no rule change nothing.
     let silent = v1::Findings { pain: Some(1), ..Default::default() };
     check(again(Green, Some(silent)), [Green, Orange, Orange]).await;
-    // Others take the place of those before, either way.
+    // New findings replace the previous ones, whether more or less urgent.
     check(again(Green, Some(sign(v1::Sign::Fracture))), [Green, Yellow, Yellow]).await;
     let unsaid = v1::Triage::Unspecified;
     check(again(unsaid, Some(sign(v1::Sign::Shock))), [Green, Red, Red]).await;

@@ -1,4 +1,4 @@
-//! Watches: what stands, what happens, and where to resume.
+//! Watches: initial state, changes and resumption.
 
 use crate::world::{World, book, reason, ward};
 use wire::v1;

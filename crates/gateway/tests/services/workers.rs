@@ -70,7 +70,7 @@ async fn stalled_worker_shows_in_status_and_fails_readiness() {
     assert!(get(address, "/livez").await.starts_with("HTTP/1.1 200"));
     let json = get(address, "/v1/cluster").await;
     assert!(json.contains("taskFailures") && json.contains("\"clinics\""), "{json}");
-    // The node still takes commands.
+    // The node still accepts commands.
     world.put_institution("IMS").await;
 }
 

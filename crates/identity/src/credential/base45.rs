@@ -1,8 +1,8 @@
-//! Base45 (RFC 9285): bytes in the 45 characters of a QR code's alphanumeric mode.
+//! Base45 (RFC 9285): encodes bytes in the 45 characters of a QR code's alphanumeric mode.
 
 const ALPHABET: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 
-/// Two bytes as three characters, a last odd one as two.
+/// Encodes each pair of bytes as three characters, and a final odd byte as two.
 pub(super) fn encode(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len().div_ceil(2) * 3);
     for pair in bytes.chunks(2) {
@@ -19,7 +19,7 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     text
 }
 
-/// The bytes of a text, if it is what [`encode`] writes for some.
+/// Decodes a text; `None` unless [`encode`] could have produced it.
 pub(super) fn decode(text: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::with_capacity(text.len().div_ceil(3) * 2);
     for group in text.as_bytes().chunks(3) {

@@ -1,4 +1,4 @@
-//! Who signs credentials and revocation lists.
+//! The signer of credentials and revocation lists.
 
 use super::{Content, Credential, Midnight, Signed, SignedCredential};
 use crate::error::{IssueError, SigningKeyError};
@@ -11,7 +11,7 @@ use serde::Deserialize;
 use std::fmt;
 use zeroize::Zeroizing;
 
-/// A signing key with its name; wiped from memory when dropped.
+/// A signing key, zeroed on drop.
 pub struct Issuer {
     key: SigningKey,
 }
@@ -23,16 +23,16 @@ struct File {
 }
 
 impl Issuer {
-    /// The issuer of a new key.
+    /// Creates an issuer with a new key.
     #[must_use]
     pub fn generate(fresh: &Fresh<KEY_BYTES>) -> Self {
         Self { key: SigningKey::from_bytes(fresh.as_bytes()) }
     }
 
-    /// The issuer of a key file: `secret = "…"` with 32 random bytes as hexadecimal or base64.
+    /// Parses a key file: `secret = "…"` with 32 random bytes in hexadecimal or base64.
     ///
     /// # Errors
-    /// When it is no such file, or the secret is not random. Nothing of it is repeated.
+    /// If the file is malformed or the secret is not random. The error includes no part of it.
     pub fn parse(text: &str) -> Result<Self, SigningKeyError> {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(SigningKeyError::Bytes { bytes: text.len() });
@@ -43,28 +43,28 @@ impl Issuer {
         Ok(Self { key: SigningKey::from_bytes(&secret) })
     }
 
-    /// The key file to keep.
+    /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let secret = Zeroizing::new(hexadecimal(self.key.as_bytes()));
         Zeroizing::new(format!("secret = \"{}\"\n", *secret))
     }
 
-    /// The name of its key, which everything it signs carries.
+    /// Returns the key id, which is included in everything that it signs.
     #[must_use]
     pub fn key_id(&self) -> KeyId {
         KeyId::of(&self.key.verifying_key())
     }
 
-    /// A signed credential.
+    /// Signs a credential.
     ///
     /// # Errors
-    /// When it would end before it begins, begin before 1970, or last more than ten years.
+    /// If it would end before it starts, start before 1970, or last more than ten years.
     pub fn issue(&self, credential: Credential) -> Result<SignedCredential, IssueError> {
         self.issue_until(credential, Midnight::Utc)
     }
 
-    /// A signed credential that ends at this midnight.
+    /// Signs a credential that expires at the given midnight.
     ///
     /// # Errors
     /// Those of [`Self::issue`].

@@ -1,4 +1,4 @@
-//! The credential: one signed statement that a person is known, for card and telephone alike.
+//! The credential: a signed statement that a person is registered, for use on a card or a phone.
 
 mod base45;
 mod issuer;
@@ -24,33 +24,33 @@ use ledger::model::PersonId;
 use std::fmt;
 use std::num::NonZeroU128;
 
-/// What a credential's text begins with, for a reader to know what it has scanned.
+/// The prefix of a credential's text, by which a scanner recognizes it.
 const PREFIX: &str = "CUPO1:";
 
-/// Seconds of a day, in which CWT counts.
+/// Seconds per day. CWT times are in seconds.
 const DAY_SECONDS: i64 = 86_400;
 
-/// What a credential says. It carries no name, CURP or likeness: a card found in the street says
-/// nothing about whose it is.
+/// The claims of a credential. It has no name, CURP or photo, so a lost card does not reveal its
+/// holder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Credential {
-    /// Whose it is.
+    /// The holder.
     pub person: PersonId,
-    /// Which of the person's credentials: a renewal or replacement is the next generation.
+    /// The credential's generation. Each renewal or replacement increments it.
     pub generation: u16,
-    /// The first day it is valid.
+    /// The first day of validity.
     pub issued: Day,
-    /// The last day it is valid.
+    /// The last day of validity.
     pub expires: Day,
 }
 
-/// Which midnight after its last day a credential names as its end (`exp`). cupo goes by the day
-/// where it is shown; other verifiers go by this moment.
+/// The midnight after the last day that a credential gives as its expiry (`exp`). cupo uses the
+/// local date where it is presented; other verifiers use this time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Midnight {
-    /// That of UTC, when it is still afternoon or evening in Mexico. Every release reads it.
+    /// Midnight UTC, which is afternoon or evening in Mexico. Every release accepts it.
     Utc,
-    /// The last one in Mexico: Tijuana's in winter. The first releases refuse it.
+    /// The latest midnight in Mexico: Tijuana's in winter. The earliest releases reject it.
     Mexico,
 }
 
@@ -63,8 +63,8 @@ impl Midnight {
     }
 }
 
-/// A signed credential: a tagged COSE_Sign1 (RFC 9052) of CWT claims (RFC 8392), made by an
-/// [`Issuer`] or read and not yet verified.
+/// A signed credential: a tagged COSE_Sign1 (RFC 9052) of CWT claims (RFC 8392), either issued by
+/// an [`Issuer`] or parsed and not yet verified.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SignedCredential(Vec<u8>);
 
@@ -74,23 +74,23 @@ impl SignedCredential {
         Self(bytes)
     }
 
-    /// The bytes, for a chip or another carrier of bytes.
+    /// Returns the bytes, for a chip or other binary medium.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    /// The text for a QR code: a prefix and Base45 (RFC 9285), all in the 45 characters that QR
-    /// codes hold at five and a half bits each.
+    /// Returns the text for a QR code: a prefix and Base45 (RFC 9285). It uses only the 45
+    /// characters that QR codes store in 5.5 bits each.
     #[must_use]
     pub fn to_text(&self) -> String {
         PREFIX.to_string() + &base45::encode(&self.0)
     }
 
-    /// The signed bytes in this text; nothing is verified yet.
+    /// Decodes the text without verifying it.
     ///
     /// # Errors
-    /// When it does not begin with `CUPO1:`, is too long, or is no Base45.
+    /// If it does not start with `CUPO1:`, is too long, or is not Base45.
     pub fn from_text(text: &str) -> Result<Self, CredentialError> {
         let body = text.strip_prefix(PREFIX).ok_or(CredentialError::Prefix)?;
         if text.len() > CREDENTIAL_TEXT_CHARACTERS_MAX {
@@ -99,7 +99,7 @@ impl SignedCredential {
         base45::decode(body).map(Self).ok_or(CredentialError::Text)
     }
 
-    /// What it says, and who says so if the signature holds; nothing here tells whether it does.
+    /// Returns the claims and the key id, without verifying the signature.
     #[must_use]
     pub fn read(&self) -> Option<(Credential, KeyId)> {
         if self.0.len() > CREDENTIAL_BYTES_MAX {
@@ -112,7 +112,7 @@ impl SignedCredential {
 }
 
 impl From<Vec<u8>> for SignedCredential {
-    /// Bytes as read; the [`Verifier`] refuses what is too long or no credential.
+    /// Wraps unchecked bytes. The [`Verifier`] rejects oversized or malformed ones.
     fn from(bytes: Vec<u8>) -> Self {
         Self(bytes)
     }
@@ -125,14 +125,14 @@ impl fmt::Debug for SignedCredential {
 }
 
 impl Credential {
-    /// Whether its days make sense: from 1970 on, in order, at most ten years.
+    /// Returns whether the dates are valid: in order, from 1970 on, and at most ten years apart.
     pub(crate) fn days_fit(&self) -> bool {
         let days = i64::from(self.expires.0) - i64::from(self.issued.0);
         self.issued.0 >= 0 && (0..=i64::from(CREDENTIAL_DAYS_MAX)).contains(&days)
     }
 
-    /// As CWT claims: `exp` is the midnight after the last day, `iat` that before the first, and
-    /// `cti`, which names a token, is the person with the generation.
+    /// Encodes the CWT claims: `exp` is the midnight after the last day, `iat` the midnight before
+    /// the first, and `cti` (the token id) the person id and generation.
     pub(crate) fn to_claims(self, ends: Midnight) -> Vec<u8> {
         let midnight =
             |day: i64, of: Midnight| Value::from(day * DAY_SECONDS + of.seconds_after_utc());
@@ -147,7 +147,7 @@ impl Credential {
         Value::Map(claims.into()).to_vec().expect("claims of numbers and bytes are written")
     }
 
-    /// The credential these claims make, if they are its claims and in its order.
+    /// Decodes CWT claims, which must be exactly a credential's, in the expected order.
     pub(crate) fn from_claims(payload: &[u8]) -> Option<Self> {
         let [(exp, last), (iat, first), (cti, name)] = claims(payload)?.try_into().ok()?;
         let expected = [CwtClaimName::Exp, CwtClaimName::Iat, CwtClaimName::Cti];

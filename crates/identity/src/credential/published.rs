@@ -1,4 +1,4 @@
-//! The public keys by which anybody verifies, offline, what issuers signed.
+//! The public keys with which anyone can verify issuers' signatures offline.
 
 use super::Issuer;
 use crate::day::Day;
@@ -10,7 +10,7 @@ use ed25519_dalek::VerifyingKey;
 use serde::Deserialize;
 use std::fmt::Write as _;
 
-/// A public key and the days it counts for.
+/// A public key and its validity dates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublishedKey {
     key: VerifyingKey,
@@ -19,8 +19,8 @@ pub struct PublishedKey {
     honoured_until: Day,
 }
 
-/// Every key whose signatures are taken. A key that was stolen is left out of the next edition, and
-/// all it signed is void with it.
+/// All trusted keys. A stolen key is left out of the next version, which invalidates everything
+/// that it signed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PublishedKeys {
     keys: Vec<(KeyId, PublishedKey)>,
@@ -43,11 +43,11 @@ struct Line {
 }
 
 impl PublishedKey {
-    /// An issuer's key: it signs from a day until another, and what it signed is honoured until a
-    /// third.
+    /// Publishes an issuer's key. It may sign from `from` through `until`, and its signatures are
+    /// accepted through `honoured_until`.
     ///
     /// # Errors
-    /// When the three are not in this order.
+    /// If the three dates are not in that order.
     pub fn of(
         issuer: &Issuer,
         from: Day,
@@ -57,25 +57,25 @@ impl PublishedKey {
         Self::new(issuer.public(), from, until, honoured_until)
     }
 
-    /// The key's name.
+    /// Returns the key id.
     #[must_use]
     pub fn id(&self) -> KeyId {
         KeyId::of(&self.key)
     }
 
-    /// The first day whose credentials it may have signed.
+    /// Returns the first issue date for which the key may sign.
     #[must_use]
     pub fn from(&self) -> Day {
         self.from
     }
 
-    /// The last such day.
+    /// Returns the last issue date for which the key may sign.
     #[must_use]
     pub fn until(&self) -> Day {
         self.until
     }
 
-    /// The last day on which anything it signed counts.
+    /// Returns the last day on which the key's signatures are accepted.
     #[must_use]
     pub fn honoured_until(&self) -> Day {
         self.honoured_until
@@ -99,10 +99,10 @@ impl PublishedKey {
 }
 
 impl PublishedKeys {
-    /// The keys, oldest first.
+    /// Creates a key set, sorted oldest first.
     ///
     /// # Errors
-    /// When there are more than 64, or two of the same name.
+    /// If there are more than 64 keys, or two share an id.
     pub fn new(keys: Vec<PublishedKey>) -> Result<Self, PublishedKeysError> {
         if keys.len() > PUBLISHED_KEYS_MAX {
             return Err(PublishedKeysError::Count { count: keys.len() });
@@ -117,11 +117,11 @@ impl PublishedKeys {
         Ok(Self { keys: named })
     }
 
-    /// The keys of a published file: for each `[[key]]` with `public` (hexadecimal or base64) and
-    /// the days `from`, `until` and `honoured_until` as `"YYYY-MM-DD"`.
+    /// Parses a published key file: one `[[key]]` per key, with `public` (hexadecimal or base64)
+    /// and the dates `from`, `until` and `honoured_until` as `"YYYY-MM-DD"`.
     ///
     /// # Errors
-    /// When it is no such file, or what it says cannot be.
+    /// If the file is malformed or has invalid values.
     pub fn parse(text: &str) -> Result<Self, PublishedKeysError> {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(PublishedKeysError::Bytes { bytes: text.len() });
@@ -133,7 +133,7 @@ impl PublishedKeys {
         Self::new(keys?)
     }
 
-    /// The file to publish.
+    /// Returns the contents of the published key file.
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut text = String::new();
@@ -149,13 +149,13 @@ impl PublishedKeys {
         text
     }
 
-    /// The key of this name.
+    /// Returns the key with this id.
     #[must_use]
     pub fn key(&self, id: KeyId) -> Option<&PublishedKey> {
         self.keys.iter().find(|(known, _)| *known == id).map(|(_, key)| key)
     }
 
-    /// The keys, oldest first.
+    /// Returns the keys, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = &PublishedKey> {
         self.keys.iter().map(|(_, key)| key)
     }

@@ -1,4 +1,4 @@
-//! What a signature is around: COSE_Sign1 with EdDSA (RFC 9052, 9053), in one spelling only.
+//! The signed container: COSE_Sign1 with EdDSA (RFC 9052, 9053), in one canonical encoding.
 
 use crate::key_id::KeyId;
 use coset::cbor::value::Value;
@@ -8,20 +8,20 @@ use coset::{
 };
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 
-/// What is signed; it stands in the signed header, so that no list passes for a credential.
+/// The content type. It is in the protected header, so that a list cannot pass as a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Content {
-    /// A credential: the shortest, without a word about it.
+    /// A credential. It has no content type, to keep it short.
     Credential,
     /// A revocation list.
     Revocations,
 }
 
-/// It is no COSE_Sign1 of this content in the one spelling that is taken.
+/// The bytes are not a canonical COSE_Sign1 of the expected content type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Unreadable;
 
-/// Something signed, read and taken apart, and not yet verified.
+/// A parsed signed message, not yet verified.
 pub(crate) struct Signed {
     message: CoseSign1,
     key: KeyId,
@@ -37,7 +37,7 @@ impl Content {
 }
 
 impl Signed {
-    /// The signed bytes of a payload.
+    /// Signs a payload and returns the encoded message.
     pub(crate) fn sign(content: Content, key: &SigningKey, payload: Vec<u8>) -> Vec<u8> {
         let name = KeyId::of(&key.verifying_key());
         let message = CoseSign1Builder::new()
@@ -48,8 +48,8 @@ impl Signed {
         message.to_tagged_vec().expect("a header without duplicates can be written")
     }
 
-    /// What was signed, still to be verified. Only the bytes that signing writes are taken: there
-    /// are many spellings of the same content, and two of them would have two hashes.
+    /// Parses a message without verifying it. Only the canonical encoding is accepted, because
+    /// different encodings of the same content would have different hashes.
     pub(crate) fn read(content: Content, bytes: &[u8]) -> Result<Self, Unreadable> {
         let message = CoseSign1::from_tagged_slice(bytes).map_err(|_| Unreadable)?;
         let id: [u8; 4] =
@@ -66,17 +66,18 @@ impl Signed {
         Ok(Self { message, key })
     }
 
-    /// The key it says signed it.
+    /// Returns the claimed key id.
     pub(crate) fn key(&self) -> KeyId {
         self.key
     }
 
-    /// What is signed.
+    /// Returns the payload.
     pub(crate) fn payload(&self) -> &[u8] {
         self.message.payload.as_deref().unwrap_or_default()
     }
 
-    /// Whether this key signed it, strictly: no weak key, and one signature for one text.
+    /// Returns whether this key signed the message. Verification is strict: it rejects weak keys
+    /// and malleable signatures.
     pub(crate) fn is_by(&self, key: &VerifyingKey) -> bool {
         let verified = self.message.verify_signature(&[], |signature, bytes| {
             let signature = Signature::from_slice(signature)?;
@@ -86,13 +87,13 @@ impl Signed {
     }
 }
 
-/// The label and value of every claim, in the order in which they stand.
+/// Returns the label and value of every claim, in encoded order.
 pub(crate) fn claims(payload: &[u8]) -> Option<Vec<(i64, Value)>> {
     let entries = Value::from_slice(payload).ok()?.into_map().ok()?;
     entries.into_iter().map(|(label, value)| Some((integer(&label)?, value))).collect()
 }
 
-/// A value that is a whole number.
+/// Returns a value as an integer, if it is one.
 pub(crate) fn integer(value: &Value) -> Option<i64> {
     value.as_integer()?.try_into().ok()
 }

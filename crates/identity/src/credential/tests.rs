@@ -1,4 +1,4 @@
-//! Credentials from issue to refusal.
+//! Tests the issuing and verification of credentials.
 
 use super::*;
 use crate::credential::revocation::RevocationList;
@@ -7,7 +7,7 @@ use crate::fresh::Fresh;
 use crate::key_text::hexadecimal;
 use proptest::prelude::*;
 
-/// The file of two published keys.
+/// A published key file with two keys.
 const PUBLISHED: &str = r#"# 34750f98
 [[key]]
 public = "8a88e3dd7409f195fd52db2d3cba5d72ca6709bf1d94121bf3748801b40f6f5c"
@@ -143,7 +143,7 @@ fn each_reason_not_to_hold_has_its_name() {
     let unknown = VerifyError::UnknownKey { id: issuer(9).key_id() };
     assert_eq!(verify(&stranger), Err(unknown));
 
-    // The signature of another key that is published, too.
+    // Use a signature by another published key.
     let mut borrowed = signed().as_bytes().to_vec();
     let other = issuer(2).issue(credential()).expect("its days are in order");
     let from = borrowed.len() - 64;
@@ -161,7 +161,7 @@ fn each_reason_not_to_hold_has_its_name() {
     let none = SignedCredential::from(Vec::new());
     assert_eq!(verify(&none), Err(VerifyError::Malformed { bytes: 0 }));
 
-    // What an issuer's key signed that is no credential, is none.
+    // A correctly signed payload that is not a credential is rejected.
     let payload = Value::Map(vec![(Value::from(4), Value::from(1))]).to_vec().expect("a map");
     let odd = SignedCredential::from(issuer(1).sign(Content::Credential, payload));
     let bytes = odd.as_bytes().len();
@@ -252,7 +252,7 @@ fn published_keys_are_read_and_checked() {
     check(&text.replace("2027-12-31", "2035-12-31"), PublishedKeysError::Order { id });
     check(&(text.clone() + &text), PublishedKeysError::Twice { id });
     check(&text.replace("until", "untill"), PublishedKeysError::Malformed { line: 6 });
-    // The point of small order, under which a signature fits every text.
+    // A small-order point, for which one signature verifies for every message.
     let weak = format!("01{}", "00".repeat(31));
     let line = text.lines().find(|line| line.starts_with("public")).expect("a key has a line");
     let weak = text.replace(line, &format!("public = \"{weak}\""));
@@ -273,8 +273,8 @@ fn a_flipped_bit_of_any_byte_is_refused() {
     }
 }
 
-/// What breaks careless readers of CBOR: nothing but openings, lengths that promise gigabytes,
-/// pieces without end, and keys twice.
+/// Inputs that break careless CBOR parsers: deep nesting, huge declared lengths, unterminated items
+/// and duplicate keys.
 #[test]
 fn hostile_bytes_are_refused() {
     let openings = [[0x81; 130], [0xd2; 130], [0x9f; 130], [0xbf; 130], [0xa1; 130], [0x5f; 130]];
@@ -299,7 +299,7 @@ fn hostile_bytes_are_refused() {
 fn other_spellings_are_refused() {
     let (verifier, on) = (verifier(), on("2026-05-01"));
     let bytes = signed().as_bytes().to_vec();
-    // Without the tag, with something after it, and with a word in the header nobody signs.
+    // Without the tag, with trailing data, and with an entry in the unprotected header.
     let untagged = bytes[1..].to_vec();
     let longer = [&bytes[..], &[0]].concat();
     let header = bytes.iter().position(|b| *b == 0xa0).expect("an empty unsigned header");
@@ -351,7 +351,7 @@ proptest! {
 }
 
 proptest! {
-    // A signature takes milliseconds where nothing is optimised.
+    // Few cases, because a signature takes milliseconds in unoptimised builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

@@ -1,4 +1,4 @@
-//! Whether a credential holds: with published keys and a list alone, without a network.
+//! Offline verification of credentials, using only the published keys and a revocation list.
 
 use super::{Content, Credential, PublishedKeys, Signed, SignedCredential};
 use crate::credential::revocation::RevocationList;
@@ -7,41 +7,41 @@ use crate::error::{ListError, VerifyError};
 use crate::key_id::KeyId;
 use crate::limits::CREDENTIAL_BYTES_MAX;
 
-/// When a credential is shown.
+/// The time at which a credential is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Presented {
-    /// The day there, by the local calendar: a card is valid through its last day where it is used.
+    /// The local date. A card is valid through its last day at the place where it is used.
     pub day: Day,
-    /// Seconds since 1970 UTC, against which the list's age is told.
+    /// The Unix time in seconds, used to compute the revocation list's age.
     pub at_seconds: u64,
 }
 
-/// A credential that holds.
+/// A successfully verified credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verified {
-    /// What it says.
+    /// The credential's claims.
     pub credential: Credential,
     /// The key that signed it.
     pub key: KeyId,
-    /// What was known of revocations, for whoever decides to say.
+    /// The revocation data that was available, for the caller to assess.
     pub revocations: RevocationsKnown,
 }
 
-/// How much a verifier knows of revocations.
+/// The state of a verifier's revocation list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RevocationsKnown {
-    /// It has no list: a lost card that was replaced would pass.
+    /// There is no list, so a lost card that was replaced would pass.
     Nothing,
-    /// It has one of this age.
+    /// There is a list of this age.
     List {
-        /// Seconds since it was issued; 0 when this clock is behind the issuer's.
+        /// Seconds since the list was issued; 0 if this clock is behind the issuer's.
         age_seconds: u64,
-        /// Whether a newer one was due by now.
+        /// Whether a newer list is overdue.
         overdue: bool,
     },
 }
 
-/// Verifies credentials. It needs nothing but what it is handed.
+/// Verifies credentials offline.
 #[derive(Clone, Debug, Default)]
 pub struct Verifier {
     keys: PublishedKeys,
@@ -49,23 +49,23 @@ pub struct Verifier {
 }
 
 impl Verifier {
-    /// One that takes these keys, and knows of no revocation yet.
+    /// Creates a verifier that trusts these keys and has no revocation list.
     #[must_use]
     pub fn new(keys: PublishedKeys) -> Self {
         Self { keys, list: None }
     }
 
-    /// The keys it takes.
+    /// Returns the trusted keys.
     #[must_use]
     pub fn keys(&self) -> &PublishedKeys {
         &self.keys
     }
 
-    /// Takes a signed revocation list in place of the one it has.
+    /// Replaces the revocation list with a signed one.
     ///
     /// # Errors
-    /// When it is no list, is signed by no published key or outside that key's days, or is older
-    /// than the one at hand: somebody may be bringing back a list without a card he stole.
+    /// If it is malformed, is not signed by a published key within that key's dates, or is older
+    /// than the current list. An attacker could replay an old list that lacks a stolen card.
     pub fn take_list(&mut self, bytes: &[u8]) -> Result<&RevocationList, ListError> {
         let list = RevocationList::read(bytes, &self.keys)?;
         if let Some(held) = &self.list
@@ -79,17 +79,17 @@ impl Verifier {
         Ok(self.list.insert(list))
     }
 
-    /// The list at hand.
+    /// Returns the current revocation list.
     #[must_use]
     pub fn list(&self) -> Option<&RevocationList> {
         self.list.as_ref()
     }
 
-    /// What a signed credential says, if it holds.
+    /// Verifies a credential and returns its claims.
     ///
     /// # Errors
-    /// In this order: malformed, of an unknown key, badly signed, signed outside its key's days or
-    /// shown after them, not yet valid, expired, revoked.
+    /// In this order: malformed, unknown key, bad signature, issued outside the key's dates or
+    /// presented after them, not yet valid, expired, revoked.
     pub fn verify(
         &self,
         signed: &SignedCredential,

@@ -1,4 +1,4 @@
-//! CURP: the key by which Mexico's population register knows a person.
+//! CURP: a person's identifier in Mexico's population registry.
 
 use crate::day::Day;
 use crate::error::CurpError;
@@ -10,24 +10,24 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 /// Ñ in ISO 8859-1, so that every character of a CURP is one byte.
 const ENYE: u8 = 0xD1;
 
-/// The 32 states by their letters in the register, and NE for who was born abroad.
+/// The registry's codes for the 32 states, and NE for people born abroad.
 const STATES: [&[u8; 2]; 33] = [
     b"AS", b"BC", b"BS", b"CC", b"CH", b"CL", b"CM", b"CS", b"DF", b"DG", b"GR", b"GT", b"HG",
     b"JC", b"MC", b"MN", b"MS", b"NE", b"NL", b"NT", b"OC", b"PL", b"QR", b"QT", b"SL", b"SP",
     b"SR", b"TC", b"TL", b"TS", b"VZ", b"YN", b"ZS",
 ];
 
-/// A validated CURP (Clave Única de Registro de Población). It shows nothing of itself, compares
-/// in constant time, and is wiped from memory when dropped.
+/// A validated CURP (Clave Única de Registro de Población). It is redacted when formatted, compared
+/// in constant time, and zeroed on drop.
 #[derive(Clone, Zeroize, ZeroizeOnDrop)]
 pub struct Curp([u8; CURP_CHARACTERS]);
 
 impl Curp {
-    /// The CURP in this text; lower case is taken for upper case.
+    /// Parses a CURP, ignoring case.
     ///
     /// # Errors
-    /// Names the part that cannot be: length, initials, date of birth, sex, state, consonants,
-    /// the character that tells namesakes apart, or the check digit. The text is not repeated.
+    /// Names the invalid part: length, initials, date of birth, sex, state, consonants, homonym
+    /// character or check digit. The error does not include the text.
     pub fn parse(text: &str) -> Result<Self, CurpError> {
         let code = characters(text)?;
         check_initials(&code)?;
@@ -51,8 +51,8 @@ impl Curp {
         Ok(Self(*code))
     }
 
-    /// The day of birth. Two digits of a year are of the 20th century where namesakes are told
-    /// apart by a digit, and of the 21st where by a letter.
+    /// Returns the date of birth. The year is in the 1900s if the homonym character is a digit, and
+    /// in the 2000s if it is a letter.
     #[must_use]
     pub fn birth(&self) -> Day {
         birth(&self.0).expect("parsing refuses what is no date")
@@ -83,7 +83,7 @@ impl fmt::Display for Curp {
     }
 }
 
-/// One byte for each of eighteen characters, in upper case.
+/// Converts the text to 18 upper-case bytes, one per character.
 fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError> {
     let count = text.chars().count();
     if count != CURP_CHARACTERS {
@@ -93,7 +93,7 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
     for (place, character) in code.iter_mut().zip(text.chars()) {
         *place = match character {
             'Ñ' | 'ñ' => ENYE,
-            // What is no letter or digit fits no place, so that its part refuses it.
+            // Zero is invalid in every position, so the check of that part rejects it.
             other if other.is_ascii_alphanumeric() => {
                 u8::try_from(other.to_ascii_uppercase()).unwrap_or_default()
             }
@@ -103,8 +103,9 @@ fn characters(text: &str) -> Result<Zeroizing<[u8; CURP_CHARACTERS]>, CurpError>
     Ok(code)
 }
 
-/// First letter and vowel of the first surname, first letters of the second and of the name; `X`
-/// stands for what is missing, for Ñ, and in the vowel's place where the four spell a bad word.
+/// Checks the first letter and vowel of the first surname, and the initials of the second surname
+/// and the given name. `X` replaces a missing letter, Ñ, and the vowel if the four would spell an
+/// offensive word.
 fn check_initials(code: &[u8; CURP_CHARACTERS]) -> Result<(), CurpError> {
     let is_letter = |b: u8| b == ENYE || b.is_ascii_uppercase();
     let fits = is_letter(code[0])
@@ -114,7 +115,7 @@ fn check_initials(code: &[u8; CURP_CHARACTERS]) -> Result<(), CurpError> {
     if fits { Ok(()) } else { Err(CurpError::Initials) }
 }
 
-/// The day of birth, whose century the seventeenth character tells.
+/// Returns the date of birth, with the century taken from the 17th character.
 fn birth(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
     let number = |at: usize| {
         let (tens, ones) = (code[at], code[at + 1]);
@@ -125,8 +126,9 @@ fn birth(code: &[u8; CURP_CHARACTERS]) -> Option<Day> {
     Day::of(century + i32::from(number(4)?), number(6)?, number(8)?)
 }
 
-/// The digit the first seventeen characters ask for: digits count as themselves, A as 10 and so on
-/// to N as 23, Ñ as 24, O as 25 to Z as 36; each times 18 less its place; what lacks to a ten.
+/// Computes the check digit of the first 17 characters. Digits have their own value, A to N are 10
+/// to 23, Ñ is 24, and O to Z are 25 to 36. Each is weighted by 18 minus its index, and the digit
+/// brings the sum to a multiple of ten.
 fn check_digit(code: &[u8; CURP_CHARACTERS]) -> u8 {
     let value = |b: u8| match b {
         b'0'..=b'9' => u32::from(b - b'0'),

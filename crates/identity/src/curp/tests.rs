@@ -1,4 +1,4 @@
-//! CURPs of invented people, whose check digits were computed by the rule.
+//! Tests with fictitious CURPs, whose check digits were computed by the rule.
 
 use super::*;
 use proptest::prelude::*;
@@ -17,7 +17,7 @@ fn curps_are_read_and_checked() {
     check("ÑUXX000229XOCRRRB7", Ok("2000-02-29"));
     check("ñuxx000229xocrrrb7", Ok("2000-02-29"));
     check("XOXÑ851130MJCÑNX70", Ok("1985-11-30"));
-    // 1900 had no 29 February, and a digit says 1900.
+    // 1900 had no 29 February, and a digit as homonym character means the 1900s.
     check("ÑUXX000229XOCRRR09", Err(CurpError::Date));
     check("AAAA991231HASBBB94", Ok("1999-12-31"));
     check("", Err(CurpError::Length { characters: 0 }));
@@ -58,7 +58,7 @@ fn it_shows_nothing_of_itself() {
     }
 }
 
-/// A CURP of nobody: parts by chance, and the check digit that fits.
+/// Generates a fictitious CURP from random parts and the matching check digit.
 fn curp() -> impl Strategy<Value = String> {
     let states = proptest::sample::select(&STATES[..]);
     let date = (0..100_u8, 1..13_u8, 1..29_u8);

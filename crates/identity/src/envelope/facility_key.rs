@@ -1,4 +1,4 @@
-//! The keys of a facility: what is sealed to it, only it can open.
+//! A facility's envelope keys. Only the facility can open what is sealed to it.
 
 use super::suite;
 use crate::error::FacilityKeyError;
@@ -11,13 +11,13 @@ use sha2::{Digest, Sha256};
 use std::fmt;
 use zeroize::Zeroizing;
 
-/// A facility's private key. It stays at the facility, and is wiped from memory when dropped.
+/// A facility's private key. It stays at the facility and is zeroed on drop.
 pub struct FacilityKey {
     secret: Zeroizing<[u8; KEY_BYTES]>,
     public: FacilityPublicKey,
 }
 
-/// A facility's public key, to which a desk seals.
+/// A facility's public key, to which desks seal envelopes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct FacilityPublicKey {
     facility: Clues,
@@ -40,18 +40,18 @@ struct PublicFile {
 }
 
 impl FacilityKey {
-    /// A new pair of keys for a facility.
+    /// Generates a key pair for a facility.
     #[must_use]
     pub fn generate(facility: Clues, fresh: &Fresh<KEY_BYTES>) -> Self {
         let (secret, key) = suite::pair(fresh);
         Self { secret, public: FacilityPublicKey { facility, key } }
     }
 
-    /// The pair of a key file: `facility = "…"` with its CLUES and `secret = "…"` with 32 bytes as
+    /// Parses a key file: `facility = "…"` with the CLUES code, and `secret = "…"` with 32 bytes in
     /// hexadecimal or base64.
     ///
     /// # Errors
-    /// When it is no such file, or what it says cannot be. Nothing of the secret is repeated.
+    /// If the file is malformed or has invalid values. The error includes no part of the secret.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
         let file: SecretFile = read(text)?;
         let secret = file.secret.key().ok_or(FacilityKeyError::Key)?;
@@ -59,7 +59,7 @@ impl FacilityKey {
         Ok(Self { secret, public: FacilityPublicKey { facility: clues(&file.facility)?, key } })
     }
 
-    /// The key file to keep.
+    /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let secret = Zeroizing::new(hexadecimal(&self.secret[..]));
@@ -67,7 +67,7 @@ impl FacilityKey {
         Zeroizing::new(format!("facility = \"{facility}\"\nsecret = \"{}\"\n", *secret))
     }
 
-    /// The public key, to give to desks.
+    /// Returns the public key, for distribution to desks.
     #[must_use]
     pub fn public(&self) -> FacilityPublicKey {
         self.public
@@ -79,16 +79,16 @@ impl FacilityKey {
 }
 
 impl FacilityPublicKey {
-    /// The key of a facility in these bytes; nothing when nobody could seal to it.
+    /// Creates a facility's public key from its bytes; `None` if it is unusable for sealing.
     #[must_use]
     pub fn new(facility: Clues, key: [u8; KEY_BYTES]) -> Option<Self> {
         suite::can_seal_to(&key).then_some(Self { facility, key })
     }
 
-    /// The key of a published file: `facility`, `public` and `fingerprint`.
+    /// Parses a public key file with `facility`, `public` and `fingerprint`.
     ///
     /// # Errors
-    /// When it is no such file, what it says cannot be, or the fingerprint is another's.
+    /// If the file is malformed, has invalid values, or its fingerprint does not match.
     pub fn parse(text: &str) -> Result<Self, FacilityKeyError> {
         let file: PublicFile = read(text)?;
         let key = *key_of(&file.public).ok_or(FacilityKeyError::Key)?;
@@ -99,7 +99,7 @@ impl FacilityPublicKey {
         Ok(found)
     }
 
-    /// The file to publish.
+    /// Returns the contents of the public key file.
     #[must_use]
     pub fn to_text(&self) -> String {
         let (facility, public) = (self.facility, hexadecimal(&self.key));
@@ -109,13 +109,13 @@ impl FacilityPublicKey {
         )
     }
 
-    /// Whose it is.
+    /// Returns the facility that owns the key.
     #[must_use]
     pub fn facility(&self) -> Clues {
         self.facility
     }
 
-    /// Its short name.
+    /// Returns the key's fingerprint.
     #[must_use]
     pub fn fingerprint(&self) -> Fingerprint {
         let mut hash = Sha256::new();
@@ -127,7 +127,7 @@ impl FacilityPublicKey {
         Fingerprint([a, b, c, d, e, f, g, h])
     }
 
-    /// Its bytes.
+    /// Returns the key's bytes.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8; KEY_BYTES] {
         &self.key

@@ -1,4 +1,4 @@
-//! The envelope: what identifies a patient, sealed to one facility for one booking.
+//! The envelope: a patient's identifying data, encrypted for one facility and one booking.
 
 mod facility_key;
 mod suite;
@@ -16,34 +16,34 @@ use sha2::{Digest, Sha256};
 use std::fmt;
 use zeroize::Zeroizing;
 
-/// The version of the layout, in its bytes and in what is authenticated.
+/// The format version, included in the encoding and in the authenticated data.
 const VERSION: u64 = 1;
 
-/// Bytes of a content key and its tag.
+/// The size of a wrapped content key with its tag, in bytes.
 const WRAPPED_BYTES: usize = 48;
 
-/// What an envelope is for. It is bound in: an envelope moved to another booking, facility or
-/// person does not open.
+/// The context that an envelope is bound to. It does not open for another booking, facility or
+/// person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Destination {
-    /// The commitment it goes with.
+    /// The commitment that the envelope belongs to.
     pub commitment: CommitmentId,
-    /// The facility that accepted.
+    /// The accepting facility.
     pub facility: Clues,
-    /// The person it is about.
+    /// The patient.
     pub person: PersonId,
 }
 
-/// A sealed envelope: the content under a key used once, and that key wrapped to the facility's
-/// (HPKE, RFC 9180: X25519, HKDF-SHA-256, ChaCha20-Poly1305). Without the wrapped key the
-/// content cannot be read, wherever copies of it are.
+/// A sealed envelope: content encrypted under a single-use key, and that key wrapped for the
+/// facility (HPKE, RFC 9180: X25519, HKDF-SHA-256, ChaCha20-Poly1305). Without the wrapped key, no
+/// copy of the content can be read.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Envelope {
     key: WrappedKey,
     content: Vec<u8>,
 }
 
-/// The content key as only the facility can unwrap it.
+/// The content key, wrapped so that only the facility can unwrap it.
 #[derive(Clone, PartialEq, Eq)]
 struct WrappedKey {
     facility_key: Fingerprint,
@@ -51,12 +51,11 @@ struct WrappedKey {
     wrapped: [u8; WRAPPED_BYTES],
 }
 
-/// Seals bytes, at most 16 KiB, to a facility's key. The randomness makes the content key and the
-/// wrapping's.
+/// Seals at most 16 KiB to a facility's key. `fresh` supplies the content key and the HPKE
+/// ephemeral key.
 ///
 /// # Errors
-/// When there is more to seal, the key is another facility's, or it is one to which nothing can be
-/// sealed.
+/// If the plaintext is too large, or the key is another facility's or unusable.
 pub fn seal(
     plaintext: &[u8],
     to: &FacilityPublicKey,
@@ -81,11 +80,11 @@ pub fn seal(
     Ok(Envelope { key, content })
 }
 
-/// What an envelope holds, wiped when dropped.
+/// Opens an envelope and returns its plaintext, which is zeroed on drop.
 ///
 /// # Errors
-/// When it was sealed to another key, or for another commitment, facility or person, or is not as
-/// it was sealed: which of these cannot be told apart.
+/// If it was sealed to another key, or if it was sealed for another commitment, facility or person
+/// or was modified. The latter cases cannot be distinguished.
 pub fn open(
     envelope: &Envelope,
     key: &FacilityKey,
@@ -104,7 +103,7 @@ pub fn open(
 }
 
 impl Destination {
-    /// The bytes that are authenticated: every part has a fixed length.
+    /// Returns the authenticated data. Every part has a fixed length.
     fn context(&self) -> Vec<u8> {
         let mut context = b"cupo envelope 1\0".to_vec();
         context.extend(self.commitment.0.to_be_bytes());
@@ -115,19 +114,19 @@ impl Destination {
 }
 
 impl Envelope {
-    /// The key it is sealed to, for a facility that has more than one.
+    /// Returns the fingerprint of the recipient key, for facilities with several keys.
     #[must_use]
     pub fn sealed_to(&self) -> Fingerprint {
         self.key.facility_key
     }
 
-    /// SHA-256 over the whole envelope: what the ledger keeps of it.
+    /// Returns the SHA-256 of the whole envelope, which the ledger records.
     #[must_use]
     pub fn hash(&self) -> [u8; 32] {
         Sha256::digest(self.to_bytes()).into()
     }
 
-    /// The envelope as one CBOR array: version, fingerprint, encapsulated key, wrapped key,
+    /// Encodes the envelope as one CBOR array: version, fingerprint, encapsulated key, wrapped key,
     /// content.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
@@ -136,10 +135,10 @@ impl Envelope {
         written(parts)
     }
 
-    /// The envelope in these bytes, not opened.
+    /// Parses an envelope without opening it.
     ///
     /// # Errors
-    /// When it is longer than an envelope can be, or none of this version.
+    /// If it is too long, malformed or of another version.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, OpenError> {
         let malformed = OpenError::Malformed { bytes: bytes.len() };
         let [version, facility_key, encapsulated, wrapped, content] =
@@ -149,7 +148,7 @@ impl Envelope {
             key: key.ok_or(malformed.clone())?,
             content: content.into_bytes().map_err(|_| malformed.clone())?,
         };
-        // One envelope has one hash, so it has one spelling.
+        // Require the canonical encoding, so that an envelope has only one hash.
         if found.to_bytes() == bytes { Ok(found) } else { Err(malformed) }
     }
 }

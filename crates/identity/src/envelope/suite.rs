@@ -1,4 +1,4 @@
-//! The ciphers: HPKE in its base mode for the key, an AEAD for the content.
+//! The cipher suite: HPKE in base mode for the key, and an AEAD for the content.
 
 use crate::fresh::{Dealt, Fresh};
 use crate::limits::KEY_BYTES;
@@ -14,7 +14,7 @@ type PublicKey = <X25519HkdfSha256 as Kem>::PublicKey;
 type PrivateKey = <X25519HkdfSha256 as Kem>::PrivateKey;
 type Encapsulated = <X25519HkdfSha256 as Kem>::EncappedKey;
 
-/// A pair of private and public key made of random bytes (RFC 9180, 7.1.3).
+/// Derives a private and public key from random bytes (RFC 9180, 7.1.3).
 pub(super) fn pair(fresh: &Fresh<KEY_BYTES>) -> (Zeroizing<[u8; KEY_BYTES]>, [u8; KEY_BYTES]) {
     let (private, public) = X25519HkdfSha256::derive_keypair(fresh.as_bytes());
     let mut bytes = Zeroizing::new([0; KEY_BYTES]);
@@ -22,14 +22,14 @@ pub(super) fn pair(fresh: &Fresh<KEY_BYTES>) -> (Zeroizing<[u8; KEY_BYTES]>, [u8
     (bytes, public.to_bytes().into())
 }
 
-/// The public key of a private one.
+/// Returns the public key of a private key.
 pub(super) fn public_of(private: &[u8; KEY_BYTES]) -> Option<[u8; KEY_BYTES]> {
     let private = PrivateKey::from_bytes(private).ok()?;
     Some(X25519HkdfSha256::sk_to_pk(&private).to_bytes().into())
 }
 
-/// Seals a short text to a public key: the encapsulated key, and the text with its tag. Nothing
-/// when the key is one with which every secret is the same.
+/// Seals a short plaintext to a public key, and returns the encapsulated key and the tagged
+/// ciphertext. `None` for a small-order key, which would yield a constant shared secret.
 pub(super) fn wrap(
     public: &[u8; KEY_BYTES],
     info: &[u8],
@@ -51,12 +51,12 @@ pub(super) fn wrap(
     Some((encapsulated.to_bytes().into(), sealed))
 }
 
-/// Whether something can be sealed to a public key: tried with nothing, and thrown away.
+/// Returns whether a public key is usable, by sealing an empty message to it.
 pub(super) fn can_seal_to(public: &[u8; KEY_BYTES]) -> bool {
     wrap(public, &[], &[], &[], Fresh::new([1; KEY_BYTES])).is_some()
 }
 
-/// What [`wrap`] sealed.
+/// Opens the output of [`wrap`].
 pub(super) fn unwrap(
     private: &[u8; KEY_BYTES],
     encapsulated: &[u8; 32],
@@ -78,7 +78,7 @@ pub(super) fn unwrap(
     .map(Zeroizing::new)
 }
 
-/// Content under a key that is used once, so that its nonce may be zero.
+/// Encrypts content under a single-use key, so the nonce can be zero.
 pub(super) fn encrypt(key: &[u8; KEY_BYTES], authenticated: &[u8], plaintext: &[u8]) -> Vec<u8> {
     let payload = Payload { msg: plaintext, aad: authenticated };
     ChaCha20Poly1305::new(key.into())
@@ -86,7 +86,7 @@ pub(super) fn encrypt(key: &[u8; KEY_BYTES], authenticated: &[u8], plaintext: &[
         .expect("an envelope's content is far below the cipher's 256 GiB")
 }
 
-/// What [`encrypt`] sealed.
+/// Decrypts the output of [`encrypt`].
 pub(super) fn decrypt(
     key: &[u8; KEY_BYTES],
     authenticated: &[u8],

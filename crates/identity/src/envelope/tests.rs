@@ -1,4 +1,4 @@
-//! Envelopes from sealing to refusal.
+//! Tests the sealing and opening of envelopes.
 
 use super::*;
 use crate::error::FacilityKeyError;
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use std::num::NonZeroU128;
 use std::sync::LazyLock;
 
-/// The file of a facility's public key.
+/// A facility's public key file.
 const PUBLISHED: &str = r#"facility = "OCIMB001234"
 public = "49e4874e25fe389ed3c9fa2fd09d077907ecc5809c8619e2127128b6a72c7c7a"
 fingerprint = "7e24-3af0-80b7-c576"
@@ -96,7 +96,7 @@ fn sealing_refuses_what_does_not_fit() {
 
 #[test]
 fn without_its_wrapped_key_it_is_shredded() {
-    // Another envelope's key, even of the same booking, opens nothing.
+    // Another envelope's key does not open it, even for the same booking.
     let other = std::array::from_fn(|at| at as u8 + 1);
     let other = seal(b"a name", &key(1).public(), &destination(), Fresh::new(other));
     let mixed = Envelope { key: other.expect("the key is a good one").key, ..sealed() };
@@ -139,7 +139,7 @@ fn facility_keys_are_read_and_checked() {
     assert_eq!(FacilityKey::parse(&secret).map(drop), Err(FacilityKeyError::Key));
 }
 
-/// An envelope and its key, made once: without optimisation that takes milliseconds.
+/// An envelope and its key, created once because that takes milliseconds in unoptimised builds.
 static SEALED: LazyLock<(Vec<u8>, FacilityKey)> = LazyLock::new(|| (sealed().to_bytes(), key(1)));
 
 #[track_caller]
@@ -160,7 +160,7 @@ fn a_flipped_bit_of_any_byte_is_refused() {
     }
 }
 
-/// What breaks careless readers of CBOR: nothing but openings, and lengths that promise gigabytes.
+/// Inputs that break careless CBOR parsers: deep nesting and huge declared lengths.
 #[test]
 fn hostile_bytes_are_refused() {
     for opening in [0x81, 0x9f, 0xa1, 0xbf, 0xc1, 0x5f, 0x5b] {
@@ -182,7 +182,7 @@ proptest! {
 }
 
 proptest! {
-    // An exchange of keys takes milliseconds where nothing is optimised.
+    // Few cases, because a key exchange takes milliseconds in unoptimised builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

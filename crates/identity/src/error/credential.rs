@@ -1,135 +1,135 @@
-//! Why a credential is not issued, read, drawn, or does not hold; and its list.
+//! Errors in issuing, parsing, rendering and verifying credentials and revocation lists.
 
 use super::Spanish;
 use crate::day::Day;
 use crate::key_id::KeyId;
 use thiserror::Error;
 
-/// Why a text is no credential's.
+/// An error in parsing a credential's text.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum CredentialError {
-    /// It begins with something else.
+    /// The prefix is wrong.
     Prefix,
-    /// It is too long.
+    /// The text is too long.
     Length {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// It is no Base45.
+    /// The text is not Base45.
     Text,
 }
 
-/// Why a credential is not issued.
+/// An error in issuing a credential.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum IssueError {
-    /// Its days make no sense.
+    /// The validity dates are invalid.
     Days {
-        /// The first.
+        /// The first day of validity.
         issued: Day,
-        /// The last.
+        /// The last day of validity.
         expires: Day,
     },
 }
 
-/// Why a credential does not hold, the first reason of these.
+/// The reason why a credential is invalid. The first applicable one is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum VerifyError {
-    /// It is no credential.
+    /// The bytes are not a credential.
     Malformed {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// It is signed by a key nobody published.
+    /// The signing key is not published.
     UnknownKey {
-        /// The key it names.
+        /// The claimed key id.
         id: KeyId,
     },
-    /// It was not signed by the key it names, or changed since.
+    /// The signature does not match the claimed key, or the content was modified.
     Signature {
-        /// The key it names.
+        /// The claimed key id.
         id: KeyId,
     },
     /// The key was not in use on the day of issue.
     KeyNotInUse {
-        /// The key.
+        /// The key id.
         id: KeyId,
         /// The credential's first day.
         issued: Day,
         /// The key's first day.
         from: Day,
-        /// Its last.
+        /// The key's last day.
         until: Day,
     },
-    /// Nothing the key signed counts any more.
+    /// The key's signatures are no longer accepted.
     KeyRetired {
-        /// The key.
+        /// The key id.
         id: KeyId,
-        /// Its last day.
+        /// The last day on which its signatures were accepted.
         since: Day,
     },
-    /// It is not valid yet.
+    /// The credential is not yet valid.
     NotYetValid {
-        /// Its first day.
+        /// The first day of validity.
         from: Day,
     },
-    /// It is no longer valid.
+    /// The credential has expired.
     Expired {
-        /// Its last day.
+        /// The last day of validity.
         on: Day,
     },
-    /// It was revoked.
+    /// The credential was revoked.
     Revoked {
-        /// When the list was issued.
+        /// The list's issue time in Unix seconds.
         as_of_seconds: u64,
     },
 }
 
-/// Why a revocation list is not made or not taken.
+/// An error in creating or accepting a revocation list.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum ListError {
-    /// Its moments are not in order.
+    /// The issue and next-update times are not in order.
     Moments {
-        /// When it is issued.
+        /// The issue time in Unix seconds.
         issued_at_seconds: u64,
-        /// When the next is due.
+        /// The next update's due time in Unix seconds.
         next_update_seconds: u64,
     },
-    /// It has too many entries.
+    /// The list has too many entries.
     Count {
-        /// How many were seen.
+        /// The number of entries counted so far.
         at_least: usize,
     },
-    /// It is no list.
+    /// The bytes are not a revocation list.
     Malformed {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// It is signed by a key nobody published.
+    /// The signing key is not published.
     UnknownKey {
-        /// The key it names.
+        /// The claimed key id.
         id: KeyId,
     },
-    /// It was not signed by the key it names, or changed since.
+    /// The signature does not match the claimed key, or the content was modified.
     Signature {
-        /// The key it names.
+        /// The claimed key id.
         id: KeyId,
     },
     /// The key was not in use on the day of issue.
     KeyNotInUse {
-        /// The key.
+        /// The key id.
         id: KeyId,
-        /// The list's day, UTC.
+        /// The list's issue date in UTC.
         issued: Day,
     },
-    /// It is older than the one at hand.
+    /// The list is older than the current one.
     Older {
-        /// When it was issued.
+        /// The list's issue time in Unix seconds.
         issued_at_seconds: u64,
-        /// When the one at hand was.
+        /// The current list's issue time in Unix seconds.
         held_seconds: u64,
     },
 }

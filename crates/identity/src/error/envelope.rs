@@ -1,46 +1,46 @@
-//! Why nothing is sealed or opened.
+//! Errors in sealing and opening envelopes.
 
 use super::Spanish;
 use ledger::model::Clues;
 use ledger::model::Fingerprint;
 use thiserror::Error;
 
-/// Why nothing is sealed.
+/// An error in sealing an envelope.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum SealError {
-    /// There is too much.
+    /// The plaintext is too large.
     Bytes {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// The key is another facility's.
+    /// The key belongs to another facility.
     Facility {
-        /// Whose key it is.
+        /// The key's facility.
         key: Clues,
-        /// Where the booking is.
+        /// The booking's facility.
         destination: Clues,
     },
-    /// Nothing can be sealed to the key.
+    /// The key is unusable for sealing.
     Key,
 }
 
-/// Why an envelope is not opened.
+/// An error in opening an envelope.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum OpenError {
-    /// It is no envelope.
+    /// The bytes are not an envelope.
     Malformed {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// It is sealed to another key.
+    /// The envelope is sealed to another key.
     Key {
-        /// The key that opens it.
+        /// The fingerprint of the recipient key.
         sealed_to: Fingerprint,
-        /// The key at hand.
+        /// The fingerprint of the key that was tried.
         held: Fingerprint,
     },
-    /// It does not open.
+    /// Decryption failed.
     Sealed,
 }

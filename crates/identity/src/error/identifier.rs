@@ -1,32 +1,32 @@
-//! Why an identifier is not taken.
+//! Identifier validation errors.
 
 use super::Spanish;
 use crate::limits::TEMPORARY_CHARACTERS_MAX;
 use i18n::{Texts, t};
 use thiserror::Error;
 
-/// Why a text is no CURP: the first part of it that cannot be.
+/// The first validation error found in a CURP.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum CurpError {
-    /// It has another length.
+    /// The length is wrong.
     Length {
-        /// Characters given.
+        /// Actual length in characters.
         characters: usize,
     },
-    /// Characters 1 to 4.
+    /// Characters 1 to 4 (initials) are invalid.
     Initials,
-    /// Characters 5 to 10.
+    /// Characters 5 to 10 (date of birth) are invalid.
     Date,
-    /// Character 11.
+    /// Character 11 (sex) is invalid.
     Sex,
-    /// Characters 12 and 13.
+    /// Characters 12 and 13 (state of birth) are invalid.
     State,
-    /// Characters 14 to 16.
+    /// Characters 14 to 16 (consonants) are invalid.
     Consonants,
-    /// Character 17.
+    /// Character 17 (homonym differentiator) is invalid.
     Homonym,
-    /// Character 18.
+    /// Character 18 (check digit) does not match.
     CheckDigit,
 }
 
@@ -45,25 +45,25 @@ impl Spanish for CurpError {
     }
 }
 
-/// Why a text is no NSS.
+/// A validation error in an NSS.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum NssError {
-    /// It has another length.
+    /// The length is wrong.
     #[error("an NSS has 11 digits, not {characters} characters; copy it whole, without hyphens")]
     Length {
-        /// Characters given.
+        /// Actual length in characters.
         characters: usize,
     },
-    /// One is no digit.
+    /// A character is not a digit.
     #[error("character {position} of an NSS must be a digit 0-9; compare it")]
     Digit {
-        /// Which, from 1.
+        /// One-based position of the character.
         position: usize,
     },
-    /// All are zero.
+    /// All digits are zero.
     #[error("an NSS is not eleven zeros; leave it out when there is none")]
     Zeros,
-    /// Luhn's rule does not hold.
+    /// The Luhn check failed.
     #[error(
         "the last digit of this NSS is not the one the first ten ask for: one was mistaken; copy \
          it again"
@@ -71,21 +71,21 @@ pub enum NssError {
     CheckDigit,
 }
 
-/// Why a label is no temporary identifier.
+/// A validation error in the label of a temporary identifier.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum TemporaryError {
-    /// It is empty or too long.
+    /// The label is empty or too long.
     Length {
-        /// Characters given.
+        /// Actual length in characters.
         characters: usize,
     },
-    /// A character is of another kind.
+    /// The label contains an invalid character.
     Character {
-        /// Which, from 1.
+        /// One-based position of the character.
         position: usize,
     },
-    /// It is a permanent identifier.
+    /// The label is a permanent identifier (CURP or NSS).
     Permanent,
 }
 

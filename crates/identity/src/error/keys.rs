@@ -1,4 +1,4 @@
-//! Why a file of keys is not taken.
+//! Key file parsing errors.
 
 use super::Spanish;
 use crate::key_id::KeyId;
@@ -6,131 +6,131 @@ use ledger::model::CluesError;
 use ledger::model::Fingerprint;
 use thiserror::Error;
 
-/// Why a file of token keys is not taken.
+/// An error in a token key file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum KeysError {
-    /// It is too long.
+    /// The file is too large.
     Bytes {
-        /// Bytes given.
+        /// Actual size in bytes.
         bytes: usize,
     },
-    /// It is no such file.
+    /// The file cannot be parsed.
     Malformed {
-        /// The line, from 1.
+        /// One-based line number.
         line: usize,
     },
-    /// It has no key, or too many.
+    /// The file has no keys, or too many.
     Count {
-        /// Keys given.
+        /// Actual number of keys.
         count: usize,
     },
     /// A version is zero.
     Zero,
-    /// A version is given twice.
+    /// A version appears twice.
     Twice {
-        /// Which.
+        /// The duplicated version.
         version: u8,
     },
     /// Two versions share a secret.
     Same {
-        /// One of the two.
+        /// The first version.
         one: u8,
-        /// The other.
+        /// The second version.
         other: u8,
     },
-    /// A secret is no key.
+    /// A secret is not a valid key.
     Secret {
-        /// Which.
+        /// The version with the invalid secret.
         version: u8,
     },
-    /// There is no current key.
+    /// The current version has no key.
     NoCurrent {
-        /// Which.
+        /// The version named by `current`.
         version: u8,
     },
 }
 
-/// Why a signing key's file is not taken.
+/// An error in a signing key file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum SigningKeyError {
-    /// It is too long.
+    /// The file is too large.
     Bytes {
-        /// Bytes given.
+        /// Actual size in bytes.
         bytes: usize,
     },
-    /// It is no such file.
+    /// The file cannot be parsed.
     Malformed {
-        /// The line, from 1.
+        /// One-based line number.
         line: usize,
     },
-    /// The secret is no key.
+    /// The secret is not a valid key.
     Secret,
 }
 
-/// Why a file of published keys is not taken.
+/// An error in a file of published keys.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum PublishedKeysError {
-    /// It is too long.
+    /// The file is too large.
     Bytes {
-        /// Bytes given.
+        /// Actual size in bytes.
         bytes: usize,
     },
-    /// It is no such file.
+    /// The file cannot be parsed.
     Malformed {
-        /// The line, from 1.
+        /// One-based line number.
         line: usize,
     },
-    /// There are too many.
+    /// The file has too many keys.
     Count {
-        /// Keys given.
+        /// Actual number of keys.
         count: usize,
     },
-    /// A public key is none.
+    /// A public key is invalid.
     Key {
-        /// Which, from 1.
+        /// One-based position of the key in the file.
         place: usize,
     },
-    /// A day is none.
+    /// A date is invalid.
     Day {
-        /// Which, from 1.
+        /// One-based position of the key in the file.
         place: usize,
     },
-    /// Its days are not in order.
+    /// The dates of a key are out of order.
     Order {
-        /// Which key.
+        /// The ID of the key.
         id: KeyId,
     },
-    /// Two keys have one name.
+    /// Two keys have the same ID.
     Twice {
-        /// The name.
+        /// The duplicated ID.
         id: KeyId,
     },
 }
 
-/// Why a facility's key file is not taken.
+/// An error in a facility's key file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum FacilityKeyError {
-    /// It is too long.
+    /// The file is too large.
     Bytes {
-        /// Bytes given.
+        /// Actual size in bytes.
         bytes: usize,
     },
-    /// It is no such file.
+    /// The file cannot be parsed.
     Malformed {
-        /// The line, from 1.
+        /// One-based line number.
         line: usize,
     },
-    /// The facility is none.
+    /// The facility code is invalid.
     Facility(CluesError),
-    /// The key is none.
+    /// The key is invalid.
     Key,
-    /// The fingerprint is another key's.
+    /// The fingerprint in the file does not match the key.
     Fingerprint {
-        /// What it should say.
+        /// The fingerprint computed from the key.
         of_the_key: Fingerprint,
     },
 }

@@ -1,4 +1,4 @@
-//! What can be wrong, one enum an operation; none repeats an identifier or a secret.
+//! Errors, one enum per operation. None includes an identifier or a secret.
 
 mod credential;
 mod envelope;

@@ -1,4 +1,4 @@
-//! What is wrong with keys, credentials and envelopes, in Spanish.
+//! Spanish messages for key, credential and envelope errors.
 
 use super::{
     CredentialError, FacilityKeyError, IssueError, KeysError, ListError, OpenError,
@@ -13,7 +13,7 @@ use crate::limits::{
 use i18n::{Texts, t};
 use std::fmt::Display;
 
-/// An error that is displayed in English, and can be told in Spanish.
+/// An error that displays in English and also has a Spanish message.
 pub trait Spanish: Display {
     /// The text in every language. It repeats no identifier or secret.
     fn texts(&self) -> Texts<String>;

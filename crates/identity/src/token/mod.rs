@@ -1,4 +1,4 @@
-//! Keyed tokens: what stands for an identifier where the identifier must not be.
+//! Keyed tokens: pseudonyms that replace identifiers wherever those must not be stored.
 
 use crate::error::KeysError;
 use crate::identifier::Identifier;
@@ -14,33 +14,33 @@ use std::num::NonZeroU128;
 use subtle::ConstantTimeEq;
 use zeroize::Zeroizing;
 
-/// What these keys are for, before everything they sign: the same key in another use gives other
-/// bytes.
+/// Domain separator for identifier tokens, so that other uses of the same key give different
+/// output.
 const DOMAIN: &[u8] = b"cupo identifier token\0";
 
-/// What comes before a token from which a person's number is made.
+/// Domain separator for deriving a person ID from a token.
 const PERSON_DOMAIN: &[u8] = b"cupo person number\0";
 
-/// What comes before that from which the address of a calendar is made.
+/// Domain separator for deriving the secret of a calendar URL.
 const CALENDAR_DOMAIN: &[u8] = b"cupo calendar secret\0";
 
-/// What a key signs to be told apart from others without being shown.
+/// Domain separator for key fingerprints, which identify a key without revealing it.
 const FINGERPRINT_DOMAIN: &[u8] = b"cupo identifier key fingerprint\0";
 
-/// HMAC-SHA-256 of an identifier, cut to its first 128 bits (NIST SP 800-107 revision 1, 5.3.3),
-/// and the version of the key that made it. Without the key it says nothing: CURPs are few enough
-/// to try them all against a plain hash.
+/// The HMAC-SHA-256 of an identifier, truncated to 128 bits (NIST SP 800-107 revision 1, 5.3.3),
+/// with its key version. It reveals nothing without the key. A plain hash would not do, because
+/// there are few enough CURPs to brute-force.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token {
-    /// Which key made it.
+    /// Version of the key that produced the token.
     pub version: u8,
-    /// The cut authentication code.
+    /// The truncated HMAC.
     pub bytes: [u8; TOKEN_BYTES],
 }
 
 impl Token {
-    /// The number of somebody who is registered by this request: whoever knows neither the token
-    /// nor the request cannot guess it, and a request that is sent twice gives it twice.
+    /// Derives the ID of the person that `request` registers. It cannot be guessed without the
+    /// token and the request ID, and a retried request gives the same ID.
     #[must_use]
     pub fn person(&self, request: u128) -> PersonId {
         let whole = Sha256::new()
@@ -54,11 +54,11 @@ impl Token {
     }
 }
 
-/// The secret keys of tokens, newest first; the current one makes tokens that are written, the
-/// others find what was written before, or what another edge writes already, while rotation lasts.
-/// Wiped from memory when dropped.
+/// The secret token keys, newest first. The current key produces the tokens that are stored. During
+/// rotation, the others find tokens stored earlier or by a gateway that has already switched.
+/// Zeroized on drop.
 pub struct Keys {
-    /// Versions descending; each code has already taken its key in.
+    /// Keyed HMAC instances, by descending version.
     keys: Vec<(u8, Hmac<Sha256>)>,
     current: u8,
 }
@@ -78,12 +78,13 @@ struct Key {
 }
 
 impl Keys {
-    /// The keys of a file, which says `current = 2` and for each key
-    /// `[[key]]`, `version = 2`, `secret = "…"` with 32 random bytes as hexadecimal or base64.
+    /// Parses a key file: `current = 2`, and for each key `[[key]]`, `version = 2` and `secret =
+    /// "…"` with 32 random bytes in hexadecimal or base64.
     ///
     /// # Errors
-    /// When it is no such file, has no key or more than eight, a version twice or 0, a secret twice
-    /// or not random, or not the one it calls current. Nothing of a secret is repeated.
+    /// Fails if the file is malformed, has no keys or more than eight, has a duplicate or zero
+    /// version, has a duplicate or non-random secret, or lacks the current key. Errors never
+    /// contain secrets.
     pub fn parse(text: &str) -> Result<Self, KeysError> {
         if text.len() > KEY_FILE_BYTES_MAX {
             return Err(KeysError::Bytes { bytes: text.len() });
@@ -120,21 +121,21 @@ impl Keys {
         Ok(Self { keys, current: file.current })
     }
 
-    /// The token to write for an identifier.
+    /// Returns the identifier's token under the current key, which is the one to store.
     #[must_use]
     pub fn current(&self, identifier: &Identifier) -> Token {
         token(self.current, self.current_key(), identifier)
     }
 
-    /// Every token the identifier may be known by, newest version first: what to look up while keys
-    /// rotate.
+    /// Returns the identifier's token under every key, newest first, for lookups during key
+    /// rotation.
     #[must_use]
     pub fn all(&self, identifier: &Identifier) -> Vec<Token> {
         self.keys.iter().map(|(version, key)| token(*version, key, identifier)).collect()
     }
 
-    /// The secret in the address of a calendar. Nobody without the keys can guess it, and a request
-    /// that is sent twice, to whichever node, gives it twice.
+    /// Derives the secret of a calendar URL. It cannot be guessed without the keys, and a retried
+    /// request gives the same secret on any node.
     #[must_use]
     pub fn calendar_secret(&self, request: &[u8]) -> [u8; 32] {
         let code = self.current_key().clone().chain_update(CALENDAR_DOMAIN);
@@ -146,14 +147,14 @@ impl Keys {
         &found.expect("parsing refuses a file without its current key").1
     }
 
-    /// The version of the key that makes new tokens.
+    /// Returns the version of the key used for new tokens.
     #[must_use]
     pub fn current_version(&self) -> u8 {
         self.current
     }
 
-    /// A fingerprint of each key by its version. Two nodes whose keys of one version differ would
-    /// make two people of one.
+    /// Returns each key's fingerprint by version. Nodes with different keys for the same version
+    /// would register one person twice.
     #[must_use]
     pub fn fingerprints(&self) -> BTreeMap<u32, u64> {
         let fingerprint = |key: &Hmac<Sha256>| {
@@ -163,7 +164,7 @@ impl Keys {
         self.keys.iter().map(|(version, key)| (u32::from(*version), fingerprint(key))).collect()
     }
 
-    /// The versions at hand, newest first.
+    /// Returns the available versions, newest first.
     #[must_use]
     pub fn versions(&self) -> Vec<u8> {
         self.keys.iter().map(|(version, _)| *version).collect()

@@ -1,4 +1,4 @@
-//! Key files, and tokens compared with codes computed elsewhere.
+//! Tests of key file parsing, and of tokens against independently computed values.
 
 use super::*;
 use crate::curp::Curp;

@@ -1,8 +1,8 @@
 //! Converts a row of a hospital's own census to cupo's bed counts.
 //!
-//! cupo counts each bed once by its physical state and once by whether it may be used. A census has
-//! a single list of columns, and its free beds may or may not include the blocked ones. Its total
-//! settles that. Without a total, the reading that leaves fewer beds available applies.
+//! cupo counts each bed once by physical state and once by usability. A census has a single list of
+//! columns, and its free beds may or may not include the blocked ones. Its total resolves that
+//! ambiguity. Without a total, the interpretation with fewer available beds is used.
 
 use i18n::Texts;
 use i18n::t;
@@ -19,7 +19,8 @@ pub(crate) struct Census {
 }
 
 impl Census {
-    /// The counts to report, and a warning if they needed an assumption or contradict the total.
+    /// Returns the counts to report, and a warning if they required an assumption or contradict the
+    /// total.
     pub fn reconcile(self) -> (Numbers, Option<Texts<String>>) {
         let [Some(vacant), Some(occupied), ..] = self.numbers else { return (self.numbers, None) };
         let sum = |numbers: &[Option<u32>]| {
@@ -86,8 +87,8 @@ fn reduced(vacant: u32, usable: u32, has_total: bool) -> Texts<String> {
     t!("input-free-beds-offered", usable, vacant, detail = texts)
 }
 
-/// What somebody counted, where they said it: free, occupied, dirty, being cleaned and broken beds;
-/// open, blocked, surge and closed ones; and how many are available.
+/// A ward's counts, each optional: free, occupied, dirty, cleaning and out-of-order beds; open,
+/// blocked, surge and closed beds; and available beds.
 pub type Numbers = [Option<u32>; 10];
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Counts of beds as wards give them, in a command or in a table with one row a ward.
+//! Parses wards' bed counts, from a command or from a table with one row per ward.
 
 pub(crate) mod census;
 
@@ -92,7 +92,7 @@ impl table::Column for Column {
     }
 }
 
-/// The columns with numbers, in the order of [`Numbers`].
+/// The numeric columns, in the order of [`Numbers`].
 const NUMBERS: [Column; 10] = [
     Column::Free,
     Column::Occupied,
@@ -106,36 +106,36 @@ const NUMBERS: [Column; 10] = [
     Column::Available,
 ];
 
-/// The columns with beds out of service, which add up.
+/// The columns of out-of-service beds, which are summed.
 const OUT_OF_SERVICE: [Column; 3] = [Column::OutOfService, Column::Maintenance, Column::Disabled];
 
 type Row<'a> = table::Row<'a, Column>;
 
-/// What was said of one ward.
+/// One ward's parsed count.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Count {
-    /// The line on which it stands; 0 in a command.
+    /// The line number in the file; 0 for a command.
     pub line: u64,
     /// The facility.
     pub clues: Clues,
-    /// What is said, but for when it was counted.
+    /// The count message, without its count time.
     pub said: WardCount,
-    /// When it was counted; none for now.
+    /// When the beds were counted; `None` for now.
     pub counted: Option<Time>,
-    /// Whether its row was saved from cupo's list, with the time of that count.
+    /// Whether the row came from a saved cupo list, which includes the time of the previous count.
     pub is_saved: bool,
 }
 
-/// Whether a text is the word for *all as before*.
+/// Returns whether the text is the keyword for "unchanged".
 #[must_use]
 pub fn is_as_before(text: &str) -> bool {
     ["AS BEFORE", "IGUAL"].contains(&plain(text).as_str())
 }
 
-/// What somebody counted in a ward, `facilities/{clues}/services/{code}`.
+/// Builds the count of the ward `facilities/{clues}/services/{code}`.
 ///
 /// # Errors
-/// What is missing in it, or contradicts itself.
+/// Fails if a number is missing or the numbers are inconsistent.
 pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>> {
     let [free, occupied, ..] = numbers;
     if let Some((column, _)) = NUMBERS.iter().zip([free, occupied]).find(|(_, n)| n.is_none()) {
@@ -160,13 +160,13 @@ pub fn count(name: String, numbers: Numbers) -> Result<WardCount, Texts<String>>
     })
 }
 
-/// The rows of a table with the column `service`, two of `free` (or `available`), `occupied` and
-/// `total`, `clues` unless all are of the facility that is given, and any of the others.
-/// `as-before` or `igual` in the place of the numbers says that all is as it was last reported. A
-/// ward without any numbers is skipped with a warning.
+/// Parses a table of counts. It needs the column `service`; two of `free` (or `available`),
+/// `occupied` and `total`; and `clues` unless `facility` is given. Other columns are optional.
+/// `as-before` or `igual` instead of the numbers means unchanged since the last report. A ward
+/// without any numbers is skipped with a warning.
 ///
 /// # Errors
-/// All lines that are wrong, or that it is no such table.
+/// Returns all invalid lines, or an error if the file is not such a table.
 pub fn read_counts(
     bytes: &[u8],
     facility: Option<Clues>,
@@ -222,7 +222,7 @@ fn one(
     Ok(Some(Count { line, clues, said: count(name, numbers)?, counted, is_saved }))
 }
 
-/// The text of a cell. A dash marks an empty cell.
+/// Returns the text of a cell. A dash counts as empty.
 fn cell<'a>(row: &'a Row<'_>, column: Column) -> &'a str {
     Some(row.of(column)).filter(|text| !["-", "–", "—"].contains(text)).unwrap_or_default()
 }
@@ -237,7 +237,8 @@ fn number(row: &Row<'_>, column: Column) -> Result<Option<u32>, Texts<String>> {
     }
 }
 
-/// The numbers of a row. A table without a column for the free or occupied beds implies it.
+/// Parses the numbers of a row. If the table has no column for free or occupied beds, it is derived
+/// from the others.
 fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     let mut numbers = Numbers::default();
     for (slot, column) in numbers.iter_mut().zip(NUMBERS) {
@@ -260,7 +261,7 @@ fn census(row: &Row<'_>) -> Result<Census, Texts<String>> {
     Ok(Census { numbers, out_of_service, total })
 }
 
-/// When the beds of a row were counted; `None` for now.
+/// Returns when a row's beds were counted, or `None` for now.
 fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts<String>> {
     let (date, hour) = (cell(row, Column::CountedDate), cell(row, Column::Counted));
     let (column, text) = match hour {
@@ -286,14 +287,14 @@ fn counted(row: &Row<'_>, warnings: &mut Warnings) -> Result<Option<Time>, Texts
     }
 }
 
-/// The date of a census. Of two readings, the one within a week of today applies.
+/// Parses the date of a census. If it is ambiguous, the reading within a week of today is used.
 fn recent_day(text: &str, today: LocalDate) -> Result<LocalDate, ValueError> {
     let is_recent = |day: &LocalDate| day.day().0.abs_diff(today.day().0) <= 7;
     let recent = date::readings(text).into_iter().flatten().find(is_recent);
     recent.map_or_else(|| Order::default().day(text), Ok)
 }
 
-/// The facility and the name of the service that two columns of a row mean.
+/// Parses the facility and the service's resource name from two columns of a row.
 pub(crate) fn service<C: table::Column>(
     row: &table::Row<'_, C>,
     [of_clues, of_code]: [C; 2],
@@ -315,11 +316,11 @@ pub(crate) fn service<C: table::Column>(
     Ok((clues, name))
 }
 
-/// Holds the rows of a table against the wards that there are, by name. A saved row that nobody has
-/// changed is as old as it was: it may come from an export that is stuck.
+/// Matches rows to the existing wards by name. An unchanged row from a saved list keeps its
+/// previous count time, because it may come from an export that has stopped updating.
 ///
 /// # Errors
-/// All lines whose ward there is not.
+/// Returns all lines whose ward does not exist.
 pub fn known(
     mut counts: Vec<Count>,
     wards: &BTreeMap<String, Capacity>,
@@ -351,17 +352,17 @@ pub fn known(
     faults.unless(counts)
 }
 
-/// The facilities whose clocks say when something was counted.
+/// Returns the facilities whose time zones are needed to resolve local count times.
 #[must_use]
 pub fn clocks(counts: &[Count]) -> BTreeSet<Clues> {
     let shown = |count: &&Count| matches!(count.counted, Some(Time::Shown(..) | Time::Last(_)));
     counts.iter().filter(shown).map(|count| count.clues).collect()
 }
 
-/// The counts with the moments at which they were made, by the clocks of their facilities.
+/// Resolves each count's time in its facility's time zone.
 ///
 /// # Errors
-/// All lines with a time that clocks skip or show twice there.
+/// Returns all lines whose local time is skipped or ambiguous there.
 pub fn timed(
     counts: Vec<Count>,
     zones: &BTreeMap<Clues, Zone>,
@@ -389,7 +390,8 @@ mod tests {
         super::read_counts(bytes, facility, &mut Warnings::default())
     }
 
-    /// The free, out-of-order, blocked and available beds of a table's first ward; and warnings.
+    /// Returns the free, out-of-order, blocked and available beds of a table's first ward, and the
+    /// warnings.
     fn census(text: &str) -> ([u32; 4], String) {
         let mut warnings = Warnings::default();
         let counts = super::read_counts(text.as_bytes(), Clues::parse(WARD).ok(), &mut warnings);
@@ -526,7 +528,7 @@ mod tests {
         let said = timed(counts, &BTreeMap::from([(clues, zone)])).expect("clocks show it once");
         let seconds = said.iter().map(|one| one.counted_time.as_ref().map(|time| time.seconds));
         assert_eq!(seconds.collect::<Vec<_>>(), [Some(1_799_848_800), None]);
-        // The facility may be said once for all.
+        // The facility can be given once for all rows.
         let clues = Some(clues);
         let counts = read_counts(b"service,free,occupied\nicu,1,2\n", clues).expect("it is one");
         assert_eq!(counts[0].said.name, format!("facilities/{WARD}/services/icu"));

@@ -1,46 +1,46 @@
-//! What was found at triage, as a file says it.
+//! Parses a file of triage findings.
 //!
-//! Enter at [`read`]; [`SAMPLE`] is a file with everything in it.
+//! Start at [`read`]; [`SAMPLE`] is an example with every field.
 
 use errors::problem;
 use i18n::Texts;
 use serde::Deserialize;
 use wire::v1;
 
-/// A file with everything that can be said.
+/// An example file with every field.
 pub const SAMPLE: &str = include_str!("sample.toml");
 
-/// Bytes of such a file: many times what all answers take, with every comment of the sample.
+/// Maximum size of a findings file in bytes, many times that of the commented sample.
 pub const BYTES_MAX: usize = 16 * 1_024;
 
-/// Characters of a wrong line that are shown.
+/// Maximum characters of an invalid line to show in an error.
 const SHOWN_MAX: usize = 80;
 
-/// Why a text says nothing of what was found.
+/// An error in a findings file.
 #[derive(Debug, thiserror::Error)]
 pub enum FindingsError {
-    /// It is no such TOML.
+    /// The file is not valid TOML with the expected keys.
     #[error("line {line}, {text:?}: {said}; cupo referral findings-sample prints one")]
     Malformed {
-        /// Where, from 1.
+        /// One-based line number.
         line: usize,
-        /// What stands there.
+        /// The text of the line.
         text: String,
-        /// What is wrong with it, in the words of who reads TOML.
+        /// The TOML parser's message.
         said: String,
     },
-    /// A word is none.
+    /// A value is not one of those allowed.
     #[error("{key} = {given:?} is none of its words; cupo referral findings-sample lists them")]
     Word {
-        /// Of which key.
+        /// The key with the invalid value.
         key: &'static str,
-        /// What is said.
+        /// The invalid value.
         given: String,
     },
 }
 
 impl FindingsError {
-    /// It in both languages.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -75,10 +75,10 @@ struct File {
     signs: Vec<String>,
 }
 
-/// What a file says was found. Whether the numbers are within their bounds is the cluster's to say.
+/// Parses a findings file. The cluster checks that the numbers are in range.
 ///
 /// # Errors
-/// When it is no such file, or a word is none.
+/// Fails if the file is malformed or has an unknown value.
 pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
     let file: File = toml::from_str(text).map_err(|error| {
         let from = error.span().map_or(0, |span| span.start);
@@ -117,12 +117,12 @@ pub fn read(text: &str) -> Result<v1::Findings, FindingsError> {
     })
 }
 
-/// The published name of a word: `chest-pain` is `SIGN_CHEST_PAIN`.
+/// Returns a value's protobuf name: `chest-pain` becomes `SIGN_CHEST_PAIN`.
 fn published(list: &str, word: &str) -> String {
     format!("{list}_{}", word.to_uppercase().replace('-', "_"))
 }
 
-/// A word's number; the one for nothing is said by leaving it out.
+/// Returns a value's enum number. The unspecified value is rejected; omit the key instead.
 fn word(key: &'static str, given: String, known: Option<i32>) -> Result<i32, FindingsError> {
     known.filter(|number| *number != 0).ok_or(FindingsError::Word { key, given })
 }

@@ -1,4 +1,4 @@
-//! A whole file: its rows, and what they have in common.
+//! Parses a whole catalogue file and resolves conflicts between its rows.
 
 use super::remark::{Problem, Refusal, Skip, Warning};
 use super::row::{Reading, is_bare, read};
@@ -7,51 +7,51 @@ use ledger::model::{Clues, InstitutionCode, Moment};
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A catalogue as it was read.
+/// A parsed catalogue.
 #[derive(Clone, Debug, Default)]
 pub struct Catalogue {
-    /// Facilities to register, each with its line.
+    /// The facilities to register, each with its line number.
     pub facilities: Vec<(u64, PutFacility)>,
-    /// How many of them the cluster knew just so; none before they are sent.
+    /// The number of them that the cluster already had unchanged; 0 until they are sent.
     pub unchanged: u64,
-    /// What is to be said, by line.
+    /// The warnings, skips and rejections, ordered by line.
     pub remarks: Vec<Remark>,
-    /// How many rows there were.
+    /// The total number of rows.
     pub rows: u64,
-    /// Whether the file says nothing of what its establishments are, as lists of hospitals do.
-    /// What is known of them already is then better.
+    /// Whether the file lacks facility types, as hospital lists do. The cluster's existing data is
+    /// then preferred.
     pub bare: bool,
     /// The columns and sheets that were not read.
     pub warnings: Warnings,
 }
 
-/// What is to be said of a line.
+/// A diagnostic about one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
-    /// The line, counted from 1, the heading's.
+    /// The line number; the heading is line 1.
     pub line: u64,
-    /// The code on it, as far as there is one.
+    /// The line's CLUES, if it has one.
     pub clues: String,
-    /// What.
+    /// The diagnostic.
     pub finding: Finding,
 }
 
-/// What was found.
+/// The kind of diagnostic for a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// The row is imported, and this is worth telling.
+    /// The row is imported with a warning.
     Warned(Warning),
-    /// The row is no place of care.
+    /// The row is skipped, for example because the facility provides no care.
     Skipped(Skip),
     /// The row cannot be imported.
     Refused(Refusal),
 }
 
 impl Catalogue {
-    /// Reads the bytes of a file. `since` is the day from which former codes are former.
+    /// Parses a catalogue file. `since` is the time from which former codes are aliases.
     ///
     /// # Errors
-    /// When the file as a whole cannot be understood; single rows are remarked upon.
+    /// Fails if the file as a whole cannot be parsed. Problems in single rows become diagnostics.
     pub fn read(bytes: &[u8], since: Moment) -> Result<Self, TableError> {
         let mut catalogue = Self::default();
         let warnings = table::read(bytes, |line, row| {
@@ -72,13 +72,13 @@ impl Catalogue {
         Ok(catalogue)
     }
 
-    /// How many facilities came out of it.
+    /// Returns the number of facilities accepted.
     #[must_use]
     pub fn accepted(&self) -> u64 {
         u64::try_from(self.facilities.len()).unwrap_or(u64::MAX)
     }
 
-    /// The institutions its facilities belong to, by code.
+    /// Returns the codes of the facilities' institutions.
     #[must_use]
     pub fn institutions(&self) -> BTreeSet<InstitutionCode> {
         self.facilities.iter().map(|(_, facility)| facility.profile.institution).collect()
@@ -106,8 +106,8 @@ impl Catalogue {
         }
     }
 
-    /// Settles codes that appear twice: of two rows with one code the first counts, and a former
-    /// code that is another row's code stays that row's.
+    /// Resolves duplicate codes. Of two rows with the same code, the first wins. A former code that
+    /// is another row's code stays with that row.
     fn settle_codes(&mut self) {
         let mut lines: BTreeMap<Clues, u64> = BTreeMap::new();
         let mut remarks = Vec::new();
@@ -137,7 +137,7 @@ impl Catalogue {
     }
 }
 
-/// The first code among some fields; empty for none.
+/// Returns the first CLUES among the fields, or an empty string.
 fn code_among<'a>(fields: impl IntoIterator<Item = &'a str>) -> String {
     let mut fields = fields.into_iter().map(|field| field.trim().trim_matches('"'));
     fields.find(|field| Clues::parse(field).is_ok()).unwrap_or_default().to_owned()

@@ -1,8 +1,8 @@
-//! Which column of a published catalogue is which.
+//! Maps the headings of a published catalogue to columns.
 //!
-//! Three forms are known: the national catalogue of DGIS in its 68 columns (and the older one that
-//! still had beds), the list of IMSS-Bienestar, and what `cupo facility list` prints. A column is
-//! known by any of its headings.
+//! Three formats are supported: the national DGIS catalogue with 68 columns (and its older version
+//! with beds), the IMSS-Bienestar list, and the output of `cupo facility list`. A column is
+//! recognised by any of its headings.
 
 use crate::table;
 use output::tables::FACILITY;
@@ -10,57 +10,57 @@ use output::tables::FACILITY;
 /// A column that the import reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Column {
-    /// The code.
+    /// The facility's CLUES.
     Clues,
-    /// The code since IMSS-Bienestar took the unit over; where it stands it is the present one.
+    /// The CLUES since IMSS-Bienestar took over the unit. If present, it is the current code.
     CluesNow,
-    /// The code before.
+    /// The former CLUES.
     CluesFormer,
     /// INEGI's number of the state.
     State,
     /// INEGI's number of the municipality within the state.
     Municipality,
-    /// The establishment's name.
+    /// The facility's name.
     Name,
-    /// The name on its sign.
+    /// The trade name.
     CommercialName,
-    /// Whether it operates.
+    /// The operating status.
     Status,
     /// Level of care.
     Level,
-    /// Type of establishment.
+    /// The type of facility.
     Establishment,
-    /// Typology, a finer type.
+    /// The typology, a finer classification.
     Typology,
     /// Degrees north.
     Latitude,
     /// Degrees east.
     Longitude,
-    /// The switchboard's number.
+    /// The main telephone number.
     Telephone,
-    /// The extension behind it.
+    /// The telephone extension.
     Extension,
     /// The whole street address.
     Address,
-    /// The kind of its street: `CALLE`, `AVENIDA`.
+    /// The street type, such as `CALLE` or `AVENIDA`.
     StreetKind,
-    /// Its street.
+    /// The street name.
     Street,
-    /// Its number in that street.
+    /// The street number.
     Number,
-    /// Its neighbourhood.
+    /// The neighbourhood.
     Settlement,
-    /// Its postal code.
+    /// The postal code.
     Postcode,
-    /// Its municipality's name.
+    /// The municipality's name.
     Town,
-    /// Beds there are, in catalogues that still count them.
+    /// The number of beds, in older catalogues that include it.
     Beds,
-    /// Beds there are at least.
+    /// The lower limit of the number of beds.
     BedsLeast,
-    /// Beds there are at most.
+    /// The upper limit of the number of beds.
     BedsMost,
-    /// How many services there are, where a cluster listed them without saying which.
+    /// The number of services, in a cluster's own list, which does not name them.
     Services,
 }
 
@@ -101,7 +101,7 @@ impl table::Column for Column {
     ];
     const NEEDED: &'static [&'static [Self]] =
         &[&[Self::Clues, Self::CluesNow], &[Self::Name, Self::CommercialName]];
-    // A failed lookup of a telephone must not keep a facility out. A missing code, name or
+    // A failed telephone lookup formula must not exclude a facility. A missing code, name or
     // position is still reported.
     const IGNORES_FORMULA_ERRORS: bool = true;
 

@@ -1,4 +1,5 @@
-//! An institution's affiliations as a table: who, whether it answers for them, from and until when.
+//! Parses an institution's affiliations from a table: person, coverage status, and start and end
+//! dates.
 
 use crate::table::error::at;
 use crate::table::{self, Broken, Faults, TableError, Warnings};
@@ -63,15 +64,16 @@ impl table::Column for Column {
 
 type Row<'a> = table::Row<'a, Column>;
 
-/// The lines of a table with the columns `curp` or `number` (or both: a line has one of them),
-/// `coverage` (active or suspended), `from` and `until` (days; no `until`, or `9999-12-31`, for no
-/// end). A day before 2000, the first that cupo stores, is read as 2000-01-01.
+/// Parses a feed table with the columns `curp` or `number` (or both, with one set per line),
+/// `coverage` (active or suspended), and the dates `from` and `until` (absent or `9999-12-31` for
+/// no end). A date before 2000, the earliest that cupo stores, is read as 2000-01-01.
 ///
-/// A day like `05/01/2027` is read as the file's other days can only be: with the day first, or
-/// with the month first.
+/// An ambiguous date like `05/01/2027` is read in the order, day first or month first, that the
+/// file's other dates require.
 ///
 /// # Errors
-/// All lines that are wrong, or that it is no such table. None repeats whom a line is about.
+/// Returns all invalid lines, or an error if the file is not such a table. Errors never identify a
+/// person.
 pub fn read_feed(
     bytes: &[u8],
     warnings: &mut Warnings,
@@ -88,13 +90,13 @@ pub fn read_feed(
     feed.settle()
 }
 
-/// A feed while it is read.
+/// A feed that is being parsed.
 #[derive(Default)]
 struct Feed {
-    /// Each with its line in the file.
+    /// The parsed lines, each with its line number.
     lines: Vec<(u64, AffiliationLine)>,
     faults: Faults,
-    /// Days with two readings: of which of the lines, and in which column.
+    /// The ambiguous dates, each with its index in `lines` and its column.
     open: Vec<(usize, Column, [LocalDate; 2])>,
     order: date::Order,
 }
@@ -121,7 +123,7 @@ impl Feed {
         Ok(AffiliationLine { person, coverage, from_date: from[0].to_string(), until_date })
     }
 
-    /// The two readings of a day; the same twice where there is one.
+    /// Returns the two readings of a date, which are equal if it is unambiguous.
     fn day(&mut self, row: &Row<'_>, column: Column) -> Result<[LocalDate; 2], Texts<String>> {
         let text = row.of(column);
         let readings = readings(text);
@@ -135,7 +137,7 @@ impl Feed {
         Ok(readings.map(|reading| LocalDate::of(reading.unwrap_or(day).day())))
     }
 
-    /// Settles the days that are open, and looks whether each line ends after it begins.
+    /// Resolves the ambiguous dates, and checks that no line ends before it starts.
     fn settle(mut self) -> Result<Vec<AffiliationLine>, TableError> {
         for (index, column, days) in self.open {
             let (number, line) = &mut self.lines[index];
@@ -155,7 +157,7 @@ impl Feed {
     }
 }
 
-/// What is wrong with a line, without what can be read of it.
+/// Describes a broken line without quoting its content, which may identify a person.
 fn unnamed(broken: &Broken) -> Texts<String> {
     match broken {
         Broken::Damaged { column, .. } => t!("import-damaged-letters-write", column),

@@ -1,6 +1,6 @@
-//! What people call the institutions whose letters stand in a CLUES.
+//! The names of the institutions whose codes appear in a CLUES.
 
-/// The letters and the name of every institution of the catalogue (DGIS).
+/// The code and name of every institution in the DGIS catalogue.
 const INSTITUTIONS: [(&str, &str); 18] = [
     ("CIJ", "Centros de Integración Juvenil"),
     ("CRO", "Cruz Roja Mexicana"),
@@ -22,7 +22,7 @@ const INSTITUTIONS: [(&str, &str); 18] = [
     ("SSA", "Secretaría de Salud"),
 ];
 
-/// The name that goes with these letters; the letters themselves for ones not known.
+/// Returns an institution's name, or the code itself if it is unknown.
 #[must_use]
 pub fn institution_name(letters: &str) -> &str {
     let found = INSTITUTIONS.iter().find(|(known, _)| *known == letters);

@@ -1,5 +1,5 @@
-//! What a cluster knows of the rows of a catalogue before they are sent: which say nothing new, and
-//! which would change nothing because somebody at the cluster decided otherwise.
+//! Compares catalogue rows with the cluster's data before they are sent, to find those that are
+//! unchanged and those that an operator's decision overrides.
 
 use super::catalogue::{Catalogue, Finding, Remark};
 use super::remark::{Skip, Warning};
@@ -16,7 +16,7 @@ use wire::v1::{
     Service, ServiceStatus,
 };
 
-/// The facilities of a cluster by every code that leads to them.
+/// The cluster's facilities, indexed by every code that resolves to them.
 #[derive(Clone, Debug, Default)]
 pub struct Known {
     facilities: Vec<Facility>,
@@ -24,10 +24,10 @@ pub struct Known {
 }
 
 impl Known {
-    /// All that a cluster knows, closed ones too.
+    /// Fetches all facilities from the cluster, including closed ones.
     ///
     /// # Errors
-    /// What a server refused, or that nobody answered in time.
+    /// Fails if a server rejects the call or none responds in time.
     pub async fn ask(session: &Session) -> Result<Self, ClientError> {
         let mut facilities = Vec::new();
         let mut request = ListFacilitiesRequest {
@@ -50,7 +50,7 @@ impl Known {
     fn of(facilities: Vec<Facility>) -> Self {
         let mut codes = BTreeMap::new();
         for (at, one) in facilities.iter().enumerate() {
-            // A duplicate's codes are those of the facility it was merged into.
+            // A duplicate's codes belong to the facility that it was merged into.
             if one.status() != FacilityStatus::Merged {
                 codes.insert(present(one).to_owned(), at);
                 codes.extend(one.aliases.iter().map(|alias| (alias.clues.clone(), at)));
@@ -59,7 +59,7 @@ impl Known {
         Self { facilities, codes }
     }
 
-    /// The facility to which the first of a row's codes leads that leads anywhere.
+    /// Returns the facility for the first of the row's codes that resolves.
     fn find(&self, row: &PutFacility) -> Option<&Facility> {
         let mut codes = [row.clues].into_iter().chain(row.aliases.iter().map(|alias| alias.clues));
         let at = codes.find_map(|code| self.codes.get(code.as_str()))?;
@@ -68,8 +68,9 @@ impl Known {
 }
 
 impl Catalogue {
-    /// Holds the rows against what a cluster knows: leaves out those that would change nothing, and
-    /// remarks upon them and upon services that stay closed. Gives the lines that say nothing new.
+    /// Compares the rows with the cluster's facilities. Removes rows that could have no effect, and
+    /// adds diagnostics for them and for services that stay closed. Returns the line numbers of
+    /// unchanged rows.
     pub fn hold_against(&mut self, known: &Known) -> BTreeSet<u64> {
         let (mut old, mut remarks) = (BTreeSet::new(), Vec::new());
         self.facilities.retain(|(line, row)| {
@@ -98,7 +99,7 @@ impl Catalogue {
     }
 }
 
-/// Why a row would change nothing of a facility, whatever it says.
+/// Returns the reason why a row cannot affect a facility, whatever its content.
 fn skip(row: &PutFacility, known: &Facility) -> Option<Skip> {
     let present = present(known);
     let given_up = known.aliases.iter().any(|alias| alias.clues == row.clues.as_str())
@@ -110,7 +111,7 @@ fn skip(row: &PutFacility, known: &Facility) -> Option<Skip> {
     }
 }
 
-/// A row's services as the facility has them; none where it has no such one.
+/// Returns the facility's existing service for each service of the row, or `None` if it is new.
 fn services<'a>(
     row: &'a PutFacility,
     known: &'a Facility,
@@ -121,7 +122,7 @@ fn services<'a>(
     })
 }
 
-/// Whether the cluster knows all that a row says: its profile, its other codes and its services.
+/// Returns whether the cluster already has the row's profile, aliases and services.
 fn says_nothing_new(row: &PutFacility, known: &Facility) -> bool {
     let alias = |alias: &Alias| {
         let code = alias.clues.to_string();
@@ -136,21 +137,21 @@ fn says_nothing_new(row: &PutFacility, known: &Facility) -> bool {
         })
 }
 
-/// A facility's code of now.
+/// Returns a facility's current code.
 fn present(facility: &Facility) -> &str {
     facility.name.strip_prefix("facilities/").unwrap_or(&facility.name)
 }
 
-/// What the cluster knows of a facility; none when it knows none by this code.
+/// Fetches a facility's profile, or `None` if the code is unknown.
 ///
 /// # Errors
-/// What a server refused, or that nobody answered in time.
+/// Fails if a server rejects the call or none responds in time.
 pub async fn known_profile(
     session: &Session,
     clues: Clues,
 ) -> Result<Option<FacilityProfile>, ClientError> {
     let name = format!("facilities/{clues}");
-    // What was imported a moment ago must be among it.
+    // The read must include a facility that was just imported.
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name, consistency };
     let answer = session.read(call!(CatalogueServiceClient::get_facility, request)).await;
@@ -190,8 +191,8 @@ mod tests {
         }
     }
 
-    /// What is remarked upon when a row is sent to a cluster that knows these facilities, how many
-    /// rows are left, and how many of them say nothing new.
+    /// Compares a row with these facilities. Returns the diagnostics, the number of rows left, and
+    /// how many of them are unchanged.
     fn held(row: &PutFacility, known: &[Facility]) -> (Vec<Finding>, usize, usize) {
         let facilities = vec![(2, row.clone())];
         let mut catalogue = Catalogue { facilities, ..Catalogue::default() };
@@ -231,7 +232,7 @@ mod tests {
         let skipped = Finding::Skipped(Skip::Closed);
         assert_eq!(held(&row, &[known]), (vec![skipped], 0, 0));
 
-        // It was merged into another one, which has its code since.
+        // The facility was merged into another, which now has its code as an alias.
         let duplicate = Facility { status: FacilityStatus::Merged.into(), ..told(&row) };
         let mut survivor = told(&other);
         survivor.aliases = vec![wire::v1::Alias { clues: row.clues.to_string(), since_time: None }];
@@ -239,7 +240,7 @@ mod tests {
         let skipped = Finding::Skipped(Skip::GivenUp { present });
         let known = [survivor, duplicate];
         assert_eq!(held(&row, &known), (vec![skipped], 0, 0));
-        // The catalogue says that it is the present code.
+        // The catalogue declares it to be the current code.
         let since = ledger::model::Moment::ZERO;
         let again = PutFacility { aliases: vec![Alias { clues: other.clues, since }], ..row };
         assert_eq!(held(&again, &known), (vec![], 1, 0));

@@ -1,11 +1,11 @@
-//! Reads the catalogue of health establishments as it is published, and registers what it names.
+//! Reads the published catalogue of health facilities and registers them.
 //!
-//! Enter at [`Catalogue::read`] for what a file says, at [`import_batch`] for sending it. A row is
-//! imported, imported with a warning, skipped because nobody is treated there or the cluster knows
-//! better, or refused, each with its line and the reason: nothing is dropped silently.
+//! Start at [`Catalogue::read`] to parse a file and at [`import_batch`] to send it. Each row is
+//! imported, imported with a warning, skipped (because it provides no care or the cluster has
+//! better data), or rejected, always with its line and reason: nothing is dropped silently.
 //!
-//! Invariants: a wrong check digit is told and never a reason to refuse (4 % of the codes in use
-//! have one); a number of beds from a file is a proposal that an operator confirms.
+//! Invariants: a wrong check digit is reported but never rejected (4 % of the codes in use have
+//! one); a number of beds from a file is a proposal that an operator must confirm.
 
 mod catalogue;
 mod columns;

@@ -1,19 +1,19 @@
-//! Where a row says that its establishment stands, in integers.
+//! Parses a facility's position from a catalogue row, using integer arithmetic.
 
 use super::columns::Column;
 use super::remark::{Problem, Refusal, Warning};
 use geography::{STATES, State, Town};
 use ledger::model::Position;
 
-/// The country in micro-degrees, with its islands: south, north, west, east.
+/// Mexico's bounding box in micro-degrees, including its islands: south, north, west, east.
 const MEXICO: [i32; 4] = [14_300_000, 32_900_000, -118_700_000, -86_500_000];
 
-/// How far from every main town of its state a position is worth a warning, in micro-degrees: more
-/// than any state's remotest corner.
+/// The distance from all main towns of a state beyond which a position gets a warning, in
+/// micro-degrees. It exceeds that of any state's remotest corner.
 const FAR: i32 = 3_200_000;
 
-/// The number of degrees in a text, in micro-degrees. A comma may stand for the point, as
-/// spreadsheets write it in Spanish. `None` for what is no number of at most three digits.
+/// Parses degrees into micro-degrees. A decimal comma is accepted, as Spanish spreadsheets write
+/// it. Returns `None` unless the text is a number with at most three integer digits.
 #[must_use]
 pub fn micro_degrees(text: &str) -> Option<i32> {
     let (negative, digits) = match text.strip_prefix(['-', '−']) {
@@ -34,14 +34,14 @@ pub fn micro_degrees(text: &str) -> Option<i32> {
     Some(if negative { -micros } else { micros })
 }
 
-/// The position of a row, and what was put right about it.
+/// Parses a row's position, with a warning about any correction.
 ///
-/// Two slips are common and have one reading only: the two numbers in each other's place, and a
-/// longitude without its minus. A missing position becomes that of the municipality's main town,
-/// or of the state's, since nothing is found by distance without one.
+/// Two mistakes are common and unambiguous: swapped coordinates, and a longitude without its minus
+/// sign. A missing position defaults to the main town of the municipality or state, since a
+/// distance search needs one.
 ///
 /// # Errors
-/// When a number cannot be read or lies elsewhere.
+/// Fails if a number is invalid or the position is outside Mexico.
 pub fn position(
     latitude: &str,
     longitude: &str,
@@ -70,8 +70,8 @@ pub fn position(
     Ok((found, slip.or_else(|| is_far(found, state).then_some(Warning::PositionFar))))
 }
 
-/// The only position in Mexico that two numbers can mean, and the slip that was made in writing it
-/// down, if one was.
+/// Returns the only position in Mexico that the two numbers can mean, with a warning if they had to
+/// be corrected.
 pub fn meant(north: i32, east: i32) -> Option<(Position, Option<Warning>)> {
     let readings = [
         (north, east, None),
@@ -109,7 +109,7 @@ const fn centre(town: &Town) -> Position {
     Position { latitude_e6: town.north_e2 * 10_000, longitude_e6: -town.west_e2 * 10_000 }
 }
 
-/// The state with this number of INEGI's, 1 to 32.
+/// Returns the state with this INEGI number, 1 to 32.
 #[must_use]
 pub fn state_by_number(number: u16) -> Option<&'static State> {
     STATES.get(usize::from(number).checked_sub(1)?)

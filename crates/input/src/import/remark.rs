@@ -1,4 +1,4 @@
-//! What the import has to say of a row, in both languages.
+//! Import diagnostics for a row, in both languages.
 
 use super::columns::Column;
 use crate::table::{self, Broken};
@@ -8,151 +8,152 @@ use ledger::limits::ADDRESS_BYTES_MAX;
 use ledger::model::{CluesError, TextError};
 use wire::v1::ErrorReason;
 
-/// Something worth telling about a row that is imported nevertheless.
+/// A warning about a row that is still imported.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Warning {
-    /// The code's last digit is not the one its other characters ask for.
+    /// The code's check digit does not match.
     CheckDigit {
-        /// The digit they ask for.
+        /// The expected digit.
         expected: u8,
     },
-    /// The same of a former code.
+    /// A former code's check digit does not match.
     FormerCheckDigit {
         /// The former code.
         code: String,
     },
-    /// A former code is none, and was left out.
+    /// A former code is malformed and was ignored.
     FormerMalformed {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// A former code is another row's code, and was left out.
+    /// A former code is another row's code and was ignored.
     FormerTaken {
         /// The former code.
         code: String,
-        /// That row's line.
+        /// That row's line number.
         line: u64,
     },
-    /// The code's letters and the column name different states; the column counts.
+    /// The code and the state column disagree; the column is used.
     StateDiffers,
-    /// The row does not say in which municipality it is.
+    /// The row has no municipality.
     MunicipalityMissing,
-    /// The row has no position; that of a town stands for it.
+    /// The row has no position, so a town's is used.
     PositionMissing {
-        /// Which town.
+        /// The town's name.
         town: &'static str,
     },
-    /// Latitude and longitude stood in each other's place.
+    /// Latitude and longitude were swapped.
     PositionSwapped,
-    /// The longitude's minus was missing.
+    /// The longitude's minus sign was missing.
     PositionSign,
     /// The position is far from every town of the state.
     PositionFar,
-    /// The level of care is not one that is known.
+    /// The level of care is not recognised.
     LevelUnknown {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// The status is not one that is known; the row counts as operating.
+    /// The status is not recognised; the facility is assumed to be operating.
     StatusUnknown {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// The address is too long or no plain text, and was left out.
+    /// The address is too long or not plain text, and was ignored.
     AddressUnreadable,
-    /// The telephone number is none with ten digits, and was left out.
+    /// The telephone number does not have ten digits and was ignored.
     TelephoneUnreadable {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// A service is closed at the cluster, and stays so.
+    /// A service is closed in the cluster and stays closed.
     ServiceClosed {
-        /// Its name.
+        /// The service's resource name.
         name: String,
     },
-    /// The number of beds cannot be read, and was left out.
+    /// The number of beds is invalid and was ignored.
     BedsUnreadable {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
 }
 
-/// Why a row was passed over: it is no place where anybody is treated, or the cluster knows better.
+/// The reason why a row was skipped: the facility provides no care, or the cluster's data takes
+/// precedence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Skip {
-    /// It does not operate any more.
+    /// The facility is out of operation.
     OutOfOperation,
-    /// It does not operate yet.
+    /// The facility is not operating yet.
     NotYetOpen,
-    /// It is a court, an office, a store …
+    /// The facility provides no care: a court, an office, a warehouse and so on.
     NotCare {
-        /// What it is.
+        /// The type or name that shows this.
         what: String,
     },
-    /// It was closed at the cluster, and no catalogue opens it again.
+    /// The facility was closed in the cluster, and an import does not reopen it.
     Closed,
-    /// The facility has another code now.
+    /// The row uses a former code of the facility.
     GivenUp {
-        /// Which.
+        /// The current code.
         present: String,
     },
 }
 
-/// Why a row was refused.
+/// The reason why a row was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
-    /// In which column; none for the row as a whole.
+    /// The invalid column; `None` for the row as a whole.
     pub column: Option<Column>,
-    /// What is wrong there.
+    /// The problem found.
     pub problem: Problem,
 }
 
-/// What is wrong with a row.
+/// A problem that causes a row to be rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// It is no row that could be read.
+    /// The line cannot be parsed as a row.
     Line(Broken),
-    /// Nothing stands there.
+    /// A required cell is empty.
     Missing,
-    /// It is no CLUES.
+    /// The cell is not a valid CLUES.
     BadClues(CluesError),
-    /// It is no number.
+    /// The cell is not a number.
     NotANumber {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// There is no such state.
+    /// The state is unknown.
     UnknownState {
-        /// What stands there.
+        /// The cell's text.
         text: String,
     },
-    /// The municipality's number begins with another state's.
+    /// The municipality's number has another state's prefix.
     OtherState {
-        /// What stands there.
+        /// The cell's text.
         text: String,
         /// The number of the row's state.
         state: u16,
     },
     /// The position is not in Mexico.
     OutsideMexico,
-    /// The text is too long or holds a control character.
+    /// The text is too long or contains a control character.
     BadText(TextError),
     /// An earlier row has the same code.
     Duplicate {
-        /// Its line.
+        /// The earlier row's line number.
         line: u64,
     },
-    /// The cluster refused it.
+    /// The cluster rejected the row.
     Cluster {
-        /// Its reason.
+        /// The error reason.
         reason: ErrorReason,
-        /// What it said beside it: the codes that disagree, for one.
+        /// The error metadata, such as the conflicting codes.
         details: Vec<(String, String)>,
     },
 }
 
 impl Warning {
-    /// A short name that never changes, for programs.
+    /// Returns a stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -175,7 +176,7 @@ impl Warning {
         }
     }
 
-    /// Its text.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -202,7 +203,7 @@ impl Warning {
 }
 
 impl Skip {
-    /// A short name that never changes, for programs.
+    /// Returns a stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -214,7 +215,7 @@ impl Skip {
         }
     }
 
-    /// Its text.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -234,7 +235,7 @@ impl Refusal {
         Self { column: Some(column), problem }
     }
 
-    /// The heading of the column that it is about; none for the row as a whole.
+    /// Returns the heading of the invalid column, or `None` for the row as a whole.
     #[must_use]
     pub fn heading(&self) -> Option<&'static str> {
         match self.problem {
@@ -243,7 +244,7 @@ impl Refusal {
         }
     }
 
-    /// A short name that never changes, for programs.
+    /// Returns a stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self.problem {
@@ -263,7 +264,7 @@ impl Refusal {
         }
     }
 
-    /// Its text, without the column.
+    /// Returns the message in both languages, without the column.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match &self.problem {
@@ -287,7 +288,7 @@ impl Refusal {
     }
 }
 
-/// What the cluster's reason means for a row, and what to do about it.
+/// Describes the cluster's rejection of a row, with its hint.
 fn by_cluster(reason: ErrorReason, details: &[(String, String)]) -> Texts<String> {
     let (row, facts) = (wire::reason::row(reason), details.iter().cloned().collect());
     let texts = row.remedy_here(&facts);

@@ -1,4 +1,4 @@
-//! One row of a catalogue: a facility to register, or why not.
+//! Parses one catalogue row into a facility to register, or the reason not to.
 
 use super::columns::Column;
 use super::position::{position, state_by_number};
@@ -13,30 +13,31 @@ use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
 use ledger::model::{Added, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, Text};
 use ledger::operations::PutFacility;
 
-/// INEGI's number of a municipality that is not known ("no especificado").
+/// INEGI's number for an unknown municipality ("no especificado").
 const MUNICIPALITY_UNKNOWN: u16 = 999;
 
-/// What a row came to.
+/// The result of parsing a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reading {
-    /// A facility to register, and what is worth telling about it.
+    /// A facility to register, with its warnings.
     Facility(Box<PutFacility>, Vec<Warning>),
-    /// It is no place where anybody is treated.
+    /// The facility provides no care.
     Skipped(Skip),
-    /// It cannot be imported.
+    /// The row cannot be imported.
     Refused(Refusal),
 }
 
 /// A row of a catalogue.
 pub type Row<'a> = table::Row<'a, Column>;
 
-/// Whether the file says nothing of what its establishments are, as lists of hospitals do.
+/// Returns whether the file lacks facility types, as hospital lists do.
 #[must_use]
 pub fn is_bare(row: &Row<'_>) -> bool {
     ![Column::Level, Column::Typology, Column::Establishment].iter().any(|c| row.has(*c))
 }
 
-/// Reads one row. `since` is the day from which a former code is one: the catalogue does not say.
+/// Parses one row. `since` is the time from which former codes are aliases, which the catalogue
+/// does not provide.
 #[must_use]
 pub fn read(row: &Row<'_>, since: Moment) -> Reading {
     let row = Unit(row);
@@ -50,7 +51,7 @@ pub fn read(row: &Row<'_>, since: Moment) -> Reading {
     }
 }
 
-/// An establishment as a row describes it.
+/// A facility as described by a row.
 struct Unit<'a>(&'a Row<'a>);
 
 impl Unit<'_> {
@@ -108,7 +109,8 @@ impl Unit<'_> {
         Ok(clues)
     }
 
-    /// The other codes: the former one, and the plain one where another column has the present one.
+    /// Returns the aliases: the former code and, if another column has the current code, the plain
+    /// CLUES.
     fn former_codes(
         &self,
         present: Clues,
@@ -137,7 +139,7 @@ impl Unit<'_> {
         aliases
     }
 
-    /// INEGI's number of the state: as the column says, else as the code's letters do.
+    /// Returns INEGI's number of the state, from the column or else from the code's letters.
     fn state(&self, clues: Clues, warnings: &mut Vec<Warning>) -> Result<u16, Refusal> {
         let by_letters = state::number(clues.state()).ok();
         let text = self.of(Column::State);
@@ -156,7 +158,8 @@ impl Unit<'_> {
         Ok(number)
     }
 
-    /// INEGI's number of the municipality within its state; some files write the state's before it.
+    /// Returns INEGI's number of the municipality within its state. Some files prefix it with the
+    /// state's number.
     fn municipality(&self, state: u16, warnings: &mut Vec<Warning>) -> Result<u16, Refusal> {
         let text = self.of(Column::Municipality);
         if text.is_empty() {
@@ -186,7 +189,7 @@ impl Unit<'_> {
         Text::new(text).map_err(|error| Refusal::at(column, Problem::BadText(error)))
     }
 
-    /// The street address, whole or from its parts; none without a street.
+    /// Returns the street address, whole or assembled from its parts; `None` without a street.
     fn address(&self, warnings: &mut Vec<Warning>) -> Option<Text<ADDRESS_BYTES_MAX>> {
         use Column::{Address, Number, Postcode, Settlement, Street, StreetKind, Town};
         let said = |column: &Column| {
@@ -233,8 +236,8 @@ impl Unit<'_> {
         }
     }
 
-    /// Why it is no place where anybody is treated. The catalogue also lists what supports care,
-    /// and courts and prosecutors that have a physician of their own.
+    /// Returns the reason to skip a facility that provides no care. The catalogue also lists
+    /// support facilities, and courts and prosecutors' offices with their own physician.
     fn skip(&self) -> Option<Skip> {
         const STATUS_OVER: [&str; 3] = ["FUERA DE OPERACION", "BAJA", "CERRAD"];
         const STATUS_AHEAD: [&str; 3] = ["EN PROCESO", "PENDIENTE", "EN CONSTRUCCION"];

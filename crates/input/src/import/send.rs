@@ -10,13 +10,13 @@ use wire::convert::catalogue::facility_record;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ImportFacilitiesRequest, Institution, Outcome, PutInstitutionRequest};
 
-/// Rows of one request: as many as the service takes.
+/// Rows per request: the server's maximum.
 pub const BATCH_ROWS: usize = 500;
 
-/// Registers institutions by code, under the names people know.
+/// Registers institutions by code, with their usual names.
 ///
 /// # Errors
-/// What a server refused, or that nobody answered in time.
+/// Fails if a server rejects a call or none responds in time.
 pub async fn put_institutions(
     session: &Session,
     codes: &BTreeSet<InstitutionCode>,
@@ -37,10 +37,10 @@ pub async fn put_institutions(
     Ok(())
 }
 
-/// Registers one batch of at most [`BATCH_ROWS`] facilities; one outcome per row, in their order.
+/// Registers one batch of at most [`BATCH_ROWS`] facilities. Returns one outcome per row, in order.
 ///
 /// # Errors
-/// What a server refused as a whole, or that nobody answered in time.
+/// Fails if a server rejects the whole batch or none responds in time.
 pub async fn import_batch(
     session: &Session,
     batch: &[&PutFacility],

@@ -1,8 +1,8 @@
-//! Which services a row of the catalogue speaks for.
+//! Derives default services from a catalogue row.
 //!
-//! The catalogue says what an establishment is, not what it offers. A hospital gets one service of
-//! general beds, with the number the row gives as a proposal that an operator confirms; a unit of
-//! the first level gets a consulting room. Whatever else there is, the facility registers itself.
+//! The catalogue gives a facility's type, not its services. A hospital gets one service of general
+//! beds, with the row's number as a proposal for an operator to confirm; a first-level unit gets a
+//! consulting room. The facility registers any other services itself.
 
 use super::columns::Column;
 use super::remark::Warning;
@@ -19,15 +19,15 @@ pub const GENERAL_BEDS: &str = "bed-general";
 /// The code of a first-level unit's consulting room.
 pub const GENERAL_PRACTICE: &str = "general-practice";
 
-/// The number of general practice in the published list of specialties.
+/// The number of general practice in the API's list of specialties.
 const SPECIALTY_GENERAL_PRACTICE: u16 = 1;
 
-/// The services of a row.
+/// Returns the default services for a row.
 pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec<PutService> {
     let typology = plain(row.of(Column::Typology));
     let establishment = plain(row.of(Column::Establishment));
     let name = plain(row.of(Column::Name));
-    // A mobile unit stands somewhere else every day; its position is where it is parked.
+    // A mobile unit moves every day; its position is only where it is parked.
     if typology == "UNIDAD MOVIL" || row.has(Column::Services) {
         return Vec::new();
     }
@@ -47,8 +47,8 @@ pub fn services(row: &Row<'_>, level: Level, warnings: &mut Vec<Warning>) -> Vec
     Vec::new()
 }
 
-/// How many beds the row names: a count, or the upper end of a band. As a proposal the upper end
-/// leaves an operator only to lower it; nothing is granted before somebody confirms.
+/// Returns the row's number of beds: an exact count, or the upper end of a range. An operator then
+/// only has to lower the proposal, and nothing is granted before it is confirmed.
 fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
     let order = [Column::Beds, Column::BedsMost, Column::BedsLeast];
     for text in order.map(|column| row.of(column)) {
@@ -67,7 +67,8 @@ fn beds(row: &Row<'_>, warnings: &mut Vec<Warning>) -> Option<u32> {
     None
 }
 
-/// Lists of hospitals name them in short: `Hgz 2 Aguascalientes`.
+/// Returns whether a name indicates a hospital. Hospital lists use abbreviations: `Hgz 2
+/// Aguascalientes`.
 fn names_a_hospital(name: &str) -> bool {
     const SHORT: [&str; 13] = [
         "HG", "HGZ", "HGR", "HGSZ", "HGO", "HGP", "HGC", "HR", "HE", "HRAE", "HGZMF", "UMAE",

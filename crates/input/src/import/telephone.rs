@@ -1,29 +1,29 @@
-//! The telephone numbers of the catalogue, which were written down over thirty years.
+//! Normalises the catalogue's telephone numbers, whose formats span thirty years.
 
 use super::remark::Warning;
 use ledger::limits::TELEPHONE_BYTES_MAX;
 use ledger::model::Text;
 
-/// Digits of a Mexican number with its area, since all are dialled alike (IFT, 2019).
+/// Digits of a Mexican number with its area code, under the uniform dialling plan (IFT, 2019).
 const DIGITS: usize = 10;
 
-/// Areas of two digits: Mexico City, Guadalajara and Monterrey. All others have three.
+/// The two-digit area codes: Mexico City, Guadalajara and Monterrey. All others have three digits.
 const SHORT_AREAS: [&str; 4] = ["55", "56", "33", "81"];
 
-/// A number as it is dialled, `951 515 3181 ext. 104`; none where there is none. Prefixes of former
-/// times and the country's are left out.
+/// Formats a number as it is dialled, such as `951 515 3181 ext. 104`, or returns `None` if there
+/// is no valid number. Obsolete prefixes and the country code are dropped.
 pub fn telephone(
     number: &str,
     extension: &str,
     warnings: &mut Vec<Warning>,
 ) -> Option<Text<TELEPHONE_BYTES_MAX>> {
     let (number, extension) = number.split_once(" ext. ").unwrap_or((number, extension));
-    // A spreadsheet's `9.19674E+09` has lost digits.
+    // A number in scientific notation, such as `9.19674E+09`, has lost digits.
     let is_whole = !number.contains("E+");
     let digits: String = number.chars().filter(char::is_ascii_digit).collect();
     let first = digits.chars().next()?;
     if digits.chars().all(|digit| digit == first) {
-        // Forms that insist on a number are given zeros or nines.
+        // Repeated zeros or nines are placeholders from forms that require a number.
         return None;
     }
     let prefix = digits.len().checked_sub(DIGITS).map(|end| digits.split_at(end));

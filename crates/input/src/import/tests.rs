@@ -1,4 +1,4 @@
-//! Whole files, clean and dirty.
+//! Tests of importing whole catalogue files, valid and invalid.
 
 use super::catalogue::{Catalogue, Finding, Remark};
 use super::columns::Column;
@@ -17,7 +17,7 @@ const HEADING: &str = "clues_imb,clues_ssa_y_sme,clave_de_la_entidad,clave_del_m
     nombre_de_la_unidad,estatus_de_operacion,nivel_atencion,nombre_de_tipologia,latitud,longitud,\
     camas_min,camas_max";
 
-/// A row that is good, with some columns replaced.
+/// Builds a valid row with some columns replaced.
 fn row(changes: &[(usize, &str)]) -> String {
     let mut fields = [
         "OCIMB000123",
@@ -61,7 +61,7 @@ fn lines_are_counted_as_spreadsheets_do_however_they_end() {
         assert_eq!(catalogue.facilities[0].0, 2, "{end:?}");
         assert_eq!(lines[lines.len() - 2..], [4, 5], "{end:?}");
     }
-    // A field may hold the end of a line.
+    // A field may contain a line break.
     let text = format!("{HEADING}\r\n{}\r\nwrong\r\n", row(&[(4, "\"Centro\r\nde Salud\"")]));
     let catalogue = Catalogue::read(text.as_bytes(), SINCE).expect("a good heading");
     assert_eq!(catalogue.remarks.last().map(|remark| remark.line), Some(3));
@@ -222,7 +222,7 @@ fn files_come_in_many_forms() {
     let latin = b"CLUES;NOMBRE DE LA UNIDAD;CLAVE DE LA ENTIDAD\nOCIMS000124;Cl\xednica;20\n";
     check(latin, "Clínica");
     check(b"cve_mun\tnombre comercial\tclues\n067\tUno\tOCIMS000124", "Uno");
-    // As `cupo facility list -o csv` prints a name that a spreadsheet would compute.
+    // `cupo facility list -o csv` escapes a name that looks like a formula.
     let listed = b"clues,display_name,service_count\nOCIMS000124,'=1+1,1\nOCIMS000136,HGZ 2,1\n";
     let listed = Catalogue::read(listed, SINCE).expect("readable").facilities;
     assert_eq!(&*listed[0].1.profile.name, "=1+1");
@@ -268,7 +268,7 @@ proptest! {
     }
 }
 
-/// The nation as the list of IMSS-Bienestar would have it.
+/// Renders the synthetic country in the format of the IMSS-Bienestar list.
 fn rendered(nation: Nation) -> String {
     let mut text = format!("{HEADING}\n");
     for Establishment { record, .. } in nation.establishments() {

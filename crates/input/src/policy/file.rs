@@ -1,4 +1,4 @@
-//! What a policy's file says, and what is wrong with it.
+//! The policy file format and its parse errors.
 
 use super::referral::{self, Referral};
 use crate::values;
@@ -13,20 +13,20 @@ use prost_types::{Duration, Timestamp};
 use serde::{Deserialize, Serialize};
 use wire::v1;
 
-/// Why a text is no policy.
+/// An error in a policy file.
 #[derive(Debug, thiserror::Error)]
 pub enum PolicyFileError {
-    /// It is no such TOML.
+    /// The text is not TOML or does not match the schema.
     #[error("{}", .0.en)]
     Malformed(Texts<String>),
-    /// A value is none.
+    /// A value is invalid.
     #[error("{key} = {given:?}: {problem}")]
     Value {
-        /// Of which key.
+        /// The key of the invalid value.
         key: &'static str,
-        /// What is said.
+        /// The value as written in the file.
         given: String,
-        /// What may be said.
+        /// A description of the accepted values.
         problem: String,
     },
 }
@@ -87,7 +87,8 @@ struct Evidence {
     countersigned: Vec<String>,
 }
 
-/// What a way and a wait are worth: see the fields of the same names in `policy_service.proto`.
+/// Weights of travel time and waiting time in ranking. See the fields of the same names in
+/// `policy_service.proto`.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Routing {
@@ -134,11 +135,11 @@ struct Cohort {
     opens: String,
 }
 
-/// The policy that a text says. What no policy may say, such as too many rules, the cluster
-/// refuses.
+/// Parses a policy from TOML. Semantic limits, such as the number of rules, are checked by the
+/// cluster.
 ///
 /// # Errors
-/// When it is no such TOML, or a word, a time or a length in it is none.
+/// Fails if the TOML is malformed or contains an invalid keyword, timestamp or duration.
 pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
     let file: File = i18n::from_toml(text, &[]).map_err(PolicyFileError::Malformed)?;
     let institution = match file.unaffiliated_institution.as_str() {
@@ -232,7 +233,7 @@ fn words<T>(
     given.iter().map(|word| value(key, word, reader)).collect()
 }
 
-/// A time, or none where nothing is said.
+/// Parses a timestamp. Returns `None` for an empty string.
 fn moment(key: &'static str, given: &str) -> Result<Option<Timestamp>, PolicyFileError> {
     if given.is_empty() {
         return Ok(None);
@@ -240,12 +241,12 @@ fn moment(key: &'static str, given: &str) -> Result<Option<Timestamp>, PolicyFil
     Ok(wire::time::timestamp(value(key, given, time::moment)?))
 }
 
-/// `15m`, `72h`, `30d`.
+/// Parses a duration such as `15m`, `72h` or `30d`.
 fn length(key: &'static str, given: &str) -> Result<Option<Duration>, PolicyFileError> {
     Ok(Some(Duration { seconds: seconds(key, given)?.into(), nanos: 0 }))
 }
 
-/// The seconds of `15m`, `72h`, `30d`.
+/// Parses a duration such as `15m`, `72h` or `30d` into seconds.
 pub(super) fn seconds(key: &'static str, given: &str) -> Result<u32, PolicyFileError> {
     let wrong = || PolicyFileError::Value {
         key,
@@ -260,10 +261,10 @@ pub(super) fn seconds(key: &'static str, given: &str) -> Result<u32, PolicyFileE
     parsed.ok_or_else(wrong)
 }
 
-/// A policy as its file; what [`read`] reads is the same policy.
+/// Formats a policy as TOML that [`read`] parses back to the same policy.
 ///
 /// # Errors
-/// When the policy, of a newer server, cannot be written.
+/// Fails if the policy, received from a newer server, cannot be serialised.
 pub fn text(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
     toml::to_string(&File {
         source: policy.source.clone(),
@@ -370,7 +371,7 @@ mod tests {
         assert_eq!(again, policy);
     }
 
-    /// An emergency is a reason for care, never for being shown records.
+    /// An emergency justifies care, never the disclosure of records.
     #[test]
     fn no_rule_lets_an_emergency_show_anything() {
         let mut policy = shipped();
@@ -383,7 +384,7 @@ mod tests {
         assert_eq!(refused.field, format!("policy.rules[{at}].deeds"));
     }
 
-    /// A place that is taken for nobody in particular is not judged by where its person belongs.
+    /// An anonymous commitment cannot be checked against the patient's affiliation.
     #[test]
     fn nothing_is_taken_for_nobody_once_services_are_exchanged() {
         let policy = shipped();

@@ -1,6 +1,6 @@
-//! The policy as a file: TOML that people read and put in force, both ways.
+//! Converts the policy to and from a human-readable TOML file.
 //!
-//! Enter at [`read`], [`text`] and [`shipped`].
+//! The entry points are [`read`], [`text`] and [`shipped`].
 
 mod file;
 mod referral;
@@ -9,10 +9,10 @@ pub use file::{PolicyFileError, read, text};
 
 use wire::v1;
 
-/// The policy that comes with the program, as people read it.
+/// The TOML source of the built-in default policy.
 pub const SHIPPED: &str = include_str!("shipped.toml");
 
-/// The policy that comes with the program.
+/// Returns the built-in default policy.
 #[must_use]
 pub fn shipped() -> v1::Policy {
     read(SHIPPED).expect("a test reads the shipped policy")

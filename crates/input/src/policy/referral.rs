@@ -1,4 +1,4 @@
-//! The times of referrals in a policy's file.
+//! The referral deadlines section of the policy file.
 
 use super::file::{PolicyFileError, seconds, value, written};
 use crate::values::choices;
@@ -6,8 +6,8 @@ use prost_types::Duration;
 use serde::{Deserialize, Serialize};
 use wire::v1;
 
-/// How long each part of a referral may take: see the fields of the same names in
-/// `policy_service.proto`. Five lengths are those of red to blue.
+/// The time limit of each referral stage. See the fields of the same names in
+/// `policy_service.proto`. Arrays of five durations are ordered by triage level, red to blue.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Referral {
@@ -49,7 +49,7 @@ struct Institution {
     within: [String; 5],
 }
 
-/// The times that a file says.
+/// Converts the file section to its API message.
 pub(super) fn read(file: &Referral) -> Result<v1::ReferralTimes, PolicyFileError> {
     let institutions = file.institutions.iter().map(|own| {
         Ok(v1::InstitutionTimes {
@@ -95,7 +95,7 @@ fn by_triage(key: &'static str, given: &[String; 5]) -> Result<v1::TriageSeconds
     })
 }
 
-/// The times as a file says them.
+/// Converts the API message to its file section.
 pub(super) fn text(times: &v1::ReferralTimes) -> Referral {
     let institutions = times.institutions.iter();
     Referral {

@@ -1,14 +1,14 @@
-//! What a cell says, without what spreadsheets and databases add to it.
+//! Cleans cell text of the artefacts that spreadsheets and databases add.
 
 use identity::limits::CURP_CHARACTERS;
 use output::unguarded;
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
 
-/// What programs write where nothing is known.
+/// Markers that programs write for a missing value.
 const NOTHING: [&str; 6] = ["NULL", "None", "NaN", "<NA>", "N/A", "\\N"];
 
-/// Characters of a cell that a message quotes.
+/// Maximum number of characters of a cell quoted in a message.
 const EXCERPT_CHARACTERS_MAX: usize = 80;
 
 /// Whether a cell holds the result of a failed formula, such as `#REF!`, `#¡VALOR!` or `#N/A`, or
@@ -30,14 +30,14 @@ pub(super) fn excerpt(cell: &str) -> String {
     if words.any(is_curp) { "…".to_owned() } else { text }
 }
 
-/// What a cell says, without blanks around it: a line break within is a space, accents are part of
-/// their letters, `7.0` is 7, `="07"` is 07, and `NULL` nothing.
+/// Cleans a cell: trims whitespace, replaces line breaks with spaces, and composes accents (NFC).
+/// `7.0` becomes 7, `="07"` becomes 07, and `NULL` becomes empty.
 pub(super) fn said(cell: &str) -> Cow<'_, str> {
     let is_blank = |letter: char| {
         letter.is_whitespace() || matches!(letter, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}')
     };
     let bare = cell.trim_matches(is_blank);
-    // So that a spreadsheet keeps the zeros.
+    // Exports use this form to make spreadsheets keep leading zeros.
     let quoted = bare.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     let bare = quoted.unwrap_or_else(|| unguarded(bare));
     if NOTHING.iter().any(|nothing| bare.eq_ignore_ascii_case(nothing)) {
@@ -52,8 +52,8 @@ pub(super) fn said(cell: &str) -> Cow<'_, str> {
     Cow::Owned(parts.collect::<Vec<_>>().join(" "))
 }
 
-/// A whole number without the decimals that a program gave it, `9.515153181E9` written out; any
-/// other text as it is. Where an exponent hides digits it stays: nobody knows them any more.
+/// Removes zero decimals from a whole number and expands exponents such as `9.515153181E9`. Other
+/// text is unchanged, including an exponent form that has lost digits.
 fn number(text: &str) -> Cow<'_, str> {
     let digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     let Some((whole, decimals)) = text.split_once('.') else { return Cow::Borrowed(text) };
@@ -72,7 +72,7 @@ fn number(text: &str) -> Cow<'_, str> {
     written_out().map_or(Cow::Borrowed(text), Cow::Owned)
 }
 
-/// A number as spreadsheets show it: of its digits the first fifteen, never with an exponent.
+/// Formats a number as spreadsheets do: 15 significant digits and no exponent.
 pub(super) fn decimal(number: f64) -> String {
     format!("{number:.14e}").parse().unwrap_or(number).to_string()
 }

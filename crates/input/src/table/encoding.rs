@@ -1,16 +1,16 @@
-//! The bytes of a file as text, in the encodings that spreadsheets and databases save.
+//! Decodes files in the encodings that spreadsheets and databases export.
 
 use encoding_rs::{Encoding, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use std::borrow::Cow;
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
-/// The characters from 0x80 on of code page 850, in which consoles and old databases write Spanish.
+/// The upper half (from 0x80) of code page 850, which consoles and old databases use for Spanish.
 const CODE_PAGE_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
 
-/// The text of a file: UTF-8 or UTF-16, with or without their mark, else the code page in which it
-/// makes the most Spanish: Windows-1252, 850 or Mac Roman. Where a file is UTF-8 but for some
-/// bytes, U+FFFD stands for these: one bad byte changes no other letter.
+/// Decodes a file as UTF-8 or UTF-16, with or without a BOM, or else in the code page that gives
+/// the most plausible Spanish: Windows-1252, 850 or Mac Roman. In a mostly valid UTF-8 file, bad
+/// bytes become U+FFFD and other characters are unaffected.
 #[must_use]
 pub fn text(bytes: &[u8]) -> Cow<'_, str> {
     let (encoding, bare) = match Encoding::for_bom(bytes) {
@@ -33,13 +33,14 @@ pub fn is_json(bytes: &[u8]) -> bool {
     text(&bytes[..bytes.len().min(1_024)]).trim_start().starts_with(['[', '{'])
 }
 
-/// A text in which accents are part of their letters, as fonts have them.
+/// Returns the text in Unicode NFC, with accents composed as fonts expect.
 #[must_use]
 pub fn composed(text: String) -> String {
     if is_nfc(&text) { text } else { text.nfc().collect() }
 }
 
-/// UTF-16 has a zero in every other byte of whatever is written with Latin letters.
+/// Detects the encoding of a file without a BOM. Latin text in UTF-16 has a zero in every other
+/// byte.
 fn unmarked(bytes: &[u8]) -> &'static Encoding {
     let head = &bytes[..bytes.len().min(256)];
     let zeros = |from: usize| head.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count();
@@ -51,13 +52,14 @@ fn unmarked(bytes: &[u8]) -> &'static Encoding {
     }
 }
 
-/// Whether some accented letter or sign is written in UTF-8: no code page has these bytes together.
+/// Returns whether the bytes contain a UTF-8 accented letter or symbol, a sequence that does not
+/// occur in code-page text.
 fn has_utf8(bytes: &[u8]) -> bool {
     let is_sign = |sign| matches!(sign, '\u{a0}'..='\u{ff}' | '\u{2010}'..='\u{2026}');
     bytes.utf8_chunks().any(|chunk| chunk.valid().chars().any(is_sign))
 }
 
-/// The text in the code page in which most of its letters stand where Spanish has them.
+/// Decodes with the code page that gives the most plausible Spanish.
 fn in_code_page(bytes: &[u8]) -> String {
     let letter = |encoding: &'static Encoding, byte: u8| {
         let byte = [byte];
@@ -75,7 +77,7 @@ fn in_code_page(bytes: &[u8]) -> String {
             *fit += if is_spanish(page[usize::from(byte - 128)], around) { 1 } else { -1 };
         }
     }
-    // Of pages that fit alike the first counts.
+    // On a tie, the first code page wins.
     let best = (0..pages.len()).rev().max_by_key(|at| fits[*at]).unwrap_or_default();
     let read = |byte: &u8| match byte.checked_sub(128) {
         Some(high) => pages[best][usize::from(high)],
@@ -84,8 +86,8 @@ fn in_code_page(bytes: &[u8]) -> String {
     bytes.iter().map(read).collect()
 }
 
-/// Whether Spanish has this letter between these bytes: small ones among small ones, signs at the
-/// end of words.
+/// Returns whether this character is plausible in Spanish between these bytes: letter case must
+/// match its neighbours, and punctuation must be at a word boundary.
 fn is_spanish(letter: char, [before, after]: [u8; 2]) -> bool {
     match letter {
         'á' | 'é' | 'í' | 'ó' | 'ú' | 'ü' | 'ñ' => {

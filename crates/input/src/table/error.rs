@@ -1,4 +1,4 @@
-//! Why a table is not taken.
+//! Errors from reading a table.
 
 use super::limits::EXPANSION_MAX;
 use crate::table;
@@ -9,39 +9,39 @@ use i18n::Texts;
 use i18n::t;
 use std::{fmt, io};
 
-/// Why a table is not taken. Nothing was done with any part of it.
+/// An error that rejects a whole table. No part of the table was applied.
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.texts().en)]
 pub enum TableError {
-    /// It cannot be read.
+    /// The file cannot be read.
     Unreadable(#[from] io::Error),
-    /// It holds nothing.
+    /// The file is empty.
     Empty,
-    /// It is larger than is read.
+    /// The file exceeds the size limit.
     TooLarge {
-        /// Bytes allowed.
+        /// The limit, in bytes.
         bytes_max: usize,
     },
-    /// A line is longer than any table's.
+    /// A line exceeds the length limit.
     LineTooLong {
-        /// Which, from 1.
+        /// The 1-based line number.
         line: usize,
-        /// Bytes allowed.
+        /// The limit, in bytes.
         bytes_max: usize,
     },
     /// A gzip file or a workbook decompresses to more than its limit.
     ExpandsTooFar {
-        /// Bytes allowed.
+        /// The limit, in bytes.
         bytes_max: usize,
     },
     /// A cell of a workbook is larger than a whole line may be.
     CellTooLarge {
-        /// Bytes allowed.
+        /// The limit, in bytes.
         bytes_max: usize,
     },
     /// The sheets of a workbook that is loaded whole span too many cells.
     TooManyCells {
-        /// Cells allowed.
+        /// The limit, in cells.
         cells_max: usize,
     },
     /// A gzip file is truncated or corrupt.
@@ -51,26 +51,26 @@ pub enum TableError {
         /// The sheet's name.
         sheet: String,
     },
-    /// It is compressed.
+    /// The file is compressed.
     Packed {
-        /// What unpacks it.
+        /// The command that decompresses it.
         with: &'static str,
     },
-    /// It is a workbook that cannot be opened.
+    /// The workbook cannot be opened.
     Workbook {
-        /// Why.
+        /// The decoder's error message.
         problem: String,
     },
-    /// A column is missing without which no row means anything.
+    /// A required column is missing.
     ColumnMissing {
-        /// Its heading.
+        /// The heading of the missing column.
         column: &'static str,
-        /// The headings there are.
+        /// The headings found in the file.
         seen: String,
     },
     /// A table of holidays has no rows, so it would erase the list.
     NoHolidays,
-    /// Some lines are wrong.
+    /// Some lines are invalid.
     Lines(Faults),
 }
 
@@ -135,26 +135,26 @@ impl Explain for TableError {
     }
 }
 
-/// What is wrong with a line, whatever its cells mean.
+/// A structural error in a line, independent of the table's schema.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Broken {
-    /// It has more or fewer cells than the heading.
+    /// The line has more or fewer cells than the heading.
     FieldCount {
-        /// Cells of the heading.
+        /// The number of cells in the heading.
         expected: usize,
-        /// Cells of the line.
+        /// The number of cells in the line.
         found: usize,
     },
-    /// A quotation mark that nobody closed has drawn it into one row with others.
+    /// An unclosed quotation mark merged several lines into one row.
     OpenQuote {
-        /// The line on which it stands.
+        /// The line with the opening quotation mark.
         line: u64,
     },
-    /// A cell holds bytes that are no letters.
+    /// A cell contains undecodable bytes.
     Damaged {
         /// The heading of its column.
         column: &'static str,
-        /// What can be read of it.
+        /// The readable part of the cell.
         text: String,
     },
     /// A cell holds the result of a failed formula.
@@ -167,7 +167,7 @@ pub enum Broken {
 }
 
 impl Broken {
-    /// Its text.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -179,10 +179,10 @@ impl Broken {
     }
 }
 
-/// Wrong lines that are told; the others are counted.
+/// Maximum number of line errors reported in full. The rest are only counted.
 const TOLD_MAX: usize = 20;
 
-/// What is wrong with single lines.
+/// The errors collected from individual lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Faults {
     told: Vec<(u64, Texts<String>)>,
@@ -190,7 +190,7 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Adds what is wrong with a line.
+    /// Records an error for a line.
     pub fn add(&mut self, line: u64, problem: Texts<String>) {
         if self.told.len() < TOLD_MAX {
             self.told.push((line, problem));
@@ -198,15 +198,15 @@ impl Faults {
         self.count += 1;
     }
 
-    /// What came of a table: this, unless a line is wrong.
+    /// Returns the parsed value if no errors were recorded.
     ///
     /// # Errors
-    /// [`TableError::Lines`] with all that were added.
+    /// Returns [`TableError::Lines`] with the recorded errors.
     pub fn unless<T>(self, read: T) -> Result<T, TableError> {
         if self.count == 0 { Ok(read) } else { Err(TableError::Lines(self)) }
     }
 
-    /// What is wrong, a line for each line, by their order.
+    /// Formats the errors, one per line, in line order.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         let mut told: Vec<_> = self.told.iter().collect();
@@ -222,7 +222,7 @@ impl Faults {
     }
 }
 
-/// What is wrong in which column.
+/// Prefixes a problem with its column's heading.
 pub(crate) fn at(column: impl table::Column, problem: &ValueError) -> Texts<String> {
     let (column, texts) = (column.heading(), problem.texts());
     t!("input-column-detail", column, detail = texts)

@@ -1,4 +1,4 @@
-//! Which column of a table is which, and what a row says in each.
+//! Matches a table's headings to known columns, and gives access to a row's cells by column.
 
 use super::Line;
 use super::cell::{excerpt, is_formula_error, said};
@@ -7,33 +7,33 @@ use crate::plain::plain;
 use csv::StringRecord;
 use std::borrow::Cow;
 
-/// The columns that a kind of table has.
+/// The columns of one kind of table.
 pub trait Column: Copy + Eq + 'static {
-    /// Every column with its headings, whose capitals and accents do not matter. The first is the
-    /// one that messages show. If a table has several, the one listed first is read.
+    /// Each column with its accepted headings, ignoring case and accents. Messages use the first
+    /// heading. If a table has several headings for one column, the one listed first is read.
     const HEADINGS: &'static [(Self, &'static [&'static str])];
-    /// Of each of these a table has one column at least.
+    /// The required columns: a table must have at least one column of each group.
     const NEEDED: &'static [&'static [Self]];
     /// Upper-case words that do not change the meaning of a heading.
     const FILLERS: &'static [&'static str] = &[];
     /// Whether a formula error such as `#REF!` counts as an empty cell instead of failing its line.
     const IGNORES_FORMULA_ERRORS: bool = false;
 
-    /// The heading by which people know it.
+    /// Returns the heading that messages use for this column.
     #[must_use]
     fn heading(self) -> &'static str {
         let found = Self::HEADINGS.iter().find(|(column, _)| *column == self);
         found.and_then(|(_, headings)| headings.first()).unwrap_or(&"?")
     }
 
-    /// The columns of the command that prints this kind of table. The informational ones among
-    /// them cause no warning when the output is read back.
+    /// Returns the output columns of the command that prints this kind of table. The informational
+    /// ones cause no warning when that output is read back.
     #[must_use]
     fn printed() -> Vec<&'static str> {
         Vec::new()
     }
 
-    /// Whether a heading is one of those informational columns.
+    /// Returns whether a heading is an output column that is not read as input.
     #[must_use]
     fn is_informational(heading: &str) -> bool {
         // A printed time is followed by a column with its local time.
@@ -43,7 +43,7 @@ pub trait Column: Copy + Eq + 'static {
     }
 }
 
-/// A heading in the form in which it is compared. A percentage never matches a count.
+/// Normalises a heading for comparison. A percentage never matches a count.
 fn key<C: Column>(heading: &str) -> String {
     let plain = plain(&heading.replace('%', " percent "));
     // "No. de camas" is a number, whereas "No disponibles" is a negation.
@@ -52,7 +52,7 @@ fn key<C: Column>(heading: &str) -> String {
     if words.is_empty() { plain.clone() } else { words.join(" ") }
 }
 
-/// Where the columns of one table are.
+/// The heading row of a table, with the position of each known column.
 #[derive(Clone, Debug)]
 pub(super) struct Heading<C> {
     /// The text of each heading.
@@ -60,12 +60,12 @@ pub(super) struct Heading<C> {
     /// The first line above the heading; empty if there is none.
     pub title: String,
     places: Vec<(C, usize)>,
-    /// Cells up to the last heading.
+    /// The number of cells up to the last non-empty heading.
     pub width: usize,
 }
 
 impl<C: Column> Heading<C> {
-    /// The columns that a row names. Of two columns for the same, the first counts.
+    /// Matches a row's cells to known columns. If a heading appears twice, the first is used.
     pub fn find(cells: StringRecord) -> Self {
         let keys: Vec<String> = cells.iter().map(key::<C>).collect();
         let place = |(column, known): &(C, &[&str])| {
@@ -77,7 +77,7 @@ impl<C: Column> Heading<C> {
         Self { cells, title: String::new(), places, width }
     }
 
-    /// The first column that a table cannot do without and this one does.
+    /// Returns the first required column that is missing.
     pub fn missing(&self) -> Option<C> {
         let missing = C::NEEDED.iter().find(|some| !some.iter().any(|column| self.has(*column)));
         missing.and_then(|some| some.first()).copied()
@@ -103,7 +103,8 @@ impl<C: Column> Heading<C> {
 
     /// Whether a line has the right number of cells.
     pub fn fits(&self, line: &Line<'_>) -> bool {
-        // In a workbook every cell has its place; in a text one too many moves all that follow.
+        // Workbook cells have fixed positions, but in text an extra separator shifts all later
+        // cells.
         line.raw.is_empty() || (self.width..=self.cells.len()).contains(&line.cells.len())
     }
 
@@ -127,7 +128,7 @@ impl<C: Column> Heading<C> {
     }
 }
 
-/// What a row says.
+/// A data row whose cells are accessed by column.
 #[derive(Clone, Debug)]
 pub struct Row<'a, C> {
     heading: &'a Heading<C>,
@@ -154,8 +155,8 @@ impl<C: Column> Row<'_, C> {
         self.heading.places.iter().any(|(known, at)| *known == column && self.merged.contains(at))
     }
 
-    /// What stands in this column, without blanks around it; empty where there is nothing, or no
-    /// such column.
+    /// Returns the trimmed text of a column, or an empty string if the cell is empty or the column
+    /// is absent.
     #[must_use]
     pub fn of(&self, column: C) -> &str {
         let at = self.heading.places.iter().position(|(known, _)| *known == column);

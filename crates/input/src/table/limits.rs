@@ -1,17 +1,19 @@
 //! Size limits of tables.
 
-/// Bytes of a table. The whole national catalogue is about 60 MB, ten million affiliations 600.
+/// Maximum size of a table, in bytes. The national facility catalogue is about 60 MB, and ten
+/// million affiliations are about 600 MB.
 pub const TABLE_BYTES_MAX: usize = 1 << 30;
 
-/// Bytes of a line: 68 cells as long as a spreadsheet lets them be would be twice as many, and the
-/// longest line of the catalogue has two thousand.
+/// Maximum length of a line, in bytes. The catalogue's longest line has about 2,000; 68 cells of
+/// the maximum spreadsheet length would be twice this limit.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
 
-/// Bytes of a decompressed workbook. The national catalogue needs less than a third.
+/// Maximum size of a decompressed workbook, in bytes. The national catalogue needs less than a
+/// third.
 pub(super) const WORKBOOK_BYTES_MAX: usize = 512 << 20;
 
-/// Cells of an `.ods` or `.xls` workbook, including the empty ones between its values. These
-/// formats are loaded whole. The national catalogue has about four million cells.
+/// Maximum number of cells of an `.ods` or `.xls` workbook, including the empty ones between its
+/// values. These formats are loaded whole. The national catalogue has about four million cells.
 pub(super) const LOADED_CELLS_MAX: usize = 8_000_000;
 
 /// The largest accepted compression ratio. Real tables shrink by a factor of 5 to 30.

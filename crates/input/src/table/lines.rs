@@ -1,15 +1,15 @@
-//! Rows of a text whose cells stand between separators.
+//! Splits delimited text (CSV, TSV) into rows.
 
 use super::Line;
 use super::error::TableError;
 use csv::{ReaderBuilder, StringRecord};
 use std::ops::ControlFlow;
 
-/// What may stand between cells.
+/// The supported field separators.
 const SEPARATORS: &[u8] = b",;\t|";
 
-/// The separators that are tried, and the text after a first line `sep=;`, which tells which it is
-/// and is no row.
+/// Returns the separators to try and the text to parse. A leading `sep=;` line selects the
+/// separator and is removed.
 pub(super) fn separators(text: &str) -> (&[u8], &str) {
     let end = text.find(['\r', '\n']).unwrap_or(text.len());
     let (first, rest) = text.split_at(end);
@@ -19,14 +19,14 @@ pub(super) fn separators(text: &str) -> (&[u8], &str) {
             let rest = rest.strip_prefix('\r').unwrap_or(rest);
             (&told.as_bytes()[4..], rest.strip_prefix('\n').unwrap_or(rest))
         }
-        // Some programs leave out a separator that is a blank.
+        // Some programs omit the separator if it is whitespace.
         Some(_) if told.len() == 4 => (b"\t", rest.trim_start_matches(['\r', '\n'])),
         _ => (SEPARATORS, text),
     }
 }
 
-/// Goes through the rows, numbered as a spreadsheet numbers them: empty ones count, and a cell may
-/// hold the end of a line.
+/// Calls `take` for each row, numbered as in a spreadsheet: empty rows count, and a cell may
+/// contain line breaks.
 pub(super) fn each_line(
     text: &str,
     separator: u8,
@@ -54,8 +54,8 @@ pub(super) fn each_line(
     }
 }
 
-/// How many empty lines there are from this byte on, and where the next one begins. The byte may
-/// lie between the two characters that end the line before.
+/// Counts the empty lines from this offset and returns where the next line starts. The offset may
+/// be in the middle of the previous line's CRLF.
 fn empty_lines(text: &str, from: usize) -> (u64, usize) {
     let mut rest = text.get(from..).unwrap_or_default();
     if text[..from].ends_with('\r') {

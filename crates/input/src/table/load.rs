@@ -10,19 +10,18 @@ use std::io::Read;
 /// The first bytes of a gzip file.
 pub(super) const GZIP: [u8; 2] = [0x1f, 0x8b];
 
-/// The bytes of a table, decompressed if it is a gzip file. Reading stops at the first line that
-/// is too long.
+/// Loads a table, decompressing it if it is gzip. Stops at the first line that is too long.
 ///
 /// # Errors
-/// When it cannot be read or is too large.
+/// Fails if the input cannot be read or is too large.
 pub fn load(from: impl Read) -> Result<Vec<u8>, TableError> {
     load_within(from, None)
 }
 
-/// The same for a list that may also be JSON, which can be one long line and has its own limit.
+/// Like [`load`], but also accepts JSON, which can be one long line and has its own size limit.
 ///
 /// # Errors
-/// When it cannot be read or is too large.
+/// Fails if the input cannot be read or is too large.
 pub fn load_list(from: impl Read, json_bytes_max: usize) -> Result<Vec<u8>, TableError> {
     load_within(from, Some(json_bytes_max))
 }

@@ -1,12 +1,12 @@
-//! One reader for every table that people bring, as spreadsheets, databases and scripts save them:
-//! workbooks, and text in any usual encoding with any usual separator.
+//! Reads user-supplied tables as exported by spreadsheets, databases and scripts: workbooks, and
+//! text in any common encoding with any common separator.
 //!
-//! Enter at [`load`] for a file's bytes and at [`read`] for its rows. Which columns a table has
-//! says a list of [`Column`]s; what its cells mean is for whoever reads it.
+//! [`load`] loads a file's bytes and [`read`] iterates over its rows. A [`Column`] type defines the
+//! table's columns; the caller interprets the cells.
 //!
-//! Invariants: a line has the number that a spreadsheet shows for it; a cell that cannot be read
-//! for certain is told with its line and column, and never guessed. Every column and sheet that is
-//! not read is named in the [`Warnings`].
+//! Invariants: line numbers match those that a spreadsheet shows. An ambiguous cell is reported
+//! with its line and column, never guessed. Every unused column and sheet is listed in the
+//! [`Warnings`].
 
 mod archive;
 mod cell;
@@ -37,32 +37,32 @@ use search::Search;
 use sheet::Workbook;
 use std::ops::ControlFlow;
 
-/// How a compressed file begins, gzip and zstd, and what unpacks it.
+/// The magic bytes of gzip and zstd files, and the command that decompresses each.
 const PACKED: [(&[u8], &str); 2] = [(&load::GZIP, "zcat"), (&[0x28, 0xb5, 0x2f, 0xfd], "zstdcat")];
 
-/// A line as it stands in the file.
+/// An unparsed line of the file.
 #[derive(Clone, Copy, Debug)]
 pub struct Line<'a> {
-    /// Its number, from 1, as a spreadsheet shows it.
+    /// The 1-based line number, as a spreadsheet shows it.
     pub number: u64,
-    /// What stands in its cells.
+    /// The text of the cells.
     pub cells: &'a StringRecord,
-    /// The line itself, of a text.
+    /// The original line, for text files.
     raw: &'a str,
-    /// What stands between its cells.
+    /// The field separator.
     separator: u8,
     /// Indexes of the cells that continue a merged cell from a row above.
     merged: &'a [usize],
 }
 
-/// Reads a table: `each` is given every line under the heading that is not empty, with what its
-/// cells say or why nobody can tell. Titles above the heading and totals are passed over.
+/// Reads a table, calling `each` for every non-empty line below the heading with its row or its
+/// error. Titles above the heading and total rows are skipped.
 ///
 /// Returns the warnings that the caller must show to the user.
 ///
 /// # Errors
-/// When no sheet or text with these columns is in it; then `each` was given nothing, unless the
-/// workbook is damaged further on.
+/// Fails if no sheet or text has the required columns, without calling `each`. A corrupt workbook
+/// can also fail after some rows were read.
 pub fn read<C: Column>(
     bytes: &[u8],
     mut each: impl FnMut(&Line<'_>, Result<Row<'_, C>, Broken>),
@@ -117,7 +117,7 @@ fn read_workbook<C: Column>(
     Ok(warnings)
 }
 
-/// Whether a sheet has the required columns. A damaged sheet has none.
+/// Returns whether a sheet has the required columns; `false` if it is corrupt.
 fn has_columns<C: Column>(book: &mut Workbook<'_>, name: &str) -> bool {
     let mut search = Search::<C>::default();
     let read = book.each_row(name, |line| {

@@ -9,7 +9,7 @@ use csv::StringRecord;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-/// Rows above the heading at most: titles, dates, who made it.
+/// Maximum number of title rows (titles, dates, authors) above the heading.
 const TITLE_ROWS_MAX: usize = 20;
 
 /// The labels of a row of totals.
@@ -24,17 +24,17 @@ const TOTALS: [&str; 8] = [
     "SUMA",
 ];
 
-/// Looks for the heading, and then reads on.
+/// Finds the heading row, then passes on the data rows below it.
 pub(super) struct Search<C> {
     heading: Option<Heading<C>>,
-    /// Rows without a heading so far.
+    /// The number of rows seen before the heading.
     titles: usize,
-    /// The text of the first of them.
+    /// The text of the first title row.
     title: String,
     /// The previous row, while the next one may still be the lower half of a heading.
     above: Option<StringRecord>,
-    /// Of the rows without all columns the one that has most of them: how many, which is missing,
-    /// and what it has.
+    /// The closest match among rows that lack a required column: its number of known columns, the
+    /// missing column, and its headings.
     nearest: Option<(usize, &'static str, String)>,
     /// Indexes of the columns that have values but no heading.
     unnamed: BTreeSet<usize>,
@@ -48,7 +48,7 @@ impl<C> Default for Search<C> {
 }
 
 impl<C: Column> Search<C> {
-    /// Takes a line; breaks off where no heading is to be expected any more.
+    /// Processes a line. Breaks once a heading can no longer be expected.
     pub(super) fn take(
         &mut self,
         line: &Line<'_>,
@@ -109,7 +109,7 @@ impl<C: Column> Search<C> {
         true
     }
 
-    /// Takes a line above the heading.
+    /// Records a line above the heading.
     fn take_title(&mut self, line: &Line<'_>) -> ControlFlow<()> {
         let heading = Heading::<C>::find(line.cells.clone());
         let known = heading.indexes().count();
@@ -142,7 +142,7 @@ impl<C: Column> Search<C> {
         *self = Self { nearest: self.nearest.take(), ..Self::default() };
     }
 
-    /// Warns of the columns that were not read, or reports why there is no table.
+    /// Returns warnings for unused columns, or an error if no heading was found.
     pub(super) fn end(self) -> Result<Warnings, TableError> {
         match (self.heading, self.nearest) {
             (Some(heading), _) => {
@@ -186,7 +186,8 @@ fn only_continues<C: Column>(heading: &Heading<C>, line: &Line<'_>) -> bool {
     !line.merged.is_empty() && !heading.indexes().any(is_new)
 }
 
-/// Whether a line only adds the others up. In small letters the word may be a service's code.
+/// Returns whether a line is a totals row. A lower-case label is not one, because it may be a
+/// service code.
 fn is_total(line: &Line<'_>) -> bool {
     let own = line.cells.iter().enumerate().filter(|(at, _)| !line.merged.contains(at));
     let mut cells = own.map(|(_, cell)| cell.trim()).filter(|cell| !cell.is_empty());

@@ -1,4 +1,4 @@
-//! One small table, as people save it.
+//! Tests of reading one small table in many export formats.
 
 use super::{Broken, Column, LINE_BYTES_MAX, TableError, load, read};
 use std::io::{self, Read};
@@ -16,7 +16,7 @@ impl Column for Told {
     const NEEDED: &'static [&'static [Self]] = &[&[Self::Code], &[Self::Name]];
 }
 
-/// Every line with its number and what it says, or what is wrong with it.
+/// Returns each line's number with its cells or its error.
 pub(super) fn told(bytes: &[u8]) -> Result<Vec<String>, TableError> {
     let mut told = Vec::new();
     let _warnings = read::<Told>(bytes, |line, row| {

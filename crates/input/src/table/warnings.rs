@@ -1,13 +1,13 @@
-//! What a reader skipped or assumed in a file that it accepts.
+//! Warnings about what a parser skipped or assumed in a file that it accepted.
 
 use super::cell::excerpt;
 use i18n::Texts;
 use i18n::t;
 
-/// Warnings that are shown for one file; the others are counted.
+/// Maximum number of warnings shown for one file. The rest are only counted.
 const SHOWN_MAX: usize = 50;
 
-/// Names that one warning lists; the others are counted.
+/// Maximum number of names listed in one warning. The rest are only counted.
 const NAMES_MAX: usize = 16;
 
 /// The warnings about one file.

@@ -1,4 +1,4 @@
-//! Words of the public messages' closed lists, as people write them.
+//! Parsers for the API's enum values, as users write them.
 
 use super::error::{ValueError, wrong};
 use super::published;
@@ -9,8 +9,8 @@ use output::Cell;
 use output::tables::words;
 use wire::v1;
 
-/// Makes readers of closed lists: what is not said has no word. A list that cupo shows is
-/// understood by the words it is shown in, too.
+/// Defines enum parsers. The unspecified value is never accepted. An enum that cupo displays can
+/// also be entered by its labels.
 macro_rules! choices {
     ($(
         $(#[$doc:meta])* $function:ident($list:ty, $prefix:literal $(, $shown:path)?;
@@ -29,10 +29,10 @@ macro_rules! choices {
     };
 }
 
-/// Numbers of the longest list.
+/// A range that covers the numbers of the largest enum.
 const NUMBERS: std::ops::Range<i32> = 1..200;
 
-/// Words that people write for others.
+/// Common synonyms and the codes they stand for.
 const ALSO: [(&str, &str); 16] = [
     ("dentista", "dentistry"),
     ("odontología", "dentistry"),
@@ -52,11 +52,11 @@ const ALSO: [(&str, &str); 16] = [
     ("tercer nivel", "third"),
 ];
 
-/// The number of the value whose code or name, in Spanish or English, a text is, or has all words
-/// of. Capitals, accents and endings do not matter: `Roja` is red.
+/// Returns the enum number whose code or label, in Spanish or English, equals the text or contains
+/// all its words. Case, accents and inflection are ignored: `Roja` matches red.
 ///
 /// # Errors
-/// `wrong` where there is none; where there are several, these.
+/// Returns `wrong` if nothing matches, or lists the matches if there are several.
 pub(crate) fn shown(
     text: &str,
     names: &[fn(i32) -> Cell],
@@ -94,68 +94,68 @@ pub(crate) fn shown(
     }
 }
 
-/// Words without what gender and number change about them.
+/// Splits text into words and strips their gender and plural endings.
 fn stems(text: &str) -> Vec<String> {
     let stem = |word: &str| word.trim_end_matches(['A', 'E', 'O', 'S']).to_owned();
     plain(text).split(' ').map(stem).filter(|stem| !stem.is_empty()).collect()
 }
 
 choices! {
-    /// As what somebody acts for another.
+    /// Parses a kind of representation.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         output::tables::representation_kind;
         t!("input-must-parent-guardian"));
-    /// What something is done for.
+    /// Parses a purpose of use.
     purpose(v1::Purpose, "PURPOSE", words::purpose;
         t!("input-purpose-availability-booking"));
-    /// What is done.
+    /// Parses an action that a policy rule can permit.
     deed(v1::Deed, "DEED";
         t!("input-deed-hold-book-receive"));
-    /// By what right.
+    /// Parses a kind of legal basis.
     basis(v1::BasisKind, "BASIS_KIND", words::basis_kind;
         t!("input-basis-consent-judicial"));
-    /// How urgent care is.
+    /// Parses a triage level.
     triage(v1::Triage, "TRIAGE", words::triage;
         t!("input-triage-red-orange-yellow"));
-    /// A level of care.
+    /// Parses a level of care.
     level(v1::CareLevel, "CARE_LEVEL", words::level;
         t!("input-level-first-second-third"));
-    /// A patient's sex, where a service takes one only.
+    /// Parses a patient's sex, for single-sex services.
     sex(v1::Sex, "SEX", words::sex;
         t!("input-sex-female-male"));
-    /// How somebody says what they want.
+    /// Parses the channel of a consent statement.
     channel(v1::Channel, "CHANNEL", words::channel;
         t!("input-channel-app-counter-kiosk"));
-    /// What becomes of a booking.
+    /// Parses the disposition of a booking.
     disposal(v1::Disposal, "DISPOSAL";
         t!("input-booking-kept-keep-given"));
-    /// Who somebody is to the system.
+    /// Parses a caller's role.
     role(v1::Role, "ROLE";
         t!("input-role-desk-facility-citizen"));
-    /// Whether an institution answers for somebody.
+    /// Parses a coverage status.
     coverage(v1::Coverage, "COVERAGE", words::coverage;
         t!("input-coverage-active-suspended"));
-    /// Where a referral stands.
+    /// Parses a referral stage.
     stage(v1::ReferralStage, "REFERRAL_STAGE", words::referral_stage;
         t!("input-stage-requested-searching"));
-    /// How far a referral's patient is.
+    /// Parses the stage that a referral advances to.
     progress(v1::ReferralStage, "REFERRAL_STAGE";
         t!("input-advances-transport-arranged"));
-    /// Why a referral is no longer asked for.
+    /// Parses the reason for closing a referral.
     close_reason(v1::CloseReason, "CLOSE_REASON", words::close_reason;
         t!("input-closed-withdrawn-died"));
-    /// Why a patient is not returned.
+    /// Parses the reason why a patient is not counter-referred.
     return_reason(v1::ReturnReason, "RETURN_REASON";
         t!("input-reason-not-needed-followed"));
-    /// Why an offer is refused.
+    /// Parses the reason for declining an offer.
     refusal(v1::OfferRefusal, "OFFER_REFUSAL", words::offer_refusal;
         t!("input-reason-no-bed-staff"));
-    /// Why an emergency left no time to ask.
+    /// Parses the reason why consent could not be requested in an emergency.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";
         t!("input-reason-life-danger-unable"));
 }
 
-/// An institution's three letters, also in lower case.
+/// Parses a three-letter institution code, in either case.
 pub fn institution(text: &str) -> Result<String, ValueError> {
     let code = text.to_ascii_uppercase();
     if ledger::model::InstitutionCode::parse(&code).is_some() {

@@ -1,4 +1,4 @@
-//! Days as people write them.
+//! Parses dates in the formats that people use.
 
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
@@ -7,28 +7,28 @@ use calendar::LocalDate;
 use i18n::t;
 use ledger::model::Day;
 
-/// What is said of a text that is no day.
+/// The error for text that is not a date.
 pub const NO_DAY: ValueError = wrong(t!("input-calendar-day-written-2026"));
 
-/// What is said of a text that may be either of two days.
+/// Returns the error for an ambiguous date.
 #[must_use]
 pub fn either([day_first, month_first]: [LocalDate; 2]) -> ValueError {
     ValueError::Formatted(t!("input-either-write-like", day_first, month_first))
 }
 
-/// How a table writes its days: whether some can only be read with the day first, and some only
-/// with the month first.
+/// Evidence of a table's date order: whether some dates are valid only day-first, and whether some
+/// are valid only month-first.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Order([bool; 2]);
 
 impl Order {
-    /// Takes in the [`readings`] of one more day.
+    /// Records the [`readings`] of one more date.
     pub fn learn(&mut self, [day_first, month_first]: [Option<LocalDate>; 2]) {
         self.0[0] |= month_first.is_none() && day_first.is_some();
         self.0[1] |= day_first.is_none() && month_first.is_some();
     }
 
-    /// Which of two readings is like the others.
+    /// Picks the reading that is consistent with the table's other dates.
     pub fn settle(self, days: [LocalDate; 2]) -> Result<LocalDate, ValueError> {
         match self.0 {
             [true, false] => Ok(days[0]),
@@ -37,7 +37,7 @@ impl Order {
         }
     }
 
-    /// The day of a text.
+    /// Parses a date, resolving ambiguity by the order learned.
     pub fn day(self, text: &str) -> Result<LocalDate, ValueError> {
         match readings(text) {
             [Some(day), Some(other)] if day != other => self.settle([day, other]),
@@ -46,7 +46,7 @@ impl Order {
     }
 }
 
-/// A day as it is said from today on; none where it is said otherwise.
+/// Parses a relative date such as "tomorrow" or a weekday. Returns `None` for other text.
 #[must_use]
 pub fn said_from(text: &str, today: LocalDate) -> Option<LocalDate> {
     let said = plain(text);
@@ -56,7 +56,7 @@ pub fn said_from(text: &str, today: LocalDate) -> Option<LocalDate> {
         "PASADO MANANA" => 2,
         _ => {
             let wanted = u16::try_from(crate::values::hours::weekday(text).ok()?).ok()?;
-            // Monday is the first day of both.
+            // Both weekday numberings start on Monday.
             (wanted + 6 - today.weekday() as u16) % 7
         }
     };
@@ -83,10 +83,10 @@ const SERIAL: ValueError = wrong(t!("input-looks-like-serial-number"));
 
 const WRONG_WEEKDAY: ValueError = wrong(t!("input-date-not-fall-weekday"));
 
-/// The two readings of a day: with the day first, as Mexico writes it, and with the month first.
-/// Both are the same where the text leaves no doubt: `2027-01-05`, `2027/1/5`, `05-ene-2027`,
-/// `5 de enero de 2027`. `05/01/2027` has two, `31/01/2027` only the first, and what is no day
-/// neither. A weekday beside the date rules out a reading that falls on another one.
+/// Returns the day-first (Mexican) and month-first readings of a date. They are equal if the text
+/// is unambiguous: `2027-01-05`, `2027/1/5`, `05-ene-2027`, `5 de enero de 2027`. `05/01/2027` has
+/// two readings, `31/01/2027` only the first, and invalid text neither. A weekday next to the date
+/// rules out a reading that falls on another weekday.
 #[must_use]
 pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
     let (readings, weekday) = readings_and_weekday(text).unwrap_or_default();
@@ -94,7 +94,7 @@ pub fn readings(text: &str) -> [Option<LocalDate>; 2] {
     readings.map(|day| day.filter(fits))
 }
 
-/// The error for a text without [`readings`].
+/// Returns the error for text without [`readings`].
 pub(crate) fn no_day(text: &str) -> ValueError {
     match readings_and_weekday(text) {
         Some((readings, Some(_))) if readings != [None; 2] => WRONG_WEEKDAY,
@@ -103,8 +103,8 @@ pub(crate) fn no_day(text: &str) -> ValueError {
     }
 }
 
-/// Whether the end of a period means "no end": it is empty, says so in words, or is a placeholder
-/// beyond the last date that cupo stores, such as `9999-12-31`.
+/// Returns whether the end of a period means "no end": it is empty, a word with that meaning, or a
+/// placeholder beyond the last date that cupo stores, such as `9999-12-31`.
 pub(crate) fn is_no_end(text: &str) -> bool {
     const WORDS: [&str; 6] =
         ["INDEFINIDO", "INDEFINIDA", "PERMANENTE", "SIN FIN", "NO END", "VIGENTE"];
@@ -114,7 +114,7 @@ pub(crate) fn is_no_end(text: &str) -> bool {
         || readings(split_time(text).0).into_iter().flatten().any(is_beyond)
 }
 
-/// The date and the time of day of a text; the time may be empty.
+/// Splits text into a date and a time of day, which may be empty.
 fn split_time(text: &str) -> (&str, &str) {
     let begins = text.find(':').map(|colon| text[..colon].rfind([' ', 'T']).unwrap_or(0));
     text.split_at(begins.unwrap_or(text.len()))
@@ -122,7 +122,7 @@ fn split_time(text: &str) -> (&str, &str) {
 
 fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i32>)> {
     let (date, time) = split_time(text);
-    // Databases write midnight beside a day.
+    // Database exports append midnight to dates.
     if !["", "T", "Z", "TZ", "12AM"].contains(&plain(time).replace(['0', ' '], "").as_str()) {
         return None;
     }
@@ -140,7 +140,7 @@ fn readings_and_weekday(text: &str) -> Option<([Option<LocalDate>; 2], Option<i3
     })
 }
 
-/// The number of an ordinal such as `1RO` or `5TH`; any other word unchanged.
+/// Strips the suffix from an ordinal such as `1RO` or `5TH`. Other words are unchanged.
 fn cardinal(word: &str) -> &str {
     let number = word.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
     match &word[number.len()..] {
@@ -150,7 +150,7 @@ fn cardinal(word: &str) -> &str {
     }
 }
 
-/// The day-first and the month-first reading of three words.
+/// Returns the day-first and month-first readings of three words.
 fn both([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let day = |[year, month, day]: [&str; 3]| {
         let number = |part: &str| part.parse::<u16>().ok().map(u32::from);
@@ -165,12 +165,12 @@ fn both([first, second, third]: [&str; 3]) -> [Option<LocalDate>; 2] {
     let both = [day([third, second, first]), day([third, first, second])];
     match is_number(first) && is_number(second) {
         true => both,
-        // A month in letters leaves no doubt.
+        // A month name is unambiguous.
         false => [both[0].or(both[1]); 2],
     }
 }
 
-/// A month by its number, its name, or at least three letters of its name.
+/// Parses a month from its number, its name, or at least the first three letters of its name.
 fn month_of(word: &str) -> Option<u32> {
     if let Ok(number) = word.parse::<u8>() {
         return Some(number.into());

@@ -1,23 +1,23 @@
-//! Several dates in one cell: `25 y 26 de marzo de 2027`, `25/03/2027 al 26/03/2027`.
+//! Parses several dates in one cell: `25 y 26 de marzo de 2027`, `25/03/2027 al 26/03/2027`.
 
 use crate::values::date::{MONTHS, Order, readings};
 use crate::values::error::{ValueError, wrong};
 use calendar::LocalDate;
 use i18n::t;
 
-/// What separates the two ends of a range.
+/// The separators between the two ends of a range.
 const RANGES: [&str; 6] = [" al ", " a ", " hasta ", " to ", " - ", "–"];
 
-/// What separates the items of a list.
+/// The separators between the items of a list.
 const LISTS: [&str; 3] = [" y ", " and ", ";"];
 
-/// The items of a list, each with one date or the two ends of a range.
+/// Splits a list into items, each with one date or the two ends of a range.
 fn items(text: &str) -> Vec<Vec<String>> {
     let marked = |text: String, separators: &[&str], mark| {
         separators.iter().fold(text, |text, separator| text.replace(separator, mark))
     };
     let text = marked(marked(text.to_lowercase(), &RANGES, "\t"), &LISTS, "\n");
-    // A comma also follows a weekday, and precedes an English year.
+    // A comma after a weekday or before an English year is not a separator.
     let is_separator = |before: &str, after: &str| {
         let after = after.trim().split('\t').next().unwrap_or_default().trim();
         let is_year = after.len() == 4 && after.parse::<u16>().is_ok();
@@ -41,8 +41,8 @@ pub(crate) fn learn(order: &mut Order, text: &str, year: Option<&str>) {
     }
 }
 
-/// The first and last date of each item of a cell. A date without month or year takes them from
-/// the date after it; the last one takes `year`.
+/// Returns the first and last date of each item in a cell. A date without a month or year takes
+/// them from the following date; the last one takes `year`.
 pub(crate) fn ranges(
     text: &str,
     order: Order,
@@ -66,7 +66,8 @@ pub(crate) fn ranges(
     if ranges.is_empty() { Err(crate::values::date::NO_DAY) } else { Ok(ranges) }
 }
 
-/// A date with the month and year that it omits; unchanged if they do not make it a date.
+/// Fills in a date's missing month and year. Returns it unchanged if that does not give a valid
+/// date.
 fn completed(date: &str, next: Option<LocalDate>, year: Option<&str>) -> String {
     let next = next.map(|next| next.to_string());
     let year = next.as_deref().map(|next| &next[..4]).or(year).unwrap_or_default();

@@ -5,7 +5,7 @@ use i18n::Texts;
 use i18n::process;
 use std::fmt;
 
-/// What is wrong with a value, in both languages.
+/// A parse error, with its message in Spanish and English.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ValueError {
     /// A message without variables.
@@ -15,7 +15,7 @@ pub enum ValueError {
 }
 
 impl ValueError {
-    /// It in both languages, whichever is spoken.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -33,7 +33,7 @@ impl fmt::Display for ValueError {
 
 impl std::error::Error for ValueError {}
 
-/// A value that does not do, and what would.
+/// Creates an error from its Spanish and English messages.
 pub const fn wrong(message: Message) -> ValueError {
     ValueError::Fixed(message)
 }

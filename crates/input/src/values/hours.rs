@@ -1,4 +1,4 @@
-//! Days of the week and parts of a day, as people write them.
+//! Parses weekdays and parts of the day.
 
 use crate::plain::plain;
 use crate::values::choices::shown;
@@ -7,31 +7,31 @@ use calendar::{DAY_MINUTES, LocalTime};
 use i18n::t;
 use output::tables;
 
-/// A part of a day, in minutes since midnight.
+/// A part of the day, in minutes since midnight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Part {
-    /// From this one on.
+    /// The start, inclusive.
     pub from_minute: u32,
-    /// Before this one; 0 for the end of the day.
+    /// The end, exclusive; 0 for the end of the day.
     pub until_minute: u32,
 }
 
-/// What is said of a text that is no part of a day.
+/// The error for text that is not a part of the day.
 const NO_PART: ValueError = wrong(t!("input-part-day-morning-until"));
 
-/// A day of the week, in Spanish or English.
+/// Parses a weekday in Spanish or English.
 ///
 /// # Errors
-/// When it is none.
+/// Fails if the text is not a weekday.
 pub fn weekday(text: &str) -> Result<i32, ValueError> {
     let none = wrong(t!("input-weekday-monday-tuesday"));
     shown(text, &[tables::weekday], none)
 }
 
-/// A part of the day by its name, or as hours.
+/// Parses a part of the day from its name or a time range.
 ///
 /// # Errors
-/// When it is none, or ends before it begins.
+/// Fails if the text is invalid or the range ends before it starts.
 pub fn part(text: &str) -> Result<Part, ValueError> {
     let hours = |from: u32, until: u32| Part { from_minute: 60 * from, until_minute: 60 * until };
     match plain(text).as_str() {
@@ -46,7 +46,7 @@ pub fn part(text: &str) -> Result<Part, ValueError> {
     (from_minute < ends).then_some(Part { from_minute, until_minute }).ok_or(NO_PART)
 }
 
-/// `8`, `8:30` or `08:30` in minutes since midnight; `24:00` is the next one.
+/// Parses `8`, `8:30` or `08:30` into minutes since midnight. `24:00` is the next midnight, 0.
 pub(crate) fn minute(text: &str) -> Result<u32, ValueError> {
     let text = text.trim();
     let (hour, minute) = text.split_once(':').unwrap_or((text, "00"));

@@ -1,4 +1,4 @@
-//! Values that are more than text.
+//! Parsers of typed values in arguments, forms and tables.
 
 pub mod choices;
 pub(crate) mod date;
@@ -25,16 +25,16 @@ use std::time::Duration;
 use uuid::Uuid;
 use wire::v1::{Author, BedType, Specialty};
 
-/// A member as it is written: `1=127.0.0.1:7401`.
+/// A cluster member argument: `1=127.0.0.1:7401`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberValue {
-    /// Its number.
+    /// The node ID.
     pub node: u64,
-    /// Its address.
+    /// The node's socket address.
     pub address: String,
 }
 
-/// `500ms`, `10s`, `2m`, `1h`; more than nothing and at most a day.
+/// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn duration(text: &str) -> Result<Duration, ValueError> {
     const WRONG: ValueError = wrong(t!("input-time-written-500ms-10s"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
@@ -53,7 +53,7 @@ pub fn duration(text: &str) -> Result<Duration, ValueError> {
     }
 }
 
-/// A UUIDv7.
+/// Parses a request ID, which must be a UUIDv7.
 pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if id.get_version_num() == 7 => Ok(id),
@@ -61,7 +61,7 @@ pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     }
 }
 
-/// A person's random number.
+/// Parses a person's ID, a random UUID.
 pub fn person(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if !id.is_nil() => Ok(id),
@@ -69,19 +69,19 @@ pub fn person(text: &str) -> Result<Uuid, ValueError> {
     }
 }
 
-/// A CLUES, also in lower case.
+/// Parses a CLUES (facility code), ignoring case.
 pub fn clues(text: &str) -> Result<Clues, ValueError> {
     Clues::parse(text).map_err(|_| wrong(t!("input-clues-five-letters-six")))
 }
 
-/// The two letters with which a state's CLUES begin, for its name, number, letters or abbreviation;
-/// one that may be several is refused with all of them.
+/// Parses a state's name, number, code or abbreviation into its two-letter CLUES prefix. The error
+/// for an ambiguous input lists the candidates.
 pub fn state(text: &str) -> Result<String, ValueError> {
     let number = state::number(text)?;
     Ok(STATES[usize::from(number) - 1].letters.to_owned())
 }
 
-/// `1=127.0.0.1:7401`.
+/// Parses a cluster member: `1=127.0.0.1:7401`.
 pub fn member(text: &str) -> Result<MemberValue, ValueError> {
     let parsed = text.split_once('=').and_then(|(node, address)| {
         let node: u64 = node.parse().ok().filter(|node| *node > 0)?;
@@ -91,7 +91,8 @@ pub fn member(text: &str) -> Result<MemberValue, ValueError> {
     parsed.ok_or_else(|| wrong(t!("input-member-written-1-127")))
 }
 
-/// A number of kilometres as metres: more than nothing, at most half the earth.
+/// Parses kilometres into metres. The distance must be positive and at most half the Earth's
+/// circumference.
 pub fn kilometres(text: &str) -> Result<u32, ValueError> {
     match text.parse::<f64>() {
         Ok(km) if km > 0.0 && km <= 20_100.0 => {
@@ -103,14 +104,14 @@ pub fn kilometres(text: &str) -> Result<u32, ValueError> {
     }
 }
 
-/// The number of a hold or booking, with or without what stands before it in its name.
+/// Parses the ID of a hold or booking, with or without its resource name prefix.
 pub fn commitment(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
-    // The first one of a cluster has the number 0.
+    // IDs start at 0.
     bare.unwrap_or(text).parse().map_err(|_| wrong(t!("input-hold-booking-named-1234")))
 }
 
-/// The number of a referral, with or without what stands before it in its name.
+/// Parses the ID of a referral, with or without its resource name prefix.
 pub fn referral(text: &str) -> Result<u64, ValueError> {
     text.strip_prefix("referrals/")
         .unwrap_or(text)
@@ -118,19 +119,19 @@ pub fn referral(text: &str) -> Result<u64, ValueError> {
         .map_err(|_| wrong(t!("input-referral-named-1234")))
 }
 
-/// A day of the calendar; one that can be read in two ways is refused with both.
+/// Parses a date. The error for an ambiguous date gives both readings.
 pub fn day(text: &str) -> Result<LocalDate, ValueError> {
     date::Order::default().day(text)
 }
 
-/// A day of the calendar, also as people say it from today: `hoy`, `mañana`, `jueves` for the next
-/// one, today included. Today is Mexico City's.
+/// Parses a date, or a day relative to today in Mexico City: `hoy`, `mañana`, or a weekday such as
+/// `jueves` for its next occurrence, including today.
 pub fn near_day(text: &str) -> Result<LocalDate, ValueError> {
     let today = Zone::CAPITAL.local(tables::now()).date;
     date::said_from(text, today).map_or_else(|| day(text), Ok)
 }
 
-/// A CURP, with or without spaces and hyphens between its characters.
+/// Parses a CURP, ignoring spaces and hyphens.
 pub fn curp(text: &str) -> Result<String, ValueError> {
     let letters = text.chars().filter(|letter| letter.is_alphanumeric());
     let curp: String = letters.flat_map(char::to_uppercase).collect();
@@ -140,24 +141,24 @@ pub fn curp(text: &str) -> Result<String, ValueError> {
     }
 }
 
-/// A public key, as 64 hexadecimal digits.
+/// Parses a public key of 64 hexadecimal digits.
 pub fn public_key(text: &str) -> Result<[u8; 32], ValueError> {
     audit::from_hexadecimal(&text.to_ascii_lowercase())
         .ok_or_else(|| wrong(t!("input-public-key-64-hexadecimal")))
 }
 
-/// A jurisdiction, as `MX`.
+/// Parses a jurisdiction such as `MX`.
 pub fn jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
     text.parse().map_err(|_| wrong(t!("input-jurisdiction-two-capital")))
 }
 
-/// A bed's area, as `neonatal-intensive` or as cupo shows it.
+/// Parses a bed area, such as `neonatal-intensive`, or its display name.
 pub fn area(text: &str) -> Result<i32, ValueError> {
     let wrong = wrong(t!("input-area-general-intensive"));
     shown(text, &[words::area], wrong)
 }
 
-/// Whom a bed is for.
+/// Parses the age group of a bed.
 pub fn age_group(text: &str) -> Result<i32, ValueError> {
     if ["NINO", "NINA", "CHILD"].contains(&crate::plain::plain(text).as_str()) {
         return Ok(wire::v1::AgeGroup::Paediatric.into());
@@ -169,8 +170,8 @@ pub fn age_group(text: &str) -> Result<i32, ValueError> {
     shown(text, &[name], wrong(t!("input-age-adult-paediatric")))
 }
 
-/// A specialty, as `internal-medicine`, by its published number or as cupo shows it, with or
-/// without accents; one that may be several is refused with all of them.
+/// Parses a specialty: its keyword (`internal-medicine`), its API number, or its display name with
+/// or without accents. The error for an ambiguous name lists the candidates.
 pub fn specialty(text: &str) -> Result<i32, ValueError> {
     let numbered = text.parse().ok().and_then(|number: i32| Specialty::try_from(number).ok());
     if let Some(specialty) = numbered.filter(|named| *named != Specialty::Unspecified) {
@@ -180,19 +181,19 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
     shown(text, &[words::specialty], wrong)
 }
 
-/// Who asks: `desk:17`.
+/// Parses an author (the caller's role and ID): `desk:17`.
 pub fn author(text: &str) -> Result<Author, ValueError> {
     let parsed = ledger::model::Author::parse(&text.to_ascii_lowercase())
         .map(wire::convert::request::author_message);
     parsed.ok_or_else(|| wrong(t!("input-asks-desk-17")))
 }
 
-/// The name of a value in the public messages.
+/// Returns the protobuf enum value name for a keyword.
 pub(super) fn published(list: &str, text: &str) -> String {
     format!("{list}_{}", text.to_ascii_uppercase().replace('-', "_"))
 }
 
-/// A place in Mexico, in degrees.
+/// A geographic position in Mexico, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Near {
     /// Degrees north.

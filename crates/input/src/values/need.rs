@@ -1,4 +1,4 @@
-//! What a patient needs, as a clerk says it: `UCI adulto con ventilador, rojo`.
+//! Parses a free-text care need as a clerk types it: `UCI adulto con ventilador, rojo`.
 
 use crate::plain::plain;
 use crate::values;
@@ -9,10 +9,10 @@ use i18n::t;
 use wire::v1::need::Kind;
 use wire::v1::{AgeGroup, BedArea, BedNeed, Need, Sex, SlotNeed, Triage};
 
-/// Characters of a need.
+/// Maximum length of a need, in characters.
 pub const CHARACTERS_MAX: usize = 120;
 
-/// What the words of a need have said so far.
+/// Parser state: the attributes collected from the words read so far.
 #[derive(Default)]
 struct Said<'a> {
     bed: BedNeed,
@@ -23,14 +23,15 @@ struct Said<'a> {
     triage: i32,
     /// The words that name an area or a specialty.
     name: Vec<&'a str>,
-    /// The same with those for an age, which some specialties have in their name.
+    /// Like `name`, but including age words, which are part of some specialty names.
     aged_name: Vec<&'a str>,
 }
 
-/// A need, and its triage level (0 where none is said), in Spanish or English, in any order.
+/// Parses a need and its triage level (0 if absent). Words may be in Spanish or English, in any
+/// order.
 ///
 /// # Errors
-/// A word that is not understood, or that contradicts another, is never passed over.
+/// Fails on an unknown or contradictory word. No word is ignored.
 pub fn read(text: &str) -> Result<(Need, i32), ValueError> {
     if text.chars().count() > CHARACTERS_MAX {
         return Err(wrong(t!("input-say-120-characters-fewer")));
@@ -110,7 +111,7 @@ impl<'a> Said<'a> {
         }
         let aged = values::specialty(&self.aged_name.join(" "));
         let specialty = aged.or_else(|_| values::specialty(&name)).map_err(|error| {
-            // A text made for these words names their several readings.
+            // An owned message lists the candidates of an ambiguous name, so keep it.
             if matches!(error, ValueError::Formatted(_)) { error } else { unknown(&name) }
         })?;
         if [Triage::Red, Triage::Orange].map(i32::from).contains(&self.triage) {

@@ -46,19 +46,20 @@ impl Hour {
     }
 }
 
-/// An hour as the minute of its day: `8`, `8:30`, `8:30 hrs.`, `2:30 p.m.`, `24:00`.
+/// Parses a time of day into minutes since midnight: `8`, `8:30`, `8:30 hrs.`, `2:30 p.m.`,
+/// `24:00`.
 ///
 /// # Errors
-/// When it is none, or may be in the afternoon or at night.
+/// Fails if the text is not a time, or could be either a.m. or p.m.
 pub fn minute(text: &str) -> Result<u32, ValueError> {
     let hour = hour(text)?;
     if hour.is_small() { Err(AMBIGUOUS) } else { Ok(hour.minute) }
 }
 
-/// One time of day.
+/// Parses one time of day.
 ///
 /// # Errors
-/// When it is none.
+/// Fails if the text is not a time.
 pub fn hour(text: &str) -> Result<Hour, ValueError> {
     let text = match EPOCHS.iter().find_map(|day| text.strip_prefix(day)) {
         Some("") => "0:00",
@@ -76,10 +77,10 @@ pub(crate) fn range(text: &str) -> Result<[Hour; 2], ValueError> {
     ends.and_then(|ends| ends.try_into().ok()).ok_or(NO_RANGE)
 }
 
-/// The minutes at which a shift starts and ends.
+/// Returns the start and end of a shift, in minutes since midnight.
 ///
 /// # Errors
-/// Which end is ambiguous, 0 or 1.
+/// Returns the index of the ambiguous time: 0 for the start, 1 for the end.
 pub fn span([from, to]: [Hour; 2]) -> Result<[u32; 2], (usize, ValueError)> {
     let could_start_later = from.form == Form::Bare && from.minute + NOON < to.minute;
     let is_from_ambiguous = (from.is_small() && (could_start_later || to.minute < NOON))

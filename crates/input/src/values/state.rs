@@ -1,4 +1,4 @@
-//! The 32 states, as people write them.
+//! Parses the names and abbreviations of Mexico's 32 states.
 
 use crate::plain::plain;
 use crate::values::error::{ValueError, wrong};
@@ -6,10 +6,11 @@ use geography::STATES;
 use i18n::Texts;
 use i18n::t;
 
-/// What is said of a text that names no state.
+/// The error for text that matches no state.
 const WRONG: ValueError = wrong(t!("input-state-name-inegi-number"));
 
-/// Abbreviations and former names, without blanks and points, that do not begin like the name.
+/// Abbreviations and former names that are not a prefix of the state's name, without spaces or
+/// dots.
 const ALSO: [(&str, &str); 30] = [
     ("AGS", "AS"),
     ("BCN", "BC"),
@@ -43,11 +44,11 @@ const ALSO: [(&str, &str); 30] = [
     ("MEXICO", "MC DF"),
 ];
 
-/// The number of INEGI, 1 to 32, of the state that a text names: by that number, by the letters of
-/// its CLUES, by its name or the beginning of it, or as people shorten it.
+/// Parses a state into its INEGI number, 1 to 32. Accepts that number, the CLUES prefix, the name
+/// or a prefix of it, or a common abbreviation.
 ///
 /// # Errors
-/// When it names none, or may be several: then these are named.
+/// Fails if no state matches, or if several do, in which case the error lists them.
 pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
     let words = plain(text);
     let short = words.replace(' ', "");
@@ -59,7 +60,7 @@ pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
         return numbered(at);
     }
     let also = ALSO.iter().find(|(known, _)| *known == short).map(|(_, letters)| *letters);
-    // The full name of some goes on: Michoacán de Ocampo.
+    // Some official names have a suffix: Michoacán de Ocampo.
     let goes_on = |name: &str| words.strip_prefix(name).is_some_and(|on| on.starts_with(" DE "));
     let find = |is: &dyn Fn(&str, &str) -> bool| -> Vec<usize> {
         (0..STATES.len()).filter(|at| is(STATES[*at].letters, &plain(STATES[*at].name))).collect()
@@ -76,7 +77,7 @@ pub(crate) fn number(text: &str) -> Result<u16, ValueError> {
     }
 }
 
-/// Asks which of several states is meant.
+/// Returns an error that lists the matching states.
 fn which(text: &str, states: &[usize]) -> ValueError {
     let names: Vec<String> = states
         .iter()

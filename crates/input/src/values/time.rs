@@ -1,4 +1,4 @@
-//! Times as people write them: with their distance from UTC, or as the clocks of a place show them.
+//! Parses user-entered times, either with a UTC offset or in local time.
 
 use crate::values::Near;
 use crate::values::error::{ValueError, wrong};
@@ -9,40 +9,41 @@ use ledger::limits::COUNTED_SKEW_SECONDS;
 use ledger::model::Moment;
 use output::tables::now;
 
-/// What is said of a text that is no time.
+/// The error for an invalid date and time.
 const WRONG: ValueError = wrong(t!("input-time-written-2026-11"));
 
-/// What is said of a text that is no hour.
+/// The error for an invalid time of day.
 const NO_HOUR: ValueError = wrong(t!("input-hour-written-9-00-14"));
 
-/// How far ahead an hour alone is meant at most: one that has just passed is not tomorrow's.
+/// How far ahead a bare time of day can refer, so that one that has just passed is not read as
+/// tomorrow's.
 const NEXT_SECONDS: u64 = 22 * 3_600;
 
-/// A time as it was written.
+/// A parsed time that may still need a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Time {
-    /// A moment, wherever somebody is.
+    /// An absolute time.
     Moment(Moment),
-    /// What the clocks of a place show.
+    /// A local date and time.
     Shown(LocalDate, LocalTime),
-    /// The beginning of a day at a place.
+    /// The start of a local day.
     Day(LocalDate),
-    /// When the clocks of a place last showed this.
+    /// The most recent occurrence of a local time of day.
     Last(LocalTime),
-    /// When they next show it.
+    /// The next occurrence of a local time of day.
     Next(LocalTime),
 }
 
 impl Time {
-    /// The moment at which the clocks of this place show it.
+    /// Resolves the time in the time zone of a position.
     ///
     /// # Errors
-    /// As [`Time::at`]; and where no place is known, when it is no moment already.
+    /// As [`Time::at`]. Without a position, also fails for a local time of day.
     pub fn near(self, place: Option<Near>) -> Result<Moment, ValueError> {
         match (self, place) {
             (Self::Moment(moment), _) => Ok(moment),
             (shown, Some(place)) => shown.at(zone_near(place)),
-            // Midnight of one zone is night in all others, too.
+            // Midnight in one Mexican zone is night in all the others too.
             (day @ Self::Day(_), None) => day.at(Zone::CAPITAL),
             (shown, None) => {
                 let here = rfc3339::format_local(shown.at(Zone::CAPITAL)?, Zone::CAPITAL);
@@ -51,10 +52,11 @@ impl Time {
         }
     }
 
-    /// The moment at which the clocks of this zone show it.
+    /// Resolves the time in this time zone.
     ///
     /// # Errors
-    /// When they skip it or show it twice: then what they show instead, or both moments, are named.
+    /// Fails if a daylight saving change skips or repeats the local time. The error gives the next
+    /// valid time, or both candidates.
     pub fn at(self, zone: Zone) -> Result<Moment, ValueError> {
         let (day, time) = match self {
             Self::Moment(moment) => return Ok(moment),
@@ -81,10 +83,12 @@ impl Time {
     }
 }
 
-/// A time: RFC 3339, or a day and what the clocks show on it, `05-ene-2027 9:00` or `9:00 p.m.`
+/// Parses RFC 3339, or a local date and time such as `05-ene-2027 9:00`, optionally with `a.m.` or
+/// `p.m.`
 ///
 /// # Errors
-/// When it is none, or its day can be read in two ways: then both are named.
+/// Fails if the text is invalid or the date is ambiguous, in which case the error gives both
+/// readings.
 pub fn time(text: &str) -> Result<Time, ValueError> {
     let text = text.trim();
     if let Ok(moment) = rfc3339::parse(text) {
@@ -110,10 +114,10 @@ pub fn time(text: &str) -> Result<Time, ValueError> {
     LocalTime::new(hour, minute, second).map(|time| Time::Shown(day, time)).map_err(|_| WRONG)
 }
 
-/// An hour of some day, as clocks show it: `9:00`, `2:30 p.m.`
+/// Parses a local time of day: `9:00`, `2:30 p.m.`
 ///
 /// # Errors
-/// When it is none.
+/// Fails if the text is not a time of day.
 pub fn clock(text: &str) -> Result<LocalTime, ValueError> {
     match time(&format!("2027-01-01 {}", text.trim())) {
         Ok(Time::Shown(_, time)) => Ok(time),
@@ -121,7 +125,7 @@ pub fn clock(text: &str) -> Result<LocalTime, ValueError> {
     }
 }
 
-/// When something was done: a time, or an hour alone for when clocks last showed it.
+/// Parses a past time. A bare time of day means its most recent occurrence.
 ///
 /// # Errors
 /// As [`time`].
@@ -129,7 +133,7 @@ pub fn done(text: &str) -> Result<Time, ValueError> {
     time(text).or_else(|wrong| clock(text).map(Time::Last).map_err(|_| wrong))
 }
 
-/// The day on which the clocks of a zone last showed this time; clocks may differ by some minutes.
+/// Returns the date on which this local time last occurred, allowing a few minutes of clock skew.
 fn last(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
     let ahead = zone.local(now.plus_seconds(COUNTED_SKEW_SECONDS));
     if time.second_of_day() <= ahead.time.second_of_day() {
@@ -139,7 +143,7 @@ fn last(time: LocalTime, zone: Zone, now: Moment) -> LocalDate {
     zone.local(yesterday).date
 }
 
-/// A time from which something is wanted: a day alone is meant from its beginning.
+/// Parses the start of a range. A bare date means the start of that day.
 ///
 /// # Errors
 /// As [`time`].
@@ -147,7 +151,7 @@ pub fn from(text: &str) -> Result<Time, ValueError> {
     if text.contains(':') { time(text) } else { crate::values::day(text).map(Time::Day) }
 }
 
-/// A time until which something is wanted: a day alone is meant to its end.
+/// Parses the end of a range. A bare date means the end of that day.
 ///
 /// # Errors
 /// As [`time`].
@@ -158,8 +162,8 @@ pub fn until(text: &str) -> Result<Time, ValueError> {
     }
 }
 
-/// A moment from which something holds where no place is known: by the clocks of Mexico City, which
-/// is how cupo shows it.
+/// Parses the start of a range that has no location, in Mexico City time, which is also how cupo
+/// displays it.
 ///
 /// # Errors
 /// As [`from`].
@@ -167,7 +171,7 @@ pub fn from_anywhere(text: &str) -> Result<Moment, ValueError> {
     from(text)?.at(Zone::CAPITAL)
 }
 
-/// The same for a moment until which it holds.
+/// Parses the end of a range that has no location, in Mexico City time.
 ///
 /// # Errors
 /// As [`until`].
@@ -175,7 +179,7 @@ pub fn until_anywhere(text: &str) -> Result<Moment, ValueError> {
     until(text)?.at(Zone::CAPITAL)
 }
 
-/// When something is expected: a time, or an hour alone for when clocks next show it.
+/// Parses a future time. A bare time of day means its next occurrence.
 ///
 /// # Errors
 /// As [`time`].
@@ -183,15 +187,16 @@ pub fn expected(text: &str) -> Result<Time, ValueError> {
     time(text).or_else(|wrong| clock(text).map(Time::Next).map_err(|_| wrong))
 }
 
-/// A moment where no place is known whose clocks could be meant.
+/// Parses an absolute time, for use where no time zone is known.
 ///
 /// # Errors
-/// When it is none; for what clocks show, the moment at which those of Mexico City do is named.
+/// Fails if the text is invalid or is a local time. In that case the error suggests the Mexico City
+/// equivalent.
 pub fn moment(text: &str) -> Result<Moment, ValueError> {
     time(text)?.near(None)
 }
 
-/// The zone of a position: that of the nearest main town.
+/// Returns the time zone of the main town nearest to a position.
 fn zone_near(near: Near) -> Zone {
     let towns =
         (1..).zip(&STATES).flat_map(|(state, about)| about.towns.iter().map(move |t| (state, t)));

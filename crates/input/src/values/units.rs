@@ -1,6 +1,6 @@
 //! Numbers that people type with a unit.
 
-/// Words for what a count counts.
+/// The accepted units of a count.
 const COUNTED: [&str; 8] =
     ["cama", "paciente", "persona", "cita", "ficha", "bed", "patient", "slot"];
 

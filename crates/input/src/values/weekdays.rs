@@ -6,7 +6,7 @@ use i18n::t;
 use output::Cell;
 use output::tables;
 
-/// Days of the week by their numbers, from 1 for Monday.
+/// Weekdays by number, where 1 is Monday.
 pub type Days = Vec<i32>;
 
 const NO_DAYS: ValueError = wrong(t!("input-days-written-like-mon"));
@@ -35,10 +35,10 @@ const FILLERS: [&str; 11] =
 const RANGES: [&str; 6] = ["a", "al", "hasta", "to", "thru", "through"];
 const EXCEPTIONS: [&str; 4] = ["excepto", "menos", "salvo", "except"];
 
-/// Days of the week in Spanish or English: a list, ranges, or both, with optional exceptions.
+/// Parses weekdays in Spanish or English: a list, ranges, or both, with optional exceptions.
 ///
 /// # Errors
-/// When a word is no day, or may be two.
+/// Fails if a word is not a weekday or is ambiguous.
 pub fn days(text: &str) -> Result<Days, ValueError> {
     let mut text = plain(&text.replace(['-', '–', '—'], " a ")).to_ascii_lowercase();
     if ["festivo", "feriado", "holiday"].iter().any(|word| text.contains(word)) {

@@ -1,10 +1,10 @@
-//! State that follows from other state.
+//! State that is derived from other state.
 
 use crate::digest::{Digester, Digestible};
 use core::ops::{Deref, DerefMut};
 
-/// A value that can be recomputed from the records beside it. It takes no part in the digest, nor
-/// in comparisons: it is checked by recomputing it (`invariants`).
+/// A value that can be recomputed from other records. It is excluded from digests and comparisons;
+/// `invariants` checks it by recomputing it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Derived<T>(pub T);
 

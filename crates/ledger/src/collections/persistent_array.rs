@@ -1,23 +1,22 @@
-//! A persistent array: records by dense number, cloned in an instant, written by copying only what
-//! a clone still looks at. The published view, the checkpoint and the state that is being changed
-//! are clones of one another: whoever holds one neither waits for a write nor holds it up.
+//! A persistent array of records with dense keys, constant-time clones and copy-on-write updates.
+//! The published view, the checkpoint and the working state are clones of one another, so readers
+//! and the writer never block each other.
 
 use crate::digest::{Digest, Digestible, stamp};
 use alloc::sync::Arc;
 
-/// Children of a branch. Copying a branch touches the count of every child, wherever it lies in
-/// memory, so branches are narrow; reading goes through more of them, the upper ones cached.
+/// Children per branch. Copying a branch updates each child's reference count, which may miss the
+/// cache, so branches are narrow. Reads traverse more levels, but the upper ones stay cached.
 const BRANCH_WIDTH: usize = 16;
 
 const _: () = assert!(BRANCH_WIDTH.is_power_of_two());
 
-/// Records by dense number, each part of a digest that is kept up with every write. `LEAF` records
-/// lie together and are copied together: many where they are small and plain, one where copying
-/// it means work.
+/// An array of records with an incrementally maintained digest. `LEAF` records are stored and
+/// copied together: use many for small, plain records and one for records that are costly to clone.
 #[derive(Debug)]
 pub struct PersistentArray<T, const LEAF: usize = 16> {
     root: Option<Arc<Node<T, LEAF>>>,
-    /// Branches above a leaf.
+    /// The number of branch levels above the leaves.
     height: u32,
     len: u64,
     digest: Digest,
@@ -42,32 +41,31 @@ impl<T, const LEAF: usize> Default for PersistentArray<T, LEAF> {
 }
 
 impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
-    /// How many records there are.
+    /// Returns the number of records.
     #[must_use]
     pub const fn len(&self) -> u64 {
         self.len
     }
 
-    /// Whether there is none.
+    /// Whether the array has no records.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// As if there were so many records: what happens at a bound of millions can be tested.
+    /// Overrides the length, so that limits in the millions can be tested.
     #[cfg(test)]
     pub const fn pretend(&mut self, len: u64) {
         self.len = len;
     }
 
-    /// The sum of the records' stamps.
+    /// Returns the sum of the record hashes.
     #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
 
-    /// The digest computed afresh from every record, to be held against
-    /// [`PersistentArray::digest`].
+    /// Recomputes the digest from all records, for comparison with [`PersistentArray::digest`].
     #[must_use]
     pub fn recomputed_digest(&self) -> Digest {
         self.iter_from(0)
@@ -93,10 +91,10 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         }
     }
 
-    /// Puts a record where there was none.
+    /// Inserts a record at an unused index.
     ///
     /// # Panics
-    /// When there is one: numbers are never given twice.
+    /// If the index is occupied, since IDs are never reused.
     pub fn insert(&mut self, number: u64, record: T) {
         while self.root.is_some() && above::<LEAF>(number, self.height) > 0 {
             self.grow();
@@ -135,12 +133,12 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         Some(result)
     }
 
-    /// Changes only what is derived in a record, which leaves its stamp as it is.
+    /// Updates only a record's derived fields, so its hash is not recomputed.
     pub fn derive<R>(&mut self, number: u64, change: impl FnOnce(&mut T) -> R) -> Option<R> {
         Some(change(find(self.root.as_mut()?, self.height, number)?.as_mut()?))
     }
 
-    /// Takes a record away. Leaves and branches left empty go with it.
+    /// Removes a record, and any leaves and branches that become empty.
     pub fn remove(&mut self, number: u64) -> Option<T> {
         let root = self.root.as_mut()?;
         let record = find(root, self.height, number)?.take()?;
@@ -164,7 +162,7 @@ impl<T: Clone + Digestible, const LEAF: usize> PersistentArray<T, LEAF> {
         self.height += 1;
     }
 
-    /// The leaf that holds the first number at or after this one, and that leaf's first number.
+    /// Returns the first leaf at or after `number`, and the index of that leaf's first position.
     fn leaf_from(&self, number: u64) -> Option<(u64, &[Option<T>; LEAF])> {
         let root = self.root.as_deref()?;
         if above::<LEAF>(number, self.height) > 0 {
@@ -222,7 +220,7 @@ impl<T, const LEAF: usize> Node<T, LEAF> {
     }
 }
 
-/// What is left of a number above this many branches: nothing, if it fits under them.
+/// Returns the bits of `number` that do not fit in a tree of this height; zero if it fits.
 const fn above<const LEAF: usize>(number: u64, height: u32) -> u64 {
     match (number / LEAF as u64).checked_shr(height * BRANCH_WIDTH.ilog2()) {
         Some(above) => above,
@@ -230,7 +228,7 @@ const fn above<const LEAF: usize>(number: u64, height: u32) -> u64 {
     }
 }
 
-/// How many numbers fit under this many branches.
+/// Returns the number of indexes in a tree of this height.
 const fn capacity<const LEAF: usize>(height: u32) -> u64 {
     (LEAF as u64).saturating_mul((BRANCH_WIDTH as u64).saturating_pow(height))
 }
@@ -263,7 +261,7 @@ fn find<T: Clone, const LEAF: usize>(
     }
 }
 
-/// Drops what is empty on the way to this number; says whether `node` itself is.
+/// Removes empty nodes on the path to `number`. Returns whether `node` itself is empty.
 fn prune<T: Clone, const LEAF: usize>(
     node: &mut Arc<Node<T, LEAF>>,
     height: u32,
@@ -326,7 +324,7 @@ mod tests {
     }
 
     proptest! {
-        /// It is a map, whatever is done to it, and its clones never see later writes.
+        /// It matches a map under any sequence of operations, and clones never see later writes.
         #[test]
         fn a_persistent_array_behaves_like_a_map(steps in steps()) {
             let mut array = PersistentArray::<u32>::default();

@@ -1,8 +1,8 @@
-//! A persistent map for a nation: small records under random 128-bit keys, cloned in an instant,
-//! written by copying only what a clone still looks at, read in the order of the keys.
+//! A persistent ordered map for hundreds of millions of small records with random 128-bit keys.
+//! Clones take constant time and updates are copy-on-write.
 //!
-//! Keys are random, so a tree over their digits is balanced by itself; leaves hold exactly what
-//! they hold, so a hundred million records cost little more than their own bytes.
+//! It is a radix tree, which random keys keep balanced. Leaves have no spare capacity, so the
+//! memory overhead per record is small.
 
 use crate::digest::{Digest, Digestible, stamp};
 use alloc::sync::Arc;
@@ -10,13 +10,13 @@ use alloc::sync::Arc;
 /// Children of a branch: one for each value of a four-bit digit.
 const BRANCH_WIDTH: usize = 16;
 
-/// Records of a leaf at most; one more and it becomes a branch. Every write copies a leaf.
+/// Maximum records per leaf; a fuller leaf is split into a branch. Every write copies a leaf.
 const LEAF_MAX: usize = 48;
 
-/// Digits of a key. Leaves at the end of all digits hold one record.
+/// The number of four-bit digits in a key. A leaf at that depth holds one record.
 const DIGITS: u32 = 32;
 
-/// Records by random key, with a digest that is kept up with every write.
+/// A map with random keys and an incrementally maintained digest.
 #[derive(Debug)]
 pub struct PersistentMap<T> {
     root: Tree<T>,
@@ -31,7 +31,7 @@ enum Tree<T> {
     Leaf(Arc<[Entry<T>]>),
 }
 
-/// A key in bytes, most significant first, so that a small record beside it needs no padding.
+/// A record and its key. The key is stored as big-endian bytes to avoid alignment padding.
 #[derive(Clone, Debug)]
 struct Entry<T> {
     key: [u8; 16],
@@ -61,25 +61,25 @@ impl<T> Default for PersistentMap<T> {
 }
 
 impl<T: Clone + Digestible> PersistentMap<T> {
-    /// How many records there are.
+    /// Returns the number of records.
     #[must_use]
     pub const fn len(&self) -> u64 {
         self.len
     }
 
-    /// Whether there is none.
+    /// Whether the map has no records.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The sum of the records' stamps.
+    /// Returns the sum of the record hashes.
     #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
 
-    /// The digest computed afresh from every record, to be held against [`PersistentMap::digest`].
+    /// Recomputes the digest from all records, for comparison with [`PersistentMap::digest`].
     #[must_use]
     pub fn recomputed_digest(&self) -> Digest {
         self.iter_from(0).fold(Digest::default(), |sum, (key, record)| {
@@ -104,10 +104,10 @@ impl<T: Clone + Digestible> PersistentMap<T> {
         None
     }
 
-    /// Puts a record where there was none.
+    /// Inserts a record under an unused key.
     ///
     /// # Panics
-    /// When there is one: whoever inserts has looked.
+    /// If the key exists. The caller must check first.
     pub fn insert(&mut self, key: u128, record: T) {
         let entry = Entry { key: key.to_be_bytes(), record };
         self.digest = self.digest.plus(stamp_of(&entry.key, &entry.record));
@@ -117,7 +117,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
 
     /// Changes a record in place; `None` when there is none under this key.
     pub fn update<R>(&mut self, key: u128, change: impl FnOnce(&mut T) -> R) -> Option<R> {
-        // Nothing is copied for a key that is not there.
+        // Check first, so that no nodes are copied for a missing key.
         self.get(key)?;
         let mut tree = &mut self.root;
         for depth in 0.. {
@@ -138,7 +138,7 @@ impl<T: Clone + Digestible> PersistentMap<T> {
         None
     }
 
-    /// Takes a record away. Leaves and branches left empty go with it.
+    /// Removes a record, and any leaves and branches that become empty.
     pub fn remove(&mut self, key: u128) -> Option<T> {
         self.get(key)?;
         let record = remove(&mut self.root, key, 0)?;
@@ -155,9 +155,9 @@ impl<T: Clone + Digestible> PersistentMap<T> {
 
 struct Iter<'a, T> {
     map: &'a PersistentMap<T>,
-    /// What is left of the current leaf.
+    /// The remaining entries of the current leaf.
     leaf: &'a [Entry<T>],
-    /// Where to look for the next leaf.
+    /// The key at which to search for the next leaf.
     next: Option<u128>,
 }
 
@@ -183,9 +183,9 @@ const fn digit(key: u128, depth: u32) -> usize {
     (key >> (4 * (DIGITS - 1 - depth))) as usize % BRANCH_WIDTH
 }
 
-/// Where a key stands among a leaf's records, or where it would. Random keys lie evenly between a
-/// leaf's bounds, so the digits after those that led here say where to begin: a search by halves
-/// would touch as many lines of memory as it takes steps.
+/// Returns the index of `key` in a leaf, or its insertion point. Random keys are evenly
+/// distributed, so this interpolates from the next digits and scans from there. A binary search
+/// would touch a cache line per step.
 fn position<T>(entries: &[Entry<T>], key: u128, depth: u32) -> Result<usize, usize> {
     let bytes = key.to_be_bytes();
     let next = key.checked_shl(4 * depth).unwrap_or_default() >> (u128::BITS - 16);
@@ -223,7 +223,7 @@ fn insert<T: Clone>(tree: &mut Tree<T>, key: u128, entry: Entry<T>, depth: u32) 
     }
 }
 
-/// A full leaf's records, parted by their digit at this depth.
+/// Splits a full leaf's records by their digit at this depth.
 fn split<T: Clone>(entries: &[Entry<T>], depth: u32) -> [Tree<T>; BRANCH_WIDTH] {
     let mut rest = entries;
     core::array::from_fn(|wanted| {
@@ -259,7 +259,7 @@ fn remove<T: Clone>(tree: &mut Tree<T>, key: u128, depth: u32) -> Option<T> {
     }
 }
 
-/// What the first leaf holds at or after this key.
+/// Returns the entries at or after `key` in the first leaf that has any.
 fn leaf_from<T>(tree: &Tree<T>, key: u128, depth: u32) -> Option<&[Entry<T>]> {
     match tree {
         Tree::Empty => None,
@@ -293,7 +293,7 @@ mod tests {
     }
 
     fn steps() -> impl Strategy<Value = Vec<Step>> {
-        // Random keys, keys that agree in all but their last digits, and the two ends.
+        // Random keys, keys with a long common prefix, and the minimum and maximum.
         let key = prop_oneof![
             4 => any::<u128>(),
             4 => (0..200_u128).prop_map(|low| (7 << 100) | low),
@@ -310,7 +310,8 @@ mod tests {
     }
 
     proptest! {
-        /// It is a map in order, whatever is done to it; its clones never see later writes.
+        /// It matches an ordered map under any sequence of operations, and clones never see later
+        /// writes.
         #[test]
         fn a_persistent_map_behaves_like_a_map(steps in steps()) {
             let mut persistent = PersistentMap::<u32>::default();

@@ -1,33 +1,34 @@
-//! A fingerprint of the state that is kept up with every write: equal revision, equal digest.
+//! An incremental checksum of the state. Replicas at the same revision have the same digest.
 
 mod standard;
 
-/// A sum of record stamps modulo 2^64. It finds replicas that have drifted apart; it is no defence
-/// against somebody who forges records (that is the journal's hash chain).
+/// The sum of record hashes modulo 2^64. It detects diverged replicas, but not forged records (the
+/// journal's hash chain does that).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Digest(pub u64);
 
 impl Digest {
-    /// The sum with this stamp.
+    /// Adds a record hash.
     #[must_use]
     pub const fn plus(self, stamp: u64) -> Self {
         Self(self.0.wrapping_add(stamp))
     }
 
-    /// The sum with that of a table which came later: while it is empty it leaves no trace.
+    /// Adds the digest of a table that was introduced in a later version. An empty table leaves the
+    /// sum unchanged.
     #[must_use]
     pub fn plus_some(self, table: Self) -> Self {
         if table == Self::default() { self } else { self.plus(stamp(1 << 17, &table)) }
     }
 
-    /// The sum without this stamp.
+    /// Subtracts a record hash.
     #[must_use]
     pub const fn minus(self, stamp: u64) -> Self {
         Self(self.0.wrapping_sub(stamp))
     }
 }
 
-/// A record's stamp under its number.
+/// Returns the hash of a record together with its key.
 #[must_use]
 pub fn stamp<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
     let mut digester = Digester(number ^ 0x9e37_79b9_7f4a_7c15);
@@ -66,12 +67,13 @@ pub trait Digestible {
     }
 }
 
-/// Computes a stamp: folds in each word by a 128-bit multiplication whose halves are combined.
+/// The state of a record hash. Each word is mixed in by a 128-bit multiplication whose halves are
+/// combined.
 #[derive(Debug)]
 pub struct Digester(u64);
 
 impl Digester {
-    /// Folds in one word.
+    /// Mixes in one word.
     #[inline]
     pub const fn word(&mut self, word: u64) {
         let product = (self.0 ^ word) as u128 * 0xa076_1d64_78bd_642f_u128;
@@ -85,14 +87,14 @@ mod tests {
 
     #[test]
     fn stamps_are_the_same_everywhere() {
-        // Written down once: a change here is a change of every digest, and thus of the format.
+        // Changing this value changes every digest, and therefore the storage format.
         assert_eq!(stamp(1, &(7_u64, 3_u8)), 0xb9ea_ac22_932f_de6e);
         assert_ne!(stamp(1, &7_u64), stamp(2, &7_u64));
         assert_ne!(stamp(1, &[1_u64, 2]), stamp(1, &[2_u64, 1]));
         assert_ne!(stamp(1, "a"), stamp(1, "b"));
     }
 
-    /// The stamp of exactly these words.
+    /// Returns the hash of exactly these words.
     fn of_words(words: &[u64]) -> u64 {
         struct Words<'a>(&'a [u64]);
         impl Digestible for Words<'_> {

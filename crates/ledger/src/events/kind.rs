@@ -1,10 +1,11 @@
-//! Everything that can happen, for those who watch and for the journal.
+//! All kinds of event, for watchers and for the journal.
 
 use crate::limits::REASON_BYTES_MAX;
 use crate::model::*;
 use crate::{Crossing, Denial, Referred, Scheduled, Shown};
 
-/// What happened. Numbers are part of the journal's format and are never used again.
+/// The kind and data of an event. The discriminants are part of the journal format and are never
+/// reused.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 #[repr(u16)]
 pub enum Happening {
@@ -12,12 +13,12 @@ pub enum Happening {
     InstitutionPut {
         /// Its code.
         code: InstitutionCode,
-        /// What it is now.
+        /// The updated record.
         institution: Institution,
     } = 1,
     /// A facility was registered or its record changed.
     FacilityPut {
-        /// Its code now.
+        /// Its current code.
         clues: Clues,
     } = 2,
     /// A facility was closed.
@@ -25,82 +26,82 @@ pub enum Happening {
         /// Its code.
         clues: Clues,
     } = 3,
-    /// A facility was found to be another's duplicate.
+    /// A duplicate facility was merged into another.
     FacilityMerged {
-        /// Its code.
+        /// The duplicate's code.
         clues: Clues,
-        /// The one it leads to.
+        /// The facility that it was merged into.
         into: FacilityId,
     } = 4,
     /// A service was closed.
     ServiceClosed {
-        /// Which.
+        /// The service.
         service: ServiceId,
     } = 5,
     /// A number of beds was proposed by an import or a first report.
     CapacityProposed {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// Beds.
+        /// The proposed number of beds.
         beds: u32,
     } = 6,
     /// A number of beds was confirmed by an operator.
     CapacityConfirmed {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// Beds.
+        /// The confirmed number of beds.
         beds: u32,
     } = 7,
-    /// A report claimed more beds than are registered; nothing is granted on the difference.
+    /// A report claimed more beds than are registered. The excess is not granted.
     ClaimHeld {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
         /// Beds claimed.
         beds: u32,
         /// Beds registered.
         registered: u32,
     } = 8,
-    /// The places of a service of beds changed: a report, or a place given back.
+    /// A bed service's availability changed, through a report or a returned bed.
     BedsChanged {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
         /// Places that may be granted now.
         available: u32,
-        /// Commitments without room.
+        /// The number of commitments without a bed.
         overcommitted: u32,
-        /// The report that said so.
+        /// The sequence number of the ward's latest report.
         sequence: u64,
     } = 9,
     /// Slots were published; a weekly agenda is published again whenever its rows change.
     AgendaPublished {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// Under this number.
+        /// The agenda's ID.
         agenda: AgendaId,
-        /// When they are.
+        /// The time grid of its slots.
         shape: AgendaShape,
-        /// Said where it is a weekly one.
+        /// Set for a weekly agenda.
         weekly: Added<bool>,
     } = 20,
-    /// Slots were taken out of use, or back into it.
+    /// Slots were blocked or unblocked.
     SlotsBlocked {
-        /// Of which agenda.
+        /// The agenda.
         agenda: AgendaId,
-        /// The first.
+        /// The index of the first slot.
         first: u16,
-        /// How many.
+        /// The number of slots.
         count: u16,
-        /// Out of use, or back.
+        /// `true` if they were blocked, `false` if unblocked.
         blocked: bool,
     } = 21,
     #[allow(missing_docs, reason = "its field is that of the act `WithdrawAgenda`")]
     /// An agenda was withdrawn.
     AgendaWithdrawn { agenda: AgendaId } = 22,
-    /// It was said whom a service takes in.
+    /// A service's admission rules were set.
     IntakeSet {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// Whom.
+        /// The new rules.
         intake: Intake,
     } = 23,
     /// A closed facility was opened again, with its services.
@@ -110,393 +111,394 @@ pub enum Happening {
     } = 24,
     /// A closed service was opened again.
     ServiceReopened {
-        /// Which.
+        /// The service.
         service: ServiceId,
     } = 25,
-    /// A facility published the key to which its envelopes are sealed from now on.
+    /// A facility published a new key for encrypting its envelopes.
     EnvelopeKeyPublished {
-        /// The code that the key names.
+        /// The facility code in the key.
         clues: Clues,
-        /// The key's short name.
+        /// The key's fingerprint.
         fingerprint: Fingerprint,
     } = 26,
-    /// Something happened at a service with appointments.
+    /// A scheduling event at an appointment service.
     Scheduled(Scheduled) = 27,
-    /// A place was taken.
+    /// A hold or booking was granted.
     Granted {
         /// The commitment.
         commitment: CommitmentId,
-        /// Where.
+        /// The bed or slot.
         place: Place,
         /// The service it belongs to.
         service: ServiceId,
-        /// Its number among its ward's; 0 for a slot.
+        /// Its number among the ward's commitments; 0 for a slot.
         number: u64,
-        /// When a slot begins; [`Moment::ZERO`] for a bed.
+        /// The slot's start time; [`Moment::ZERO`] for a bed.
         start: Moment,
-        /// Those granted with it.
+        /// Its position in the group that was granted together.
         joint: Joint,
-        /// Whether it is a booking at once.
+        /// Whether it was booked directly, without a hold.
         booked: bool,
         /// Its deadline.
         deadline: Moment,
-        /// For whom.
+        /// The patient, if known.
         person: Option<PersonId>,
-        /// By what right.
+        /// The legal basis for cross-institution care.
         basis: Option<Basis>,
         /// The commitment it was transferred from.
         transferred_from: Option<CommitmentId>,
-        /// Whether it was granted beyond the room there was.
+        /// Whether it was granted over capacity.
         overcapacity: bool,
-        /// Why it was; older events do not say.
+        /// The reason for the overcapacity; absent in older events.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 30,
     /// A hold became a booking.
     Booked {
-        /// Which.
+        /// The commitment.
         commitment: CommitmentId,
         /// Its new deadline.
         deadline: Moment,
-        /// For whom and by what right, where it crosses institutions.
+        /// The patient and legal basis, for cross-institution care.
         crossing: Option<Crossing>,
     } = 31,
-    /// A hold is kept longer.
+    /// A hold was extended.
     Extended {
-        /// Which.
+        /// The hold.
         commitment: CommitmentId,
         /// Its new deadline.
         deadline: Moment,
     } = 32,
     /// The patient arrived.
     Arrived {
-        /// Which.
+        /// The booking.
         commitment: CommitmentId,
-        /// Who and by what right, where it crosses institutions.
+        /// The patient and legal basis, for cross-institution care.
         crossing: Option<Crossing>,
     } = 33,
-    /// The patient should have arrived by now.
+    /// The patient missed the arrival deadline.
     Overdue {
-        /// Which.
+        /// The booking.
         commitment: CommitmentId,
     } = 34,
-    /// A facility disputes it.
+    /// A facility disputed a commitment.
     Disputed {
-        /// Which.
+        /// The commitment.
         commitment: CommitmentId,
-        /// Why; older events do not say.
+        /// The reason; absent in older events.
         reason: Option<Text<REASON_BYTES_MAX>>,
     } = 35,
-    /// It is over.
+    /// A commitment ended.
     Ended {
-        /// Which.
+        /// The commitment.
         commitment: CommitmentId,
-        /// Where it took room.
+        /// The bed or slot that it occupied.
         place: Place,
-        /// Its number among its ward's; 0 for a slot.
+        /// Its number among the ward's commitments; 0 for a slot.
         number: u64,
         /// How it ended.
         ending: Ending,
-        /// For whom it was, so that a history by person needs no second look-up.
+        /// The patient, included so that a per-person history needs no second lookup.
         person: Option<PersonId>,
-        /// When its slot begins; [`Moment::ZERO`] for a bed.
+        /// The slot's start time; [`Moment::ZERO`] for a bed.
         start: Moment,
     } = 36,
-    /// A ward said that an ended commitment's bed is free again.
+    /// A ward acknowledged that an ended commitment's bed is free again.
     Returned {
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// The commitment's number there.
+        /// The commitment's number in that ward.
         number: u64,
     } = 37,
-    /// What was entered of a booking by mistake was taken back.
+    /// A booking status that was entered by mistake was undone.
     Corrected {
-        /// Which.
+        /// The booking.
         commitment: CommitmentId,
-        /// How it had ended; none where its patient had been said to be there.
+        /// The ending that was undone; `None` if an arrival was undone.
         ended: Option<Ending>,
-        /// Its number in its ward from now on.
+        /// Its new number in the ward.
         number: u64,
-        /// When something happens by itself.
+        /// Its new deadline.
         deadline: Moment,
-        /// Why.
+        /// The reason for the correction.
         reason: Text<REASON_BYTES_MAX>,
     } = 38,
-    /// Somebody lies in the bed of another patient, who lies in theirs.
+    /// Two patients exchanged places. Each booking gets one such event.
     Exchanged {
-        /// Which.
+        /// The booking.
         commitment: CommitmentId,
-        /// For whom.
+        /// The patient, if known.
         person: Option<PersonId>,
-        /// Where they lie now.
+        /// The patient's new place.
         place: Place,
-        /// Its number in that ward from now on.
+        /// Its new number in that ward.
         number: u64,
-        /// Whose place it was.
+        /// The booking that had this place before.
         with: CommitmentId,
     } = 39,
-    /// A person was entered in the register.
+    /// A person was registered.
     PersonRegistered {
-        /// Who.
+        /// The person.
         person: PersonId,
-        /// How they stand.
+        /// Their registration status.
         standing: Standing,
     } = 50,
-    /// A link leads to a person. Which, the journal never says: it could not be erased.
+    /// An identifier token was linked to a person. The journal omits the token, because it could
+    /// not be erased from there.
     PersonLinked {
-        /// To whom.
+        /// The person.
         person: PersonId,
-        /// Made by which key.
+        /// The version of the key that produced the token.
         version: u8,
     } = 51,
-    /// Nothing leads to a person any more.
+    /// A person was erased, so no identifier resolves to them.
     PersonErased {
-        /// To whom.
+        /// The person.
         person: PersonId,
     } = 52,
-    /// Two people were found to be one.
+    /// Two records of the same person were merged.
     PersonsMerged {
-        /// The one who is given up.
+        /// The duplicate.
         person: PersonId,
-        /// The one who stays.
+        /// The surviving record.
         into: PersonId,
     } = 53,
-    /// An institution says whether it answers for somebody.
+    /// An institution reported a person's coverage.
     AffiliationChanged {
-        /// For whom.
+        /// The person.
         person: PersonId,
-        /// What it says.
+        /// The new affiliation.
         affiliation: Affiliation,
     } = 54,
-    /// Somebody's credential changed.
+    /// A person's credential changed.
     CredentialChanged {
-        /// Whose.
+        /// The credential's holder.
         person: PersonId,
-        /// Its number among theirs.
+        /// The credential's sequence number for this person.
         generation: u16,
-        /// How it is.
+        /// Its new status.
         status: CredentialStatus,
-        /// Its first day without validity.
+        /// The first day on which it is expired.
         until: Day,
     } = 55,
-    /// A command of an institution's feed was taken.
+    /// A batch of an institution's affiliation feed was applied.
     FeedTaken {
-        /// Whose.
+        /// The institution.
         institution: InstitutionCode,
-        /// Its number.
+        /// The batch's sequence number.
         sequence: u64,
         /// Lines that changed something.
         changed: u32,
         /// Lines about people who are not registered.
         unknown: u32,
     } = 56,
-    /// A link leads to a person no longer.
+    /// An identifier token was unlinked from a person.
     PersonUnlinked {
-        /// To whom it led.
+        /// The person.
         person: PersonId,
-        /// Made by which key.
+        /// The version of the key that produced the token.
         version: u8,
     } = 57,
-    /// Somebody has died, or lives and that was a mistake.
+    /// A death was recorded, or a mistaken death record was undone.
     PersonDied {
-        /// Who.
+        /// The person.
         person: PersonId,
-        /// Why it was recorded, where that was a mistake.
+        /// The explanation of the mistake, if the record was undone.
         mistake: Option<Text<REASON_BYTES_MAX>>,
     } = 58,
-    /// Somebody acts for another.
+    /// A representative was recorded.
     Represented(Representation) = 59,
-    /// They do so no longer.
+    /// A representation was ended.
     RepresentationEnded(Representation) = 77,
-    /// Somebody gave a permission.
+    /// A person gave a consent.
     ConsentGranted {
-        /// Under this number.
+        /// The consent's ID.
         consent: ConsentId,
-        /// Who.
+        /// The person.
         person: PersonId,
-        /// What for.
+        /// The permitted purposes.
         purposes: Purposes,
-        /// At how many institutions; 0 for all.
+        /// The number of institutions in its scope; 0 for all.
         institutions: u8,
-        /// Until when.
+        /// The end of its validity.
         until: Moment,
-        /// How.
+        /// The channel through which it was given.
         channel: Channel,
-        /// What shows that they agreed.
+        /// The evidence that the person agreed.
         evidence: Added<Evidence>,
     } = 60,
     /// A consent was countersigned or disputed, or its dispute was closed.
     #[allow(missing_docs, reason = "the field names say it all")]
     ConsentReviewed { consent: ConsentId, person: PersonId, review: ConsentReview } = 130,
-    /// Somebody withdrew a permission.
+    /// A person revoked a consent.
     #[allow(missing_docs, reason = "the field names say it all")]
     ConsentRevoked { consent: ConsentId, person: PersonId } = 61,
-    /// Somebody was asked for a permission.
+    /// A person's consent was requested.
     ConsentRequested {
-        /// Under this number.
+        /// The request's ID.
         request: ConsentRequestId,
-        /// Who.
+        /// The person.
         person: PersonId,
-        /// Until when an answer counts.
+        /// The deadline for an answer.
         deadline: Moment,
     } = 62,
-    /// Somebody answered.
+    /// A person answered a consent request.
     ConsentAnswered {
-        /// Which request.
+        /// The request.
         request: ConsentRequestId,
-        /// Who.
+        /// The person.
         person: PersonId,
-        /// The permission they gave; none if they refused.
+        /// The consent that was given; `None` if they declined.
         consent: Option<ConsentId>,
     } = 63,
-    /// Nobody answered in time.
+    /// A consent request expired unanswered.
     ConsentRequestExpired {
-        /// Which request.
+        /// The request.
         request: ConsentRequestId,
-        /// Who was asked.
+        /// The person whose consent was requested.
         person: PersonId,
     } = 64,
     /// A judicial order was entered.
     OrderEntered {
-        /// Under this number.
+        /// The order's ID.
         order: OrderId,
-        /// About whom.
+        /// The person that it concerns.
         person: PersonId,
     } = 65,
-    /// A second officer vouches for an order.
+    /// A second officer countersigned an order.
     OrderCountersigned {
-        /// Which.
+        /// The order.
         order: OrderId,
-        /// About whom.
+        /// The person that it concerns.
         person: PersonId,
     } = 66,
-    /// An order was ended before its time.
+    /// An order was ended early.
     OrderEnded {
-        /// Which.
+        /// The order.
         order: OrderId,
-        /// About whom.
+        /// The person that it concerns.
         person: PersonId,
     } = 67,
-    /// A commitment rests on another right than before.
+    /// A commitment's legal basis changed.
     BasisChanged {
-        /// Which.
+        /// The commitment.
         commitment: CommitmentId,
-        /// For whom.
+        /// The patient.
         person: PersonId,
-        /// By what right; none when it no longer needs any.
+        /// The new basis; `None` if it no longer needs one.
         basis: Option<Basis>,
     } = 68,
-    /// A booking waits for its person's word, since they withdrew the permission.
+    /// A booking lost its legal basis and awaits the patient's decision to keep or release it.
     Undecided {
-        /// Which.
+        /// The booking.
         commitment: CommitmentId,
-        /// Whose word.
+        /// The patient.
         person: PersonId,
-        /// Until when.
+        /// The deadline for the decision.
         deadline: Moment,
     } = 69,
-    /// An emergency across institutions must still be justified.
+    /// A cross-institution emergency booking needs a justification.
     JustificationOwed {
-        /// Under this number.
+        /// The justification's ID.
         justification: JustificationId,
-        /// For which commitment.
+        /// The commitment to justify.
         commitment: CommitmentId,
-        /// For whom.
+        /// The patient.
         person: PersonId,
-        /// Until when.
+        /// The deadline for the justification.
         due: Moment,
     } = 70,
     /// An emergency was justified.
     Justified {
-        /// Which.
+        /// The justification.
         justification: JustificationId,
-        /// For whom.
+        /// The patient.
         person: PersonId,
-        /// Why.
+        /// The reason given.
         reason: JustificationReason,
     } = 71,
     /// An emergency was not justified in time.
     JustificationOverdue {
-        /// Which.
+        /// The justification.
         justification: JustificationId,
-        /// For whom.
+        /// The patient.
         person: PersonId,
     } = 72,
     /// A version of the policy came into force.
     PolicyPut {
-        /// Which.
+        /// The new version.
         version: PolicyVersion,
     } = 73,
-    /// Something across institutions was refused because nothing permits it.
+    /// A cross-institution action was rejected for lack of a legal basis.
     Denied {
-        /// For whom.
+        /// The person concerned.
         person: PersonId,
-        /// What was to be done.
+        /// The attempted action.
         deed: Deed,
-        /// Why not.
+        /// The reason for the denial.
         denial: Denial,
-        /// At which institution, where there was one.
+        /// The institution concerned, if any.
         institution: Option<InstitutionCode>,
     } = 74,
     /// A higher feature level came into force.
     LevelRaised {
-        /// Which.
+        /// The new level.
         level: FeatureLevel,
     } = 75,
-    /// Tokens were ended that somebody had been given before.
+    /// A caller's existing tokens were revoked.
     LoginsEnded {
-        /// Whose.
+        /// The caller.
         of: Author,
     } = 76,
-    /// What identifies a patient was attached, sealed.
+    /// An envelope with a patient's encrypted identity was attached.
     EnvelopeAttached {
-        /// To which booking.
+        /// The booking.
         commitment: CommitmentId,
-        /// Whose.
+        /// The patient.
         person: PersonId,
         /// SHA-256 of the sealed bytes.
         hash: [u8; 32],
     } = 80,
-    /// The facility was handed an envelope.
+    /// An envelope was released to the facility.
     EnvelopeReleased {
-        /// Of which booking.
+        /// The booking.
         commitment: CommitmentId,
-        /// Whose.
+        /// The patient.
         person: PersonId,
         /// SHA-256 of the sealed bytes.
         hash: [u8; 32],
-        /// By what right; none within their own institution.
+        /// The legal basis; `None` within the patient's own institution.
         basis: Option<Basis>,
     } = 81,
     /// An envelope was destroyed.
     EnvelopeShredded {
-        /// Of which booking.
+        /// The booking.
         commitment: CommitmentId,
-        /// Whose.
+        /// The patient.
         person: PersonId,
     } = 82,
-    /// Something about a person was shown.
+    /// Personal data was disclosed.
     Disclosed {
-        /// About whom.
+        /// The person whose data was disclosed.
         person: PersonId,
-        /// To which institution; none for the register's own people and for the person.
+        /// The receiving institution; `None` for operators, auditors and the person themselves.
         institution: Option<InstitutionCode>,
-        /// What for.
+        /// The purpose of the disclosure.
         purpose: Purpose,
-        /// By what right; none within their own institution.
+        /// The legal basis; `None` within the person's own institution.
         basis: Option<Basis>,
     } = 83,
-    /// What names everybody was handed out.
+    /// A bulk export with data about all patients was made.
     #[allow(missing_docs, reason = "its fields are those of the act `HandOut`")]
     HandedOut { extract: Extract, first: Revision, last: Revision, to: Text<2> } = 84,
-    /// A list of bookings was read, or opened to a reader.
+    /// A list of bookings was read, or a reader was given access to it.
     Shown(Shown) = 85,
-    /// A step of a referral.
+    /// A referral changed.
     Referral {
-        /// Which.
+        /// The referral.
         referral: ReferralId,
-        /// For whom.
+        /// The patient, if known.
         person: Option<PersonId>,
-        /// What happened to it.
+        /// The change.
         step: Referred,
     } = 100,
 }

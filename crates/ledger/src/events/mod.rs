@@ -1,4 +1,4 @@
-//! What happened, when, and who asked for it.
+//! Events: what happened, when, and who caused it.
 
 pub(crate) mod kind;
 pub(crate) mod read;
@@ -9,31 +9,32 @@ pub(crate) mod subject;
 pub use crate::events::kind::Happening;
 use crate::model::{Added, Author, Basis, FacilityId, Moment, PersonId, PolicyVersion, Revision};
 
-/// One thing that happened. Refused commands leave no event, they leave an outcome; but where the
-/// law refused, that somebody tried is an event too.
+/// A journal event. A rejected command has an outcome but no event, except that an attempt without
+/// a legal basis is recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Event {
-    /// The command that caused it; what fell due happens with the first command of its entry.
+    /// The revision of the command that caused it. Timer events use the first command of their log
+    /// entry.
     pub revision: Revision,
-    /// When.
+    /// The time of the event.
     pub moment: Moment,
-    /// The facility it concerns, if one.
+    /// The facility that it concerns, if any.
     pub facility: Option<FacilityId>,
-    /// Who asked for it; nobody for what happened by itself.
+    /// The caller; `None` for automatic events.
     pub author: Option<Author>,
-    /// Where they work, as they said.
+    /// The facility where the caller works, as given in the command.
     pub office: Added<FacilityId>,
-    /// The version of the policy in force; where there is none, the one the command named.
+    /// The policy version in force or, if there is none, the one named by the command.
     pub policy: Option<PolicyVersion>,
-    /// What happened.
+    /// The kind of event and its data.
     pub happening: Happening,
 }
 
-/// For whom and by what right something crosses institutions.
+/// The patient and legal basis of cross-institution care.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Crossing {
-    /// For whom.
+    /// The patient.
     pub person: PersonId,
-    /// By what right.
+    /// The legal basis.
     pub basis: Basis,
 }

@@ -1,28 +1,28 @@
-//! Who reads whole lists of bookings, and who may.
+//! Audit events for read access to lists of bookings.
 
 use crate::model::{Calendar, CalendarOwner, FacilityId, Moment, PersonId};
 
-/// A list of bookings was read, or opened to a reader.
+/// A list of bookings was read, or a reader was given access to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum Shown {
     /// The bookings or events of a facility were read.
     ListRead {
-        /// Whose.
+        /// The facility.
         facility: FacilityId,
-        /// When: without a majority, long before it is recorded.
+        /// The time of the read. Without a quorum, it can be long before the event is recorded.
         at: Moment,
     },
-    /// A calendar got a new address, or has none any more.
+    /// A calendar feed got a new URL or was removed.
     CalendarPut {
-        /// Whose.
+        /// The feed's owner.
         owner: CalendarOwner,
-        /// What it is now.
+        /// The new feed; `None` if it was removed.
         calendar: Option<Calendar>,
     },
 }
 
 impl Shown {
-    /// The person it names.
+    /// Returns the person that the event concerns.
     pub(crate) const fn person(&self) -> Option<PersonId> {
         match self {
             Self::CalendarPut { owner: CalendarOwner::OfPerson { person }, .. } => Some(*person),

@@ -1,4 +1,4 @@
-//! What happens to a referral, for those who watch and for the journal.
+//! Referral events, for watchers and for the journal.
 
 use crate::model::{
     Basis, CloseReason, CommitmentId, Decision, Ending, FacilityId, Moment, Need, OfferAnswer,
@@ -6,138 +6,138 @@ use crate::model::{
 };
 use alloc::sync::Arc;
 
-/// What happened to a referral. Numbers are part of the journal's format and are never used again.
+/// A change to a referral. The discriminants are part of the journal format and are never reused.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Referred {
-    /// It was requested.
+    /// The referral was requested.
     Requested {
-        /// By which facility; none when a citizen asks for themself.
+        /// The referring facility; `None` for a self-referral.
         origin: Option<FacilityId>,
-        /// What is needed.
+        /// The care that the patient needs.
         need: Need,
     } = 1,
-    /// It was said how urgent it is.
+    /// A triage level was set.
     Triaged {
-        /// What somebody says.
+        /// The level assigned by a person.
         triage: Option<Triage>,
-        /// What a rule set says.
+        /// The level suggested by a rule set.
         suggested: Option<Suggestion>,
     } = 2,
-    /// A search came to a result: the offers that follow, or none for now.
+    /// A search finished. Events for its offers follow, if there are any.
     Decided {
-        /// The round it was for.
+        /// The referral's round.
         round: u32,
-        /// How many offers follow.
+        /// The number of offers.
         offers: u8,
-        /// Whether services that had been passed over were candidates again.
+        /// Whether previously skipped services were candidates again.
         widened: bool,
-        /// Why.
+        /// The record of the ranking.
         decision: Arc<Decision>,
     } = 3,
     /// A place was offered.
     Offered {
-        /// Under this number.
+        /// The offer's number.
         offer: u32,
-        /// To which service.
+        /// The service that must answer.
         service: ServiceId,
-        /// Which place.
+        /// The proposed bed or slot.
         place: Place,
-        /// Whether it is kept meanwhile.
+        /// Whether the place is reserved while the offer is open.
         kind: OfferKind,
-        /// Until when an answer counts.
+        /// The deadline for an answer.
         deadline: Moment,
-        /// By what right it is kept, or could be accepted, where it crosses institutions.
+        /// The legal basis for holding or accepting it, for cross-institution care.
         basis: Option<Basis>,
     } = 4,
-    /// A facility accepts; its person has been asked for their permission.
+    /// A facility accepted, and the patient's consent was requested.
     Agreed {
-        /// Which offer.
+        /// The offer's number.
         offer: u32,
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// The hold that keeps the place.
+        /// The hold on the place.
         commitment: CommitmentId,
     } = 5,
     /// An offer was accepted, and the place is booked.
     Accepted {
-        /// Which offer.
+        /// The offer's number.
         offer: u32,
-        /// Of which service.
+        /// The service.
         service: ServiceId,
         /// The booking.
         commitment: CommitmentId,
-        /// By what right, where it crosses institutions.
+        /// The legal basis, for cross-institution care.
         basis: Option<Basis>,
     } = 6,
-    /// An offer was refused.
+    /// The facility declined an offer.
     Refused {
-        /// Which offer.
+        /// The offer's number.
         offer: u32,
-        /// Of which service.
+        /// The service.
         service: ServiceId,
-        /// Why.
+        /// The facility's reason.
         reason: RefusalReason,
-        /// Whether the service's own numbers had said *free*.
+        /// Whether the service had reported free capacity.
         broken: bool,
     } = 7,
-    /// Nobody answered an offer in time, another was accepted first, or it was no longer needed.
+    /// An offer timed out, lost to another one, or was no longer needed.
     OfferEnded {
-        /// Which offer.
+        /// The offer's number.
         offer: u32,
-        /// Of which service.
+        /// The service.
         service: ServiceId,
         /// How it ended.
         answer: OfferAnswer,
-        /// Whether nobody answered although the service's own numbers had said *free*.
+        /// Whether it timed out although the service had reported free capacity.
         broken: bool,
     } = 8,
-    /// It went a step further.
+    /// The referral advanced to a later stage.
     Advanced {
-        /// To this stage.
+        /// The new stage.
         stage: Stage,
         /// The booking.
         commitment: CommitmentId,
-        /// When the patient was announced to be there; [`Moment::ZERO`] where nobody has.
+        /// The announced arrival time; [`Moment::ZERO`] if none.
         announced: Moment,
     } = 9,
-    /// Its clock ran out: it is on the worklist.
+    /// The stage timed out, and the referral is on the worklist.
     Escalated {
-        /// At this stage.
+        /// The stage that timed out.
         stage: Stage,
     } = 10,
-    /// Its place was lost, and it is searched for again.
+    /// The referral lost its place and is searching again.
     Reopened {
         /// The booking that ended.
         commitment: CommitmentId,
-        /// How.
+        /// How the booking ended.
         ending: Ending,
     } = 11,
-    /// The patient was discharged, and is to be returned.
+    /// The patient was discharged and must be referred back.
     ReturnOwed {
-        /// To this facility.
+        /// The facility to return the patient to.
         origin: FacilityId,
-        /// Until when it is to be seen to.
+        /// The deadline for arranging the return.
         due: Moment,
     } = 12,
-    /// The return was seen to.
+    /// The return was arranged or waived.
     Returned {
-        /// The visit at the origin; none where it was said why there is none.
+        /// The visit at the origin; `None` if the return was waived.
         commitment: Option<CommitmentId>,
-        /// Why there is none.
+        /// The reason for waiving it.
         reason: Option<ReturnReason>,
-        /// By what right, where the visit crosses institutions.
+        /// The legal basis, if the visit is cross-institution care.
         basis: Option<Basis>,
     } = 13,
-    /// It is over.
+    /// The referral was closed.
     Closed {
-        /// Why.
+        /// The reason for closing it.
         reason: CloseReason,
     } = 14,
 }
 
 impl Referred {
-    /// The commitment it is about.
+    /// Returns the commitment that the event concerns.
     #[must_use]
     pub const fn commitment(&self) -> Option<CommitmentId> {
         match self {

@@ -1,4 +1,4 @@
-//! What happens at a service with appointments.
+//! Scheduling events of appointment services.
 
 use crate::model::{
     AgendaId, Assignment, CommitmentId, Horizon, Modality, PersonId, ServiceId, Sessions,
@@ -7,79 +7,79 @@ use crate::model::{
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What happened at a service with appointments.
+/// A scheduling event at an appointment service.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Scheduled {
-    /// It said its hours.
+    /// The service's schedule was set.
     Put {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// What they are now.
+        /// The new schedule.
         timetable: Arc<Timetable>,
     },
-    /// More of its days were opened.
+    /// The booking horizon advanced.
     Rolled {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// How far.
+        /// The new horizon.
         horizon: Horizon,
     },
-    /// Its hours no longer have some slots, or have them again.
+    /// Slots were removed from the schedule, or restored to it.
     SlotsDropped {
-        /// Of which agenda.
+        /// The agenda.
         agenda: AgendaId,
-        /// The first.
+        /// The index of the first slot.
         first: u16,
-        /// How many.
+        /// The number of slots.
         count: u16,
-        /// No longer, or again.
+        /// `true` if they were removed, `false` if restored.
         dropped: bool,
     },
-    /// A patient said that they will come.
+    /// A patient confirmed attendance.
     Attending {
-        /// To which appointment.
+        /// The appointment.
         commitment: CommitmentId,
     },
-    /// Somebody entered its waiting list, or changed what they wait for.
+    /// A patient joined the waiting list or changed their entry.
     Waiting {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// Who, and for what.
+        /// The entry.
         waiter: Waiter,
     },
-    /// A place is held for somebody who waits.
+    /// A place was held for a waiting patient.
     PlaceOffered {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// Who, and by which hold.
+        /// The entry, including its hold.
         waiter: Waiter,
     },
-    /// Somebody is on its waiting list no longer.
+    /// A patient left the waiting list.
     Left {
-        /// Which service.
+        /// The service.
         service: ServiceId,
-        /// Who.
+        /// The patient.
         person: PersonId,
     },
-    /// Slots have other quotas, or are overbooked by another share.
+    /// An agenda's quotas or overbooking changed.
     QuotasSet {
-        /// Of which agenda.
+        /// The agenda.
         agenda: AgendaId,
-        /// Its sessions; none where all slots are plain.
+        /// Its sessions; `None` if no slot has a quota or overbooking.
         sessions: Option<Arc<Sessions>>,
     },
-    /// Of the slots that its hours no longer have, these are closed by hand.
+    /// The set of dropped slots that had been blocked manually changed.
     KeptClosed {
-        /// Of which agenda.
+        /// The agenda.
         agenda: AgendaId,
-        /// All of them, in order.
+        /// All such slot indexes, sorted.
         slots: Vec<u16>,
     },
-    /// A teleconsultation is held in another way.
+    /// A teleconsultation's modality changed.
     ModalitySet {
         /// The specialist's booking.
         commitment: CommitmentId,
-        /// In which.
+        /// The new modality.
         modality: Modality,
     },
     /// Slots were assigned to practitioners.
@@ -89,7 +89,7 @@ pub enum Scheduled {
         /// The assignments of all its slots.
         runs: Vec<Assignment>,
     },
-    /// Bookings with consecutive numbers form a series.
+    /// Bookings with consecutive IDs were linked as a series.
     SeriesBooked {
         /// The service.
         service: ServiceId,
@@ -108,7 +108,7 @@ pub enum Scheduled {
 }
 
 impl Scheduled {
-    /// The commitment it is about.
+    /// Returns the commitment that the event concerns.
     pub(crate) const fn commitment(&self) -> Option<CommitmentId> {
         match self {
             Self::Attending { commitment }
@@ -127,7 +127,7 @@ impl Scheduled {
         }
     }
 
-    /// The person it names.
+    /// Returns the person that the event concerns.
     pub(crate) const fn person(&self) -> Option<PersonId> {
         match self {
             Self::Waiting { waiter, .. } | Self::PlaceOffered { waiter, .. } => Some(waiter.person),

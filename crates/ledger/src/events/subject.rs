@@ -1,10 +1,10 @@
-//! Whom and what an event is about; each new happening must say so.
+//! The commitment and person that an event concerns. Every new event kind must be classified here.
 
 use crate::events::{Crossing, Happening};
 use crate::model::{CommitmentId, PersonId};
 
 impl Happening {
-    /// The commitment it is about.
+    /// Returns the commitment that the event concerns.
     #[must_use]
     pub const fn commitment(&self) -> Option<CommitmentId> {
         match self {
@@ -74,7 +74,7 @@ impl Happening {
         }
     }
 
-    /// The person it names.
+    /// Returns the person that the event concerns.
     #[must_use]
     pub const fn person(&self) -> Option<PersonId> {
         match self {

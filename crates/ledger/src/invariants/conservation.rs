@@ -1,4 +1,4 @@
-//! What is taken is exactly what live commitments take: no place twice, none lost.
+//! Used capacity equals the live commitments: no place is counted twice or leaked.
 
 use super::Violation;
 use crate::model::{AgendaId, CommitmentId, Moment, Place, ServiceId};
@@ -6,7 +6,8 @@ use crate::state::State;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Live commitments by ward and number, and by agenda and slot, from the commitments' own words.
+/// The expected occupancy, rebuilt from the commitment records: by ward and number, and by agenda
+/// and slot.
 #[derive(Default)]
 struct Claims {
     wards: BTreeMap<ServiceId, BTreeMap<u64, CommitmentId>>,

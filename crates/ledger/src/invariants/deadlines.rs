@@ -1,5 +1,5 @@
-//! Every hold ends: what has a deadline is in the order of deadlines, and nothing else is. Until
-//! then it is found by whom it is for.
+//! Every hold expires: the deadline index contains exactly the records that have a deadline. Live
+//! commitments are also indexed by person.
 
 use super::Violation;
 use crate::model::{CommitmentId, ConsentRequestId, Moment, Status};
@@ -13,7 +13,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
             ended += 1;
             continue;
         }
-        // Who is overdue and has no end yet is to be found when policy gives them one.
+        // Overdue bookings without a deadline stay indexed, so that a later policy can assign one.
         let waits = commitment.deadline < Moment::MAX || commitment.overdue;
         if commitment.status == Status::Held && !waits {
             return Some(Violation::DeadlineLost(Some(id)));

@@ -1,4 +1,4 @@
-//! Every code of a facility leads to it, and every code leads to a facility that has it.
+//! Every code of a facility resolves to it, and every directory entry belongs to its facility.
 
 use super::Violation;
 use crate::model::{FacilityId, FacilityStatus};

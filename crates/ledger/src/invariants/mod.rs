@@ -1,5 +1,5 @@
-//! What must hold in every state, one promise a file. Checked over every record after every step
-//! of tests and simulations, and by a slow patrol in production.
+//! The invariants of the state, one per file. Tests and simulations check all records after every
+//! step; production checks them in a slow background scan.
 
 mod conservation;
 mod deadlines;
@@ -12,48 +12,48 @@ use crate::model::{AgendaId, Clues, CommitmentId, ReferralId, ServiceId};
 use crate::state::State;
 use core::fmt;
 
-/// A promise that does not hold.
+/// A violated invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Violation {
-    /// A ward's commitments are not those that say they are there.
+    /// A ward's index of commitments does not match the commitment records.
     WardMiscounts(ServiceId),
-    /// A slot's commitments are not those that say they are there.
+    /// An agenda's occupancy does not match the commitment records.
     AgendaMiscounts(AgendaId),
-    /// What there is to be had of a service is not what is seen of it at a glance.
+    /// A service's availability summary does not match the service.
     VacancyMisfiled(ServiceId),
-    /// A live commitment's place does not know it.
+    /// A live commitment is missing from its ward or agenda.
     Homeless(CommitmentId),
-    /// A deadline belongs to nothing, or something that falls due has none.
+    /// The deadline index has an orphaned entry or lacks a required one.
     DeadlineLost(Option<CommitmentId>),
-    /// A hold or booking is not filed under whom it is for, or something else is.
+    /// The index of commitments by person has a missing or extra entry.
     HoldsMisfiled,
-    /// An ended commitment is not among those to be forgotten, or the reverse.
+    /// The eviction queue does not match the ended commitments.
     EndedMiscounted,
-    /// A code leads to a facility that does not have it, or the reverse.
+    /// The directory of facility codes does not match the facility records.
     DirectoryWrong(Clues),
-    /// A link does not lead to its person, or to somebody who does not have it.
+    /// The index of identifier tokens does not match the person records.
     PeopleMisfiled,
-    /// A consent, order, request or booking that waits for a word is not where it is looked for.
+    /// A consent, order, consent request or undecided booking is indexed incorrectly.
     PapersMisfiled,
-    /// An envelope is not filed under whom it identifies, or envelopes are miscounted.
+    /// The index of envelopes by person, or their total size, is wrong.
     EnvelopesMisfiled,
-    /// A live commitment across institutions rests on nothing.
+    /// A live cross-institution commitment has no valid legal basis.
     Baseless(CommitmentId),
-    /// A referral has no clock.
+    /// A referral has no timer.
     ReferralStuck(ReferralId),
-    /// A referral has offers that cannot be.
+    /// A referral's offers are inconsistent.
     OffersWrong(ReferralId),
-    /// A referral and the place it lives from do not name each other, or stand differently.
+    /// A referral and its commitment do not refer to each other, or their states disagree.
     ReferralAstray(ReferralId),
-    /// A referral is not where it is looked for.
+    /// A referral is indexed incorrectly.
     ReferralsMisfiled,
-    /// Ended tokens are not in the order in which they are forgotten.
+    /// The eviction order does not match the token revocations.
     LoginsMisfiled,
-    /// The digest kept up with the writes is not that of the records.
+    /// The incrementally maintained digest differs from the recomputed one.
     DigestDrifted {
-        /// Kept up.
+        /// The incrementally maintained digest.
         kept: Digest,
-        /// Of the records.
+        /// The digest recomputed from the records.
         records: Digest,
     },
 }
@@ -88,7 +88,7 @@ impl fmt::Display for Violation {
 
 impl core::error::Error for Violation {}
 
-/// The first promise that does not hold.
+/// Returns the first violated invariant.
 pub(crate) fn first_violation(state: &State) -> Option<Violation> {
     conservation::check(state)
         .or_else(|| deadlines::check(state))

@@ -1,5 +1,4 @@
-//! What permits what is filed where it is looked for, and nothing live rests on a right that is not
-//! there.
+//! Every legal basis is indexed, and every live commitment's basis exists.
 
 use super::Violation;
 use crate::model::{BasisKind, CommitmentId, ConsentId, ConsentRequestId, Moment, OrderId, Status};
@@ -12,7 +11,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     papers(state).or_else(|| bases(state)).or_else(|| envelopes(state))
 }
 
-/// Every envelope is filed under whom its booking is for, so that it is found when they are erased.
+/// Checks that every envelope is indexed by its patient, so that erasure finds it.
 fn envelopes(state: &State) -> Option<Violation> {
     let (mut count, mut bytes) = (0, 0);
     let filed = state.envelopes.iter_from(0).all(|(number, envelope)| {
@@ -43,9 +42,9 @@ fn papers(state: &State) -> Option<Violation> {
     (!filed || !listed || count != permissions.papers.len()).then_some(Violation::PapersMisfiled)
 }
 
-/// Every live commitment that crosses institutions rests on something that was there. A consent
-/// that was withdrawn carries nothing but who has arrived, and what waits for its person's word and
-/// is filed under whom it was made for.
+/// Checks that every live cross-institution commitment has an existing basis. A revoked basis is
+/// allowed only if the patient has arrived, or the booking awaits their decision and is indexed
+/// under them.
 fn bases(state: &State) -> Option<Violation> {
     let permissions = &state.permissions;
     let (mut resting, mut waiting) = (0, 0);

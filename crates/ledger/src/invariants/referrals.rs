@@ -1,5 +1,5 @@
-//! Every referral is on its way: it has a clock, it lives from at most one place, which says so
-//! too, and no two facilities have accepted it.
+//! Every referral has a timer, has at most one commitment, which refers back to it, and is accepted
+//! by at most one facility.
 
 use super::Violation;
 use crate::limits::OFFERS_MAX;
@@ -26,8 +26,8 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     })
 }
 
-/// Offers are within bounds and numbered, at most one was accepted, and some are open exactly while
-/// facilities are asked. What is kept for an open one is what the referral lives from.
+/// Whether the offers are within limits and ordered, at most one is accepted, and open ones exist
+/// exactly in the offered stage. An open offer's hold must be the referral's commitment.
 fn offers_fit(referral: &Referral) -> bool {
     let offers = &referral.offers;
     let open = referral.open_offers().count();
@@ -50,17 +50,17 @@ fn offers_fit(referral: &Referral) -> bool {
         && kept
 }
 
-/// What a referral lives from is live, names it back, and stands as its stage says.
+/// Whether the referral's commitment refers back to it and has the status that its stage requires.
 fn place_fits(state: &State, id: ReferralId, referral: &Referral) -> bool {
     let Some(commitment) = referral.commitment else {
-        // What is offered need not be kept.
+        // An offered place does not have to be held.
         return referral.stage.commitment().is_none() || referral.stage == Stage::Offered;
     };
     let Some(known) = state.commitments.get(commitment.0) else { return false };
     known.referral() == Some(id) && referral.stage.commitment() == Some(known.status)
 }
 
-/// No live commitment names a referral that does not live from it.
+/// Checks that each live commitment's referral refers back to it.
 fn commitments(state: &State) -> Option<Violation> {
     state.commitments.iter_from(0).find_map(|(number, commitment)| {
         let referral = commitment.referral().filter(|_| commitment.status.is_live())?;

@@ -1,15 +1,14 @@
-//! What came later to something that lies on disks already.
+//! Optional fields that were added to a type after it was first stored on disk.
 
 use crate::digest::{Digester, Digestible};
 
-/// Something that was added to a word after the word had been written to disks. Where nothing is
-/// said it leaves no trace in a hash: what was there before keeps the stamp it had, and nodes of
-/// both versions agree on it.
+/// An optional field added in a later version. When unset it contributes nothing to a digest, so
+/// existing records keep their hash and nodes of both versions agree on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Added<T>(pub Option<T>);
 
 impl<T: Clone> Added<T> {
-    /// What is said here, or else what was known.
+    /// Returns this value if it is set, otherwise the fallback.
     #[must_use]
     pub fn or(self, known: &Self) -> Self {
         Self(self.0.or_else(|| known.0.clone()))

@@ -1,4 +1,4 @@
-//! Commitments: holds and bookings, the two that take room.
+//! Commitments: holds and bookings, both of which use capacity.
 
 use super::added::Added;
 use super::catalogue::remote::Modality;
@@ -12,7 +12,7 @@ use super::text::Text;
 use crate::limits::REASON_BYTES_MAX;
 use alloc::sync::Arc;
 
-/// Where a commitment takes room.
+/// The bed or slot that a commitment occupies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub enum Place {
     /// A bed of this service.
@@ -21,23 +21,23 @@ pub enum Place {
     Slot(SlotId),
 }
 
-/// Where a commitment stands in its life. Booked, arrived, fulfilled, no-show and cancelled are
-/// appointment statuses of FHIR too; the other names are cupo's own.
+/// The lifecycle status of a commitment. Booked, arrived, fulfilled, no-show and cancelled match
+/// FHIR appointment statuses; the other names are specific to cupo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Status {
-    /// A hold: kept for a moment, with a deadline (FHIR: pending).
+    /// A temporary hold with a deadline (FHIR: pending).
     Held = 1,
-    /// A booking: confirmed; for a bed, assigned.
+    /// A confirmed booking; for a bed, the bed is assigned.
     Booked = 2,
-    /// The patient is there.
+    /// The patient has arrived.
     Arrived = 3,
-    /// It is over.
+    /// The commitment has ended.
     Ended(Ending) = 4,
 }
 
 impl Status {
-    /// Whether it takes room.
+    /// Whether a commitment with this status still uses capacity.
     #[must_use]
     pub const fn is_live(self) -> bool {
         !matches!(self, Self::Ended(_))
@@ -48,7 +48,7 @@ impl Status {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Ending {
-    /// The holder gave the hold back.
+    /// The holder released the hold.
     Released = 1,
     /// The hold's deadline passed.
     Expired = 2,
@@ -60,9 +60,9 @@ pub enum Ending {
     NoShow = 5,
     /// The patient was moved to another place in the same commit.
     Transferred = 6,
-    /// The agenda is long past and nobody said what became of it.
+    /// The slot is long past and no outcome was reported.
     Unreported = 7,
-    /// The person refused or withdrew the permission it rested on.
+    /// The patient declined or revoked the consent that it depended on.
     Withdrawn = 8,
 }
 
@@ -70,73 +70,74 @@ numbered!(Ending:
     Released, Expired, Cancelled, Fulfilled, NoShow, Transferred, Unreported, Withdrawn,
 );
 
-/// Which of the commitments granted by one command this is: they have consecutive numbers and are
-/// confirmed, released and cancelled together.
+/// A commitment's position in the group granted by one command. The members have consecutive IDs
+/// and are confirmed, released and cancelled together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Joint {
-    /// Its place among them, from 0.
+    /// Zero-based index in the group.
     pub index: u8,
-    /// How many there are, at least 1.
+    /// Size of the group, at least 1.
     pub count: u8,
 }
 
-/// A hold or booking as the ledger keeps it.
+/// A hold or booking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Commitment {
-    /// Where it takes room.
+    /// The bed or slot that it occupies.
     pub place: Place,
-    /// Its number among its ward's commitments; 0 for a slot.
+    /// Its sequence number among the ward's commitments; 0 for a slot.
     pub number: u64,
-    /// Where it stands.
+    /// Its lifecycle status.
     pub status: Status,
-    /// Those granted with it.
+    /// Its position in the group that was granted together.
     pub joint: Joint,
-    /// Whether it is a bed booking whose patient should have arrived by now; it still counts.
+    /// Whether this is a bed booking whose patient is late. It still uses capacity.
     pub overdue: bool,
-    /// The fencing number: the revision of its last grant or extension. Whoever confirms must name
-    /// it, so that a holder who slept through an expiry cannot act on what is no longer theirs.
+    /// The fencing token: the revision of the last grant or extension. A confirmation must present
+    /// it, so that a holder who missed an expiry cannot act on a hold that they have lost.
     pub fencing: Revision,
-    /// When something happens by itself: a hold expires, a bed booking is overdue, and at last
-    /// ends where policy says so.
-    /// [`Moment::MAX`] for never; a slot's booking ends with its agenda. Of an ended one it says
-    /// when it ended.
+    /// The time of the next automatic transition: a hold expires, or a bed booking becomes overdue
+    /// and later ends if the policy requires it. [`Moment::MAX`] means never; a slot booking ends
+    /// with its agenda. For an ended commitment, the time at which it ended.
     pub deadline: Moment,
-    /// When it was granted.
+    /// The time at which it was granted.
     pub granted: Moment,
-    /// How long a bed is kept for its patient once booked, in seconds; 0 for a slot.
+    /// Seconds for which a booked bed is reserved until the patient arrives; 0 for a slot.
     pub arrival_seconds: u32,
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// Who asked.
+    /// The caller who requested it.
     pub author: Option<Author>,
-    /// What few commitments have, kept apart so that the many stay small, and shared so that
-    /// copying a leaf of them copies none of it.
+    /// Rarely used fields. They are stored separately to keep the common case small, and shared so
+    /// that cloning a tree leaf does not copy them.
     pub rare: Option<Arc<Rare>>,
 }
 
-/// What few commitments have.
+/// The rarely used fields of a commitment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Rare {
-    /// By what right it crosses institutions.
+    /// The legal basis for cross-institution care.
     pub basis: Option<Basis>,
-    /// Why it was granted beyond the room there was.
+    /// The reason why it was granted over capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
-    /// What the facility says against it.
+    /// The facility's objection to it.
     pub dispute: Option<Text<REASON_BYTES_MAX>>,
     /// The commitment it was transferred from.
     pub transferred_from: Option<CommitmentId>,
-    /// Until when its person may say what becomes of it, since the right it names is gone; or,
-    /// where it names none, since their institution will answer for them no longer on its day.
+    /// The deadline for the patient to keep or release the booking. Set when its legal basis was
+    /// lost or, if it has none, when the patient's coverage ends before the day of the visit.
     pub undecided: Option<Moment>,
-    /// The referral that lives from it.
+    /// The referral that depends on it.
     pub referral: Option<ReferralId>,
-    /// When its patient came to the bed: who counts the beds of an earlier moment did not see them.
+    /// The time at which the patient arrived at the bed. An earlier bed count does not include
+    /// them.
     pub arrived: Added<Moment>,
-    /// When its patient's arrival closed referrals, so that they can be opened again.
+    /// The time at which the patient's arrival closed referrals, so that a correction can reopen
+    /// them.
     pub settled: Added<Moment>,
-    /// When its patient said that they will come.
+    /// The time at which the patient confirmed attendance.
     pub attending: Added<Moment>,
-    /// How its teleconsultation is held, where that was changed.
+    /// The teleconsultation's modality, if it was changed.
     pub modality: Added<Modality>,
     /// The series it belongs to, identified by the original number of the first visit.
     pub series: Added<CommitmentId>,
@@ -145,24 +146,25 @@ pub struct Rare {
 }
 
 impl Commitment {
-    /// The numbers of all commitments granted with this one, itself included.
+    /// Returns the IDs of all commitments in this one's group, including itself.
     pub fn joined(&self, id: CommitmentId) -> impl Iterator<Item = CommitmentId> + use<> {
         let first = id.0.saturating_sub(u64::from(self.joint.index));
         (first..first + u64::from(self.joint.count)).map(CommitmentId)
     }
 
-    /// What few commitments have, to be changed.
+    /// Returns the rarely used fields for modification, creating them if needed.
     pub fn rare_mut(&mut self) -> &mut Rare {
         Arc::make_mut(self.rare.get_or_insert_default())
     }
 
-    /// The basis it rests on, if it has one.
+    /// Returns its legal basis, if any.
     #[must_use]
     pub fn basis(&self) -> Option<&Basis> {
         self.rare.as_deref().and_then(|rare| rare.basis.as_ref())
     }
 
-    /// The basis that still carries it: what waits for its person's word has lost the one it names.
+    /// Returns its legal basis if that is still in force. A booking that awaits the patient's
+    /// decision has lost its basis.
     #[must_use]
     pub fn carried_by(&self) -> Option<&Basis> {
         let rare = self.rare.as_deref().filter(|rare| rare.undecided.is_none());
@@ -177,20 +179,20 @@ impl Commitment {
         self.carried_by().copied().filter(moves)
     }
 
-    /// Whether it was granted beyond the room there was.
+    /// Whether it was granted over capacity.
     #[must_use]
     pub fn is_beyond_room(&self) -> bool {
         self.rare.as_deref().is_some_and(|rare| rare.overcapacity.is_some())
     }
 
-    /// Whether its patient was there at this moment, as far as is known.
+    /// Whether the patient is known to have arrived by `moment`.
     #[must_use]
     pub fn was_there(&self, moment: Moment) -> bool {
         let arrived = self.rare.as_deref().and_then(|rare| rare.arrived.0);
         self.status == Status::Arrived && arrived.is_none_or(|arrived| arrived <= moment)
     }
 
-    /// How its teleconsultation is held, where that was changed.
+    /// Returns the teleconsultation's modality, if it was changed.
     #[must_use]
     pub fn modality(&self) -> Option<Modality> {
         self.rare.as_deref().and_then(|rare| rare.modality.0)
@@ -202,7 +204,7 @@ impl Commitment {
         self.rare.as_deref().and_then(|rare| rare.series.0)
     }
 
-    /// The referral that lives from it, if one does.
+    /// Returns the referral that depends on it, if any.
     #[must_use]
     pub fn referral(&self) -> Option<ReferralId> {
         self.rare.as_deref().and_then(|rare| rare.referral)

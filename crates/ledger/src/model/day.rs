@@ -1,32 +1,32 @@
-//! Days of the calendar, for what holds by the day: affiliations and credentials.
+//! Calendar dates, used for the validity of affiliations and credentials.
 
 use super::moment::Moment;
 use core::fmt;
 
-/// Seconds by which central Mexico's clocks are behind UTC, all year since October 2022. A day of
-/// an administrative record is the capital's, wherever its person lives.
+/// Central Mexico's offset behind UTC in seconds, constant since October 2022. Administrative
+/// records use Mexico City dates, wherever the person lives.
 const BEHIND_UTC_SECONDS: u64 = 6 * 3_600;
 
 /// Days from 1970-01-01 to 2000-01-01.
 const EPOCH_DAYS: u64 = 10_957;
 
-/// A day: how many there were since 2000-01-01, as central Mexico counts them. The last is in 2179
-/// and means "without end".
+/// A date, as days since 2000-01-01 in central Mexico time. The maximum value, in 2179, means "no
+/// end date".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Day(pub u16);
 
 impl Day {
-    /// Without end.
+    /// No end date.
     pub const MAX: Self = Self(u16::MAX);
 
-    /// The day of a moment; the first for everything before it, the last for everything after it.
+    /// Returns the date of a timestamp, clamped to the representable range.
     #[must_use]
     pub fn of(moment: Moment) -> Self {
         let days = moment.seconds().saturating_sub(BEHIND_UTC_SECONDS) / 86_400;
         Self(u16::try_from(days.saturating_sub(EPOCH_DAYS)).unwrap_or(u16::MAX))
     }
 
-    /// When it begins.
+    /// Returns the time at which the day starts.
     #[must_use]
     pub const fn begins(self) -> Moment {
         Moment::from_seconds((EPOCH_DAYS + self.0 as u64) * 86_400 + BEHIND_UTC_SECONDS)

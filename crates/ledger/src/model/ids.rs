@@ -1,4 +1,4 @@
-//! Dense numbers by which the ledger finds its records; the outside uses names.
+//! Dense internal IDs of the ledger's records. The public API uses names.
 
 use core::fmt;
 
@@ -17,52 +17,52 @@ macro_rules! id {
 }
 
 id! {
-    /// A facility's number, given at registration and never used again.
+    /// A facility's ID, assigned at registration and never reused.
     FacilityId(u32)
 }
 id! {
-    /// A service's number.
+    /// A service's ID.
     ServiceId(u32)
 }
 id! {
-    /// An agenda's number: one published block of slots.
+    /// The ID of an agenda, which is one published block of slots.
     AgendaId(u32)
 }
 id! {
-    /// A commitment's number: holds and bookings, in the order in which they were granted.
+    /// The ID of a hold or booking, assigned sequentially.
     CommitmentId(u64)
 }
 id! {
-    /// A consent's number, in the order in which they were given.
+    /// A consent's ID, assigned sequentially.
     ConsentId(u64)
 }
 id! {
-    /// A judicial order's number, in the order in which they were entered.
+    /// A judicial order's ID, assigned sequentially.
     OrderId(u64)
 }
 id! {
-    /// A consent request's number, in the order in which they were sent.
+    /// A consent request's ID, assigned sequentially.
     ConsentRequestId(u64)
 }
 id! {
-    /// The number of a justification that is owed.
+    /// The ID of a pending emergency justification.
     JustificationId(u64)
 }
 id! {
-    /// A referral's number, in the order in which they were requested.
+    /// A referral's ID, assigned sequentially.
     ReferralId(u64)
 }
 id! {
-    /// Which version of the replicated policy a decision was taken under.
+    /// A version number of the replicated policy.
     PolicyVersion(u32)
 }
 
-/// One bookable interval: a place in a published agenda.
+/// The ID of one bookable interval in a published agenda.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub struct SlotId {
     /// The agenda it belongs to.
     pub agenda: AgendaId,
-    /// Its place there, from 0.
+    /// Its zero-based index in the agenda.
     pub index: u16,
 }
 

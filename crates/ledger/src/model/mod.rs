@@ -1,4 +1,4 @@
-//! The words of the field, as plain data: one word, one meaning, one file.
+//! The domain model: plain data types, one concept per file.
 
 mod added;
 pub(crate) mod beds;

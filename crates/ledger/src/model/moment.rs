@@ -1,25 +1,25 @@
-//! Instants and lengths of time, both in integers, so that every machine computes the same.
+//! Timestamps and revisions. Both are integers, so that every machine computes the same results.
 
 use core::fmt;
 
-/// A point in time: microseconds since 1970-01-01T00:00:00Z, stamped by the leader, never going
-/// back.
+/// A timestamp in microseconds since 1970-01-01T00:00:00Z. Command timestamps are assigned by the
+/// leader and never decrease.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Moment(u64);
 
 impl Moment {
-    /// The first moment there is; in a command it means "none given".
+    /// The earliest timestamp. In a command it means "unset".
     pub const ZERO: Self = Self(0);
-    /// The last moment there is.
+    /// The latest timestamp.
     pub const MAX: Self = Self(u64::MAX);
 
-    /// The moment this many microseconds after 1970-01-01T00:00:00Z.
+    /// Creates a timestamp from microseconds since 1970-01-01T00:00:00Z.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// The moment this many seconds after 1970-01-01T00:00:00Z.
+    /// Creates a timestamp from seconds since 1970-01-01T00:00:00Z.
     #[must_use]
     pub const fn from_seconds(seconds: u64) -> Self {
         Self(seconds.saturating_mul(1_000_000))
@@ -37,7 +37,7 @@ impl Moment {
         self.0 / 1_000_000
     }
 
-    /// This moment and that many seconds, staying at the last moment rather than wrapping.
+    /// Adds seconds, saturating at the maximum.
     #[must_use]
     pub const fn plus_seconds(self, seconds: u64) -> Self {
         Self(self.0.saturating_add(seconds.saturating_mul(1_000_000)))
@@ -51,13 +51,14 @@ impl Moment {
 }
 
 impl fmt::Display for Moment {
-    /// Seconds and microseconds since 1970; people read local time, which `calendar` makes.
+    /// Formats as seconds and microseconds since 1970. The `calendar` crate formats local time for
+    /// users.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{:06}", self.0 / 1_000_000, self.0 % 1_000_000)
     }
 }
 
-/// A dense counter of applied commands: the first command has revision 1, and none is left out.
+/// The sequence number of an applied command. It starts at 1 and has no gaps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Revision(pub u64);
 

@@ -1,14 +1,13 @@
-//! Words that are one of a list, each with its number.
+//! Conversion from numbers to fieldless enums.
 
-/// Lists the words of an enum: gives `ALL` and `from_number`. One that is left out does not
-/// compile.
+/// Generates `ALL` and `from_number` for an enum. Omitting a variant is a compile error.
 macro_rules! numbered {
     ($name:ident: $($word:ident),* $(,)?) => {
         impl $name {
-            /// Every one, in this order.
+            /// All variants, in the listed order.
             pub const ALL: [Self; [$(stringify!($word)),*].len()] = [$(Self::$word),*];
 
-            /// The one with this number.
+            /// Returns the variant with this number.
             #[must_use]
             pub const fn from_number(number: u8) -> Option<Self> {
                 match number {

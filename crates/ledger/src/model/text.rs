@@ -1,4 +1,4 @@
-//! Short text with a bound in its type.
+//! Short text with a length limit in its type.
 
 use alloc::boxed::Box;
 use core::fmt;
@@ -8,17 +8,17 @@ use core::ops::Deref;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Text<const MAX: usize>(Box<str>);
 
-/// Why text was refused.
+/// The reason why a text is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TextError {
-    /// It has more bytes than the bound.
+    /// The text exceeds the length limit.
     TooLong {
-        /// Bytes given.
+        /// Actual length in bytes.
         bytes: usize,
-        /// Bytes allowed.
+        /// Maximum length in bytes.
         bytes_max: usize,
     },
-    /// It holds a control character, which could forge lines in a log or a terminal.
+    /// The text contains a control character, which could forge lines in a log or a terminal.
     ControlCharacter,
 }
 
@@ -36,10 +36,10 @@ impl fmt::Display for TextError {
 impl core::error::Error for TextError {}
 
 impl<const MAX: usize> Text<MAX> {
-    /// Text from a string.
+    /// Validates and copies a string.
     ///
     /// # Errors
-    /// When it is longer than `MAX` bytes or holds a control character.
+    /// Fails if it is longer than `MAX` bytes or contains a control character.
     pub fn new(text: &str) -> Result<Self, TextError> {
         if text.len() > MAX {
             return Err(TextError::TooLong { bytes: text.len(), bytes_max: MAX });

@@ -1,27 +1,28 @@
-//! What the log carries: one act, and who asks for it, until when, under which identity.
+//! Commands, which the log carries: an operation with its caller, deadline and request ID.
 
 use crate::model::{Author, Feature, FeatureLevel, Moment, PolicyVersion, Presence, RequestId};
 pub use crate::operations::table::Act;
 
-/// A command: everything the ledger needs to decide, and nothing it would have to look up outside.
+/// A self-contained command. The ledger needs no external data to apply it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
-    /// What makes it itself when it is sent twice.
+    /// The idempotency key.
     pub request: RequestId,
-    /// Refused when the log's moment is later; [`Moment::ZERO`] when the sender waits for ever.
+    /// The command is rejected if its log timestamp is later than this; [`Moment::ZERO`] for no
+    /// deadline.
     pub not_after: Moment,
-    /// Who asks.
+    /// The caller; `None` if anonymous.
     pub author: Option<Author>,
-    /// Where they work, and in whose name they ask.
+    /// The caller's facility and the person on whose behalf they act.
     pub presence: Presence,
-    /// The version of the policy the sender had in mind.
+    /// The policy version that the sender assumed.
     pub policy: Option<PolicyVersion>,
-    /// What is asked.
+    /// The requested operation.
     pub act: Act,
 }
 
 impl Command {
-    /// A command whose own numbers identify it, from nobody in particular and without deadline.
+    /// Creates an anonymous command without an idempotency key or deadline.
     #[must_use]
     pub const fn natural(act: Act) -> Self {
         Self {
@@ -34,8 +35,8 @@ impl Command {
         }
     }
 
-    /// The feature level that a program must know to read this: the act's, or that of what is said
-    /// of who asks.
+    /// Returns the feature level needed to decode this command: the higher of the operation's and
+    /// the caller context's.
     #[must_use]
     pub fn level(&self) -> FeatureLevel {
         let said = match self.presence {
@@ -46,8 +47,8 @@ impl Command {
         self.act.level().max(said)
     }
 
-    /// The feature level that this waits for while only `in_force` is. Raising a level waits for
-    /// none: every member is asked before it is proposed.
+    /// Returns the feature level that this command needs, if it is above `in_force`. Raising the
+    /// level is exempt, because all members are checked before it is proposed.
     #[must_use]
     pub fn waits_for(&self, in_force: FeatureLevel) -> Option<FeatureLevel> {
         let level = self.level();

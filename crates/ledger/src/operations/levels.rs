@@ -1,16 +1,16 @@
-//! Which feature level an act, or a field of one, came with. A program that does not know that
-//! level could not read it, or would pass over the field and come to another state.
+//! The feature level required by each operation and its optional fields. An older binary would fail
+//! to decode the operation, or would ignore the field and diverge.
 
 use super::PutSchedule;
 use crate::model::{Ending, Feature, FeatureLevel};
 use crate::operations::command::Act;
 
 impl Act {
-    /// The feature level that a program must know to read this: that of its row in the table of
-    /// acts, or that of a later field where it is set:
+    /// Returns the feature level needed to decode this operation: the one in the operation table,
+    /// or that of a newer field if it is set:
     ///
     /// ```text
-    /// Self::Hold(act) if act.companion.0.is_some() => Feature::Companions.level(),
+    /// Self::Hold(operation) if operation.companion.0.is_some() => Feature::Companions.level(),
     /// ```
     #[must_use]
     pub fn level(&self) -> FeatureLevel {

@@ -1,4 +1,5 @@
-//! One act, one file: what is asked, the checks in order of precedence, the writes.
+//! The operations, one per file: each has its parameters, its checks in order of precedence, and
+//! its writes.
 
 pub(crate) mod beds;
 pub(crate) mod bookings;

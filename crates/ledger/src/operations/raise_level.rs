@@ -1,4 +1,4 @@
-//! Put a higher feature level in force.
+//! Raise the feature level.
 
 use crate::events::Happening;
 use crate::model::FeatureLevel;
@@ -6,21 +6,21 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Puts a feature level in force, with all behaviour that came up to it. Levels never go back.
-/// Whoever proposes this has made sure that every member knows the level.
+/// Enables a feature level and all features up to it. The level never decreases. The proposer must
+/// have checked that every member supports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct RaiseLevel {
-    /// The level that is in force from now on, at least.
+    /// The minimum level from now on.
     pub to: FeatureLevel,
 }
 
 impl RaiseLevel {
-    /// Nothing changes when the level, or a higher one, is in force already. Refusals, in order:
+    /// Changes nothing if this level or a higher one is already enabled. Rejections:
     /// [`Refusal::RoleMissing`].
     ///
     /// # Panics
-    /// When this program does not know the level: its node must stop rather than decide by older
-    /// rules than the others.
+    /// If this binary does not support the level. The node must stop rather than apply older rules
+    /// than the others.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if self.to <= step.state.level {
             return Ok(Done::Plain);

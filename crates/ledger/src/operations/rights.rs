@@ -1,7 +1,7 @@
-//! Who may ask for what: the roles that the table of acts names, and the exceptions.
+//! Role-based authorisation: the role sets used in the operation table, and the exceptions.
 //!
-//! What somebody must be to whom or what they touch is asked where that is looked up, in
-//! `state/commitments.rs` and `state/belonging.rs`: whose a booking is, whose word counts.
+//! The caller's relationship to a specific booking or patient is checked where that record is
+//! looked up, in `state/commitments.rs` and `state/ownership.rs`.
 
 use super::Progress;
 use crate::model::{CalendarOwner, Feature, FeatureLevel, Role, Roles};
@@ -9,26 +9,26 @@ use crate::operations::command::Act;
 
 pub(super) const OPERATORS: Roles = Roles::of(&[Role::Operator]);
 pub(super) const AUDITORS: Roles = Roles::of(&[Role::Auditor]);
-/// Those who answer for the register, and those who look after them.
+/// The operators of the register and its auditors.
 pub(super) const REGISTER: Roles = Roles::of(&[Role::Operator, Role::Auditor]);
 pub(super) const FACILITY: Roles = Roles::of(&[Role::Facility]);
-/// Those who answer for a facility's own.
+/// Facility staff and operators.
 pub(super) const FACILITIES: Roles = Roles::of(&[Role::Facility, Role::Operator]);
-/// Those who seek places for others, and the cluster itself.
+/// Desks, operators and the cluster's own anonymous workers.
 pub(super) const SEEKERS: Roles = Roles::of(&[Role::Desk, Role::Operator]).or_nobody();
-/// Those who serve patients, and those who answer for the register.
+/// Staff who serve patients, and operators.
 pub(super) const STAFF: Roles = Roles::of(&[Role::Desk, Role::Facility, Role::Operator]);
-/// The same, and patients themselves.
+/// Staff, operators and patients.
 pub(super) const PATIENTS: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator]);
-/// Whoever says who they are.
+/// Any identified caller.
 pub(super) const NAMED: Roles =
     Roles::of(&[Role::Desk, Role::Facility, Role::Citizen, Role::Operator, Role::Auditor]);
-/// Also where the policy names the officers, or the law judges before anybody's role does.
+/// No role restriction. Also used where the policy names the roles, or the legal check comes first.
 pub(super) const ANYBODY: Roles = Roles::ANYBODY;
 
 impl Act {
-    /// The roles in which this may be asked for while a feature level is in force.
+    /// Returns the roles that may request this operation at a feature level.
     #[must_use]
     pub const fn roles(&self, level: FeatureLevel) -> Roles {
         let owning = level.supports(Feature::OwnershipChecks);
@@ -39,9 +39,10 @@ impl Act {
                 CalendarOwner::AtService { .. } => STAFF,
                 CalendarOwner::OfPerson { .. } => Roles::of(&[Role::Citizen, Role::Operator]),
             },
-            // What goes to machines that run by themselves.
+            // Unattended clients may be anonymous.
             Self::HandOut(act) if act.extract.goes_to_machines() => REGISTER.or_nobody(),
-            // Nobody takes over another's record, and nobody but they themselves has them erased.
+            // A citizen cannot take over another record by merging, and only the person or an
+            // operator can request erasure.
             Self::MergePersons(_) if owning => STAFF.or_nobody(),
             Self::ErasePerson(_) if owning => Roles::of(&[Role::Citizen, Role::Operator]),
             _ => self.listed().0,

@@ -1,171 +1,171 @@
-//! Every act, once: its number, who may ask for it, and the feature level that it came with.
+//! The table of all operations, with each one's number, allowed roles and feature.
 
 use super::rights;
 use crate::model::{Feature, FeatureLevel, Roles};
 use crate::state::Step;
 use crate::{Done, Refusal};
 
-/// Hands the list of acts to a macro: `number Name: ROLES, Feature;`. The numbers are part of the
-/// log's format and are never used again.
+/// Passes the list of operations to another macro, as `number Name: ROLES, Feature;`. The numbers
+/// are part of the log format and are never reused.
 #[macro_export]
 #[rustfmt::skip]
 macro_rules! each_act {
     ($make:ident) => { $make! {
     /// Register an institution or rename it.
     10 PutInstitution: ANYBODY, Base;
-    /// Register a facility or bring its record up to date.
+    /// Register or update a facility.
     11 PutFacility: ANYBODY, Base;
     /// Close a facility.
     12 CloseFacility: ANYBODY, Base;
-    /// Make a facility another one's duplicate.
+    /// Merge a duplicate facility into another.
     13 MergeFacility: ANYBODY, Base;
     /// Close one service of a facility.
     14 CloseService: ANYBODY, Base;
     /// Confirm how many beds a service has.
     15 ConfirmCapacity: ANYBODY, Base;
-    /// Say whom a service takes in.
+    /// Set a service's admission rules.
     16 SetIntake: FACILITIES, Base;
-    /// Open a closed facility again.
+    /// Reopen a closed facility.
     17 ReopenFacility: ANYBODY, Base;
-    /// Open a closed service again.
+    /// Reopen a closed service.
     18 ReopenService: ANYBODY, Base;
-    /// Publish the key to which a facility's envelopes are sealed.
+    /// Publish a facility's public key for encrypting envelopes.
     19 PublishEnvelopeKey: FACILITIES, Base;
-    /// A ward's statement of its beds.
+    /// Report a ward's beds.
     20 Report: ANYBODY, Base;
-    /// A facility says that what it last said still stands.
+    /// Confirm that a facility's last reports are still accurate.
     21 Heartbeat: ANYBODY, Base;
-    /// A ward says that an ended commitment's bed is free again.
+    /// Acknowledge that an ended commitment's bed is free again.
     22 Acknowledge: ANYBODY, Base;
-    /// Somebody has counted the beds of a ward.
+    /// Record a manual bed count.
     23 CountBeds: ANYBODY, BedCounts;
     /// Publish slots.
     30 PublishAgenda: ANYBODY, Base;
-    /// Take slots out of use, or back into it.
+    /// Block or unblock slots.
     31 BlockSlots: ANYBODY, Base;
     /// Withdraw a published agenda.
     32 WithdrawAgenda: ANYBODY, Base;
-    /// Take places: the first candidate of each leg that has room.
+    /// Hold or book the first available candidate of each item.
     40 Hold: ANYBODY, Base;
     /// Turn a hold into a booking.
     41 Confirm: ANYBODY, Base;
-    /// Give a hold back.
+    /// Release a hold.
     42 Release: ANYBODY, Base;
-    /// Keep a hold longer.
+    /// Extend a hold.
     43 Extend: ANYBODY, Base;
     /// Cancel a booking.
     44 Cancel: ANYBODY, Base;
-    /// The patient has arrived.
+    /// Record a patient's arrival.
     45 Arrive: ANYBODY, Base;
-    /// The patient has left the bed.
+    /// Discharge a patient.
     46 Discharge: ANYBODY, Base;
-    /// The visit has taken place.
+    /// Complete a visit.
     47 Fulfil: ANYBODY, Base;
-    /// The patient did not come.
+    /// Record a no-show.
     48 NoShow: ANYBODY, Base;
     /// Move a booking to another place in one commit.
     49 Transfer: ANYBODY, Base;
-    /// A facility disputes a commitment.
+    /// Record a facility's dispute of a commitment.
     50 Dispute: ANYBODY, Base;
-    /// Take back a status that was entered by mistake.
+    /// Undo a booking status that was entered by mistake.
     51 Correct: STAFF, Corrections;
-    /// Let two patients who lie in beds change places.
+    /// Exchange the beds or appointments of two patients.
     52 Exchange: ANYBODY, PatientConflicts;
-    /// Enter a person in the register.
+    /// Register a person.
     60 RegisterPerson: ANYBODY, Base;
-    /// Let one more identifier lead to a person.
+    /// Link another identifier to a person.
     61 LinkPerson: ANYBODY, Base;
-    /// Two people are one.
+    /// Merge two records of the same person.
     62 MergePersons: ANYBODY, Base;
-    /// Take away everything that leads to a person.
+    /// Erase a person's identifying data.
     63 ErasePerson: ANYBODY, Base;
-    /// An institution says for whom it answers.
+    /// Import an institution's affiliation data.
     64 FeedAffiliations: ANYBODY, Base;
     /// Issue, renew, replace, suspend or revoke a credential.
     65 ChangeCredential: ANYBODY, Base;
-    /// Let an identifier no longer lead to a person.
+    /// Unlink an identifier from a person.
     66 UnlinkPerson: ANYBODY, Base;
-    /// Somebody has died, or that was recorded by mistake.
+    /// Record a death, or undo a mistaken death record.
     67 RecordDeath: STAFF, PatientConflicts;
-    /// Let somebody act for another.
+    /// Add a representative.
     68 Represent: STAFF, Representatives;
-    /// Let them do so no longer.
+    /// End a representation.
     69 EndRepresentation: PATIENTS, Representatives;
-    /// Give a permission.
+    /// Record a consent.
     70 GrantConsent: PATIENTS, Base;
-    /// Withdraw a permission.
+    /// Revoke a consent.
     71 RevokeConsent: PATIENTS, Base;
     /// Answer a consent request.
     72 AnswerConsentRequest: PATIENTS, Base;
-    /// Say what becomes of a booking whose permission was withdrawn.
+    /// Keep or release a booking that lost its legal basis.
     73 DecideBooking: PATIENTS, Base;
     /// Enter a judicial order.
     74 EnterOrder: ANYBODY, Base;
-    /// Vouch for a judicial order as a second officer.
+    /// Countersign a judicial order.
     75 CountersignOrder: ANYBODY, Base;
-    /// End a judicial order before its time.
+    /// End a judicial order early.
     76 EndOrder: ANYBODY, Base;
     /// Justify an emergency afterwards.
     77 Justify: NAMED, Base;
-    /// Look whether an appointment will be lawful on its day.
+    /// Check that an appointment will have a legal basis on its day.
     78 ReviewBooking: SEEKERS, Base;
     /// Confirm a colleague's statement that a person consented.
     130 CountersignConsent: STAFF, ConsentEvidence;
     /// Report that the person did not give a consent.
     131 DisputeConsent: PATIENTS, ConsentEvidence;
-    /// Close that report.
+    /// Close a consent dispute.
     132 CloseConsentDispute: AUDITORS, ConsentEvidence;
-    /// Put a new version of the policy in force.
+    /// Set a new version of the policy.
     80 PutPolicy: OPERATORS, Base;
-    /// Put a higher feature level in force.
+    /// Raise the feature level.
     81 RaiseLevel: OPERATORS, Base;
-    /// End the tokens that somebody was given so far.
+    /// Revoke a caller's existing tokens.
     82 EndLogins: NAMED, TokenRevocation;
-    /// Attach what identifies a patient, sealed, to a booking.
+    /// Attach a patient's encrypted identity to a booking.
     90 AttachEnvelope: ANYBODY, Base;
-    /// Hand an envelope to the facility it is sealed for.
+    /// Release an envelope to its facility.
     91 ReleaseEnvelope: FACILITY, Base;
     /// Destroy an envelope.
     92 ShredEnvelope: ANYBODY, Base;
-    /// Show something about a person.
+    /// Authorise and record a disclosure of personal data.
     93 Disclose: ANYBODY, Base;
-    /// Hand out what names everybody.
+    /// Record a bulk export.
     94 HandOut: REGISTER, OwnershipChecks;
-    /// Remember that something about a person was told.
+    /// Record a read of personal data that needed no legal basis.
     95 Tell: ANYBODY, OwnershipChecks;
-    /// Remember that a facility's lists were read.
+    /// Audit a read of a facility's lists.
     96 ReadList: ANYBODY, ListReadAudit;
-    /// Give a calendar an address, or end it.
+    /// Create, replace or remove a calendar feed.
     97 PutCalendar: PATIENTS, CalendarFeeds;
-    /// Ask for a place for somebody, and follow them until they are back.
+    /// Request a referral.
     100 RequestReferral: PATIENTS, Base;
-    /// Say how urgent a referral is.
+    /// Set a referral's triage level.
     101 TriageReferral: STAFF, Base;
-    /// Offer places for a referral, or say that there are none now.
+    /// Make offers for a referral, or record that none was possible.
     102 MakeOffers: SEEKERS, Base;
     /// Answer an offer.
     103 AnswerOffer: FACILITIES, Base;
-    /// A referral's patient is a step further.
+    /// Advance a referral to a later stage.
     104 AdvanceReferral: PATIENTS, Base;
-    /// A referral is no longer asked for.
+    /// Close a referral early.
     105 CloseReferral: PATIENTS, Base;
-    /// Return a referral's patient to the origin, or say why not.
+    /// Refer a patient back to the origin, or waive the return.
     106 ReturnReferral: STAFF, Base;
-    /// Say the hours of a service.
+    /// Set a service's schedule.
     110 PutSchedule: ANYBODY, Schedules;
-    /// Open more days of them.
+    /// Advance a service's booking horizon.
     111 RollSchedule: ANYBODY, Schedules;
-    /// A patient will come to their appointment.
+    /// Confirm attendance at an appointment.
     112 Attend: ANYBODY, Schedules;
-    /// Wait for an appointment.
+    /// Join a waiting list.
     113 JoinWaiting: PATIENTS, Schedules;
-    /// Wait no longer.
+    /// Leave a waiting list.
     114 LeaveWaiting: ANYBODY, Schedules;
-    /// Hold a place for somebody who waits.
+    /// Offer a slot to a patient on a waiting list.
     115 OfferPlace: ANYBODY, Schedules;
     /// Book several visits at one service.
     116 BookSeries: ANYBODY, Schedules;
-    /// Hold a teleconsultation in another way.
+    /// Change a teleconsultation's modality.
     117 SetModality: STAFF, Quotas;
     /// Cancel a visit and the following visits of its series.
     118 CancelSeries: ANYBODY, LinkedSeries;
@@ -176,17 +176,18 @@ macro_rules! each_act {
 
 macro_rules! declare {
     ($($(#[$about:meta])* $number:literal $name:ident: $roles:ident, $feature:ident;)*) => {
-        /// What is asked. Each act has a file in `acts/` with its checks in order of precedence.
+        /// An operation on the ledger. Each has a file in `operations/` with its checks in order of
+        /// precedence.
         #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
         #[repr(u16)]
         pub enum Act {
-            /// Time has passed; whatever is due happens.
+            /// Advance the time, so that due timers fire.
             Tick = 1,
             $($(#[$about])* $name(super::$name) = $number,)*
         }
 
         impl Act {
-            /// Asks the act: its checks, then its writes.
+            /// Runs the operation's checks, then its writes.
             pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
                 match self {
                     Self::Tick => Ok(Done::Plain),
@@ -194,7 +195,7 @@ macro_rules! declare {
                 }
             }
 
-            /// The roles and the level of its row.
+            /// Returns the roles and feature level from its row in the table.
             pub(super) const fn listed(&self) -> (Roles, FeatureLevel) {
                 match self {
                     Self::Tick => (rights::ANYBODY, FeatureLevel::FIRST),

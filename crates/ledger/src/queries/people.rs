@@ -1,4 +1,4 @@
-//! What may be asked of a view about people and what permits what.
+//! Queries about people and legal bases.
 
 use crate::ledger::Ledger;
 use crate::model::{
@@ -11,39 +11,39 @@ use crate::refusal::Refusal;
 use crate::state::{Feed, Wish};
 use alloc::vec::Vec;
 
-/// An institution that answers for somebody: by its own word, or by policy for those for whom none
-/// does.
+/// An institution that covers a person, with the affiliation. There is none if the policy assigns
+/// the institution to unaffiliated people.
 pub type Answering<'a> = (InstitutionCode, Option<&'a Affiliation>);
 
-/// For whom a place is looked for, as far as the law asks.
+/// The details of a request for a place that determine its legal basis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Seeker {
-    /// Who.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// How urgent it is, said by somebody who says who they are.
+    /// The triage level, if an identified caller assigned one.
     pub triage: Option<Triage>,
-    /// Whether the person is asked where nothing permits it.
+    /// Whether to request the patient's consent if there is no other legal basis.
     pub asks: bool,
 }
 
-/// Where a place would be kept, and for how long.
+/// The institution, purpose and period of a prospective hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Crossroad {
-    /// At which institution.
+    /// The institution that owns the place.
     pub institution: InstitutionCode,
-    /// What for.
+    /// The purpose of the hold.
     pub purpose: Purpose,
-    /// When the visit begins; for a bed now.
+    /// The start of the visit; the current time for a bed.
     pub begins: Moment,
-    /// A permission must last beyond this moment: the visit's, or the last at which a bed waits for
-    /// its patient.
+    /// The legal basis must be valid beyond this time: the visit's start, or a bed's arrival
+    /// deadline.
     pub through: Moment,
-    /// The present.
+    /// The current time.
     pub now: Moment,
 }
 
 impl Ledger {
-    /// Somebody, and the number under which everything about them is filed now.
+    /// Returns a person's current ID, following merges, and their record.
     ///
     /// # Errors
     /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
@@ -51,33 +51,33 @@ impl Ledger {
         self.state().people.person(id)
     }
 
-    /// Every number under which something may be filed about somebody: the one that counts now,
-    /// and those of whoever was found to be them. Only the given one where nobody is behind it.
+    /// Returns all IDs of a person: the current one and those of merged duplicates. Returns only
+    /// `id` if the person is unknown.
     #[must_use]
     pub fn numbers_of(&self, id: PersonId) -> Vec<PersonId> {
         let now = self.person(id).map_or(id, |(now, _)| now);
         self.state().people.numbers_of(now).collect()
     }
 
-    /// The services on whose waiting list somebody is.
+    /// Returns the services on whose waiting lists the person is.
     pub fn waited_for(&self, person: PersonId) -> impl Iterator<Item = ServiceId> {
         let of = |id| self.state().waiting.range((id, ServiceId(0))..=(id, ServiceId(u32::MAX)));
         self.numbers_of(person).into_iter().flat_map(of).map(|(_, service)| *service)
     }
 
-    /// Who acts for somebody at this moment.
+    /// Returns the person's representatives at `now`.
     #[must_use]
     pub fn representatives(&self, person: PersonId, now: Moment) -> Vec<Representation> {
         self.state().people.representatives(person, Day::of(now)).collect()
     }
 
-    /// For whom somebody acts at this moment.
+    /// Returns the people that `representative` acts for at `now`.
     #[must_use]
     pub fn represented(&self, representative: PersonId, now: Moment) -> Vec<Representation> {
         self.state().people.represented(representative, Day::of(now)).collect()
     }
 
-    /// By what one acts for the other at this moment.
+    /// Returns the representation that lets `representative` act for `person` at `now`.
     #[must_use]
     pub fn representation(
         &self,
@@ -88,14 +88,14 @@ impl Ledger {
         self.state().people.representation(person, representative, Day::of(now))
     }
 
-    /// To whom a link leads.
+    /// Returns the person that an identifier token resolves to.
     #[must_use]
     pub fn find_person(&self, link: &Link) -> Option<PersonId> {
         let id = self.state().people.find(link)?;
         self.person(id).ok().map(|(id, _)| id)
     }
 
-    /// People from this number on, in order, for a checkpoint.
+    /// Iterates over people in key order, starting at `key`, for a checkpoint.
     pub fn people_from(&self, key: u128) -> impl Iterator<Item = (PersonId, &Person)> {
         self.state().people.iter_from(key)
     }
@@ -106,7 +106,7 @@ impl Ledger {
         self.state().people.len()
     }
 
-    /// The institutions that answer for somebody at this moment.
+    /// Returns the institutions that cover a person at `now`.
     ///
     /// # Errors
     /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
@@ -123,11 +123,11 @@ impl Ledger {
         ))
     }
 
-    /// By what right an institution may do something for somebody at this moment; none when it
-    /// needs none, being theirs.
+    /// Returns the legal basis on which an institution may perform an action for a person at `now`,
+    /// or `None` if it covers the person and needs none.
     ///
     /// # Errors
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], and what the law has against it.
+    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], or a legal denial.
     pub fn permitted(
         &self,
         id: PersonId,
@@ -139,12 +139,11 @@ impl Ledger {
         self.state().permitted(id, institution, deed, purpose, now)
     }
 
-    /// By what right a place of an institution may be kept for somebody, as a hold would find it at
-    /// this moment; none when it needs none.
+    /// Returns the legal basis that a hold would use at this time, or `None` if it needs none.
     ///
     /// # Errors
-    /// [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], and what
-    /// the law has against it.
+    /// [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], or a
+    /// legal denial.
     pub fn may_hold(&self, seeker: &Seeker, at: &Crossroad) -> Result<Option<Basis>, Refusal> {
         let Some(patient) = self.state().patient(seeker.person, at.now)? else {
             return Ok(None);
@@ -161,22 +160,22 @@ impl Ledger {
         })
     }
 
-    /// Whether an appointment after `now` and not after `until` names no right, and will need one
-    /// on its day: its person's institution answers for them no longer by then.
+    /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
+    /// because the patient's coverage ends before its day.
     #[must_use]
     pub fn lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
         self.state().lapses(id, now, until)
     }
 
-    /// Until when tokens were issued to an author that are worth nothing any more: all from before
-    /// this moment. It is forgotten when no such token can still be about.
+    /// Returns the time before which all tokens issued to `author` are revoked. The revocation is
+    /// evicted once all such tokens have expired.
     #[must_use]
     pub fn logins_ended(&self, author: Author) -> Option<Moment> {
         self.state().logins.ended(author)
     }
 
-    /// The calendar whose secret has this hash. That of a record which was merged into another is
-    /// gone: its reader may be somebody else.
+    /// Returns the calendar feed whose secret has this hash. The feed of a merged duplicate is not
+    /// returned, because its subscriber may be a different person.
     #[must_use]
     pub fn calendar(&self, hash: [u8; 32]) -> Option<(CalendarOwner, Calendar)> {
         self.state().calendars.find(hash).filter(|(owner, _)| match *owner {
@@ -187,12 +186,12 @@ impl Ledger {
         })
     }
 
-    /// All calendars that have an address.
+    /// Returns all calendar feeds.
     pub fn calendars(&self) -> impl Iterator<Item = (CalendarOwner, Calendar)> {
         self.state().calendars.iter()
     }
 
-    /// Whose tokens were ended, and when.
+    /// Returns each caller with revoked tokens, and the time of the revocation.
     pub fn all_logins_ended(&self) -> impl Iterator<Item = (Author, Moment)> {
         self.state().logins.iter()
     }
@@ -211,7 +210,7 @@ impl Ledger {
         })
     }
 
-    /// A consent.
+    /// Returns the consent with this ID.
     #[must_use]
     pub fn consent(&self, id: ConsentId) -> Option<&Consent> {
         self.state().permissions.consents.get(id.0)
@@ -222,18 +221,18 @@ impl Ledger {
         self.state().permissions.consents_of(person)
     }
 
-    /// Consents from this number on, for a checkpoint.
+    /// Iterates over consents starting at `id`, for a checkpoint.
     pub fn consents_from(&self, id: ConsentId) -> impl Iterator<Item = (ConsentId, &Consent)> {
         let consents = self.state().permissions.consents.iter_from(id.0);
         consents.map(|(number, consent)| (ConsentId(number), consent))
     }
 
-    /// Consents whose dispute waits for an auditor, from this number on.
+    /// Returns the consents with an open dispute, starting at `from`.
     pub fn disputed_consents(&self, from: ConsentId) -> impl Iterator<Item = ConsentId> {
         self.state().permissions.disputed.range(from..).copied()
     }
 
-    /// A judicial order.
+    /// Returns the judicial order with this ID.
     #[must_use]
     pub fn order(&self, id: OrderId) -> Option<&Order> {
         self.state().permissions.orders.get(id.0)
@@ -244,13 +243,13 @@ impl Ledger {
         self.state().permissions.orders_of(person)
     }
 
-    /// Judicial orders from this number on: all of them, ended ones too.
+    /// Iterates over judicial orders starting at `id`, including ended ones.
     pub fn orders_from(&self, id: OrderId) -> impl Iterator<Item = (OrderId, &Order)> {
         let orders = self.state().permissions.orders.iter_from(id.0);
         orders.map(|(number, order)| (OrderId(number), order))
     }
 
-    /// What a person is asked, oldest first.
+    /// Returns a person's pending consent requests, oldest first.
     pub fn consent_requests_of(
         &self,
         person: PersonId,
@@ -258,13 +257,13 @@ impl Ledger {
         self.state().permissions.requests_of(person)
     }
 
-    /// A consent request that waits for its answer.
+    /// Returns the pending consent request with this ID.
     #[must_use]
     pub fn consent_request(&self, id: ConsentRequestId) -> Option<&ConsentRequest> {
         self.state().permissions.requests.get(id.0)
     }
 
-    /// Consent requests from this number on.
+    /// Iterates over consent requests starting at `id`.
     pub fn consent_requests_from(
         &self,
         id: ConsentRequestId,
@@ -273,7 +272,7 @@ impl Ledger {
         requests.map(|(number, request)| (ConsentRequestId(number), request))
     }
 
-    /// Justifications that are owed, from this number on, the oldest first.
+    /// Iterates over pending justifications starting at `id`, oldest first.
     pub fn justifications_from(
         &self,
         id: JustificationId,
@@ -282,7 +281,7 @@ impl Ledger {
         owed.map(|(number, owed)| (JustificationId(number), owed))
     }
 
-    /// The live commitments that rest on a right, oldest first.
+    /// Returns the live commitments that depend on a legal basis, oldest first.
     pub fn resting_on(
         &self,
         kind: BasisKind,
@@ -291,7 +290,7 @@ impl Ledger {
         self.state().permissions.resting.on(kind, reference)
     }
 
-    /// The bookings of a person that wait for their word.
+    /// Returns the bookings that await this person's decision.
     pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + '_ {
         self.state().undecided_of(person)
     }
@@ -311,12 +310,12 @@ impl Ledger {
         envelopes.map(|(number, envelope)| (CommitmentId(number), envelope))
     }
 
-    /// Where the institutions' feeds stand.
+    /// Returns the position of each institution's affiliation feed.
     pub fn feeds(&self) -> impl Iterator<Item = (InstitutionCode, Feed)> + '_ {
         self.state().people.feeds.iter().map(|(code, feed)| (*code, *feed))
     }
 
-    /// Credentials that are void before the day on which they would run out.
+    /// Returns the credentials that were invalidated before their expiry date.
     pub fn voided_credentials(&self) -> impl Iterator<Item = (Day, PersonId, u16)> + '_ {
         self.state().people.voided()
     }

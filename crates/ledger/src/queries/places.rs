@@ -1,4 +1,4 @@
-//! What may be asked of a view about free places, without a look at each.
+//! Queries about availability and appointments that avoid scanning every place.
 
 use crate::ledger::Ledger;
 use crate::model::{
@@ -9,10 +9,10 @@ use crate::{Act, Command, Outcome, Refusal};
 use alloc::vec::Vec;
 
 impl Ledger {
-    /// What the ledger would be after an act that the cluster itself asks for at this moment.
+    /// Returns a copy of the ledger with an internal operation applied at `now`, as a dry run.
     ///
     /// # Errors
-    /// The refusal that it would meet.
+    /// The rejection that the operation would get.
     pub fn after(&self, act: Act, now: Moment) -> Result<Self, Refusal> {
         let (mut trial, now) = (self.clone(), now.max(self.moment()));
         let applied = trial.apply(now, &[Command::natural(act)], &mut Vec::new()).pop();
@@ -22,75 +22,75 @@ impl Ledger {
         }
     }
 
-    /// The holds and bookings of the same person that are in the way of this one: another bed, or a
-    /// visit at the same time. At most
-    /// [`NAMED_COMMITMENTS_MAX`](crate::limits::NAMED_COMMITMENTS_MAX).
+    /// Returns the patient's other commitments that conflict with this one: another bed, or an
+    /// overlapping visit. At most [`NAMED_COMMITMENTS_MAX`](crate::limits::NAMED_COMMITMENTS_MAX).
     #[must_use]
     pub fn in_the_way(&self, id: CommitmentId) -> Vec<CommitmentId> {
         self.state().in_the_way(id)
     }
 
-    /// The live holds and bookings of somebody, under all of their numbers.
+    /// Returns a person's live holds and bookings, under all of their IDs.
     pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.state().owned_by(person)
     }
 
-    /// What somebody who works at this facility is to quotas.
+    /// Returns the quota-related properties of a caller who works at `office`.
     #[must_use]
     pub fn booker(&self, author: Option<Author>, office: Option<FacilityId>) -> Booker {
         self.state().booker(author, office)
     }
 
-    /// What was granted with a commitment and is at its time, itself included.
+    /// Returns the participants of an appointment: the commitments of its group that are at the
+    /// same time, including itself.
     pub fn sides(&self, id: CommitmentId) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
         self.state().sides(id)
     }
 
-    /// The first of these sides that is a teleconsultation.
+    /// Returns the first participant that is a teleconsultation.
     #[must_use]
     pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
         self.state().specialist(id)
     }
 
-    /// Services of a class that have room: a free bed, or slots at all.
+    /// Returns the services of a class that have a free bed or published slots.
     pub fn roomy(&self, class: ServiceClass) -> impl Iterator<Item = ServiceId> + use<'_> {
         self.state().vacancies.roomy(class).into_iter().flatten().copied()
     }
 
-    /// How many services of a class have room.
+    /// Returns the number of services of a class that have a free bed or published slots.
     #[must_use]
     pub fn roomy_count(&self, class: ServiceClass) -> usize {
         self.state().vacancies.roomy(class).map_or(0, |services| services.len())
     }
 
-    /// What there is to be had of a service, at a glance.
+    /// Returns a service's availability summary.
     #[must_use]
     pub fn vacancy(&self, id: ServiceId) -> Vacancy {
         self.state().vacancies.of(id)
     }
 
-    /// A moment before which a service has no free slot that is still to come, known without a look
-    /// at its agendas. There may be none after it for a while either. Walk-in tickets do not count.
+    /// Returns a lower bound for the start of a service's next free slot, without scanning its
+    /// agendas. The actual slot may be later. Walk-in slots are ignored.
     #[must_use]
     pub fn opens(&self, id: ServiceId) -> Moment {
         self.state().vacancies.opens(id)
     }
 
-    /// The services of a class that may have a free slot, each after the hour of its
-    /// [`Ledger::opens`], in that order.
+    /// Returns the services of a class that may have a free slot, each with the hour of its
+    /// [`Ledger::opens`], sorted by that hour.
     pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
         self.state().vacancies.soonest(class)
     }
 
-    /// Whether a slot that a hold or booking needs, its own or another side's, was taken out of use
-    /// before it is over: its patient needs another place.
+    /// Whether a slot needed by this commitment, or by another participant, was blocked before it
+    /// ended. The patient must then be rescheduled.
     #[must_use]
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
         self.state().is_stranded(id)
     }
 
-    /// Whether an appointment would do well at this slot: its other sides can follow, and its
-    /// patient has no other visit then.
+    /// Whether an appointment can move to this slot: the other participants can move with it, and
+    /// the patient has no overlapping visit.
     #[must_use]
     pub fn fits(&self, id: CommitmentId, to: Place, booker: Booker, now: Moment) -> bool {
         let (state, Some(own)) = (self.state(), self.commitment(id)) else { return false };
@@ -105,26 +105,26 @@ impl Ledger {
             && (is_alone || state.followed(booker, id, to, now).is_ok())
     }
 
-    /// The days of rest of a facility's institution, beside those of the law.
+    /// Returns the holidays of a facility's institution, excluding statutory ones.
     #[must_use]
     pub fn holidays_at(&self, id: FacilityId) -> &[Holiday] {
         let code = self.facility(id).map(|facility| facility.profile.institution);
         code.and_then(|code| self.state().institutions.get(&code)).map_or(&[], |one| one.holidays())
     }
 
-    /// Whether somebody who waits neither took their last offer nor gave it back.
+    /// Whether a waiting patient neither accepted nor released their last offer.
     #[must_use]
     pub fn was_silent(&self, waiter: &Waiter) -> bool {
         self.state().was_silent(waiter)
     }
 
-    /// Somebody on the waiting list of a service, by any of their numbers.
+    /// Returns a person's entry on a service's waiting list, under any of their IDs.
     #[must_use]
     pub fn waiter<'a>(&self, service: &'a Service, person: PersonId) -> Option<&'a Waiter> {
         self.state().waiter(service, person)
     }
 
-    /// The hold that somebody who waits can take now.
+    /// Returns the hold that a waiting patient can accept now.
     #[must_use]
     pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
         self.state().held_for(waiter, now)
@@ -154,7 +154,7 @@ impl Ledger {
         self.state().practitioner(place)
     }
 
-    /// The remembered visits of a series, including those that ended recently.
+    /// Returns the retained visits of a series, including those that ended recently.
     pub fn visits_of(
         &self,
         series: CommitmentId,
@@ -169,13 +169,13 @@ impl Ledger {
         self.state().this_and_following(id)
     }
 
-    /// Whether the law lets somebody wait for a service.
+    /// Whether a person has the legal basis needed to wait for a service.
     #[must_use]
     pub fn may_wait(&self, service: ServiceId, person: PersonId, now: Moment) -> bool {
         self.state().may_wait(service, person, now).is_ok()
     }
 
-    /// Whether nothing is held for somebody who waits, and nothing more can be.
+    /// Whether a waiting-list entry has no hold and cannot get another one.
     #[must_use]
     pub fn waits_in_vain(&self, service: ServiceId, waiter: &Waiter, now: Moment) -> bool {
         self.state().waits_in_vain(service, waiter, now)

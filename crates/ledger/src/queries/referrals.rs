@@ -1,4 +1,4 @@
-//! What may be asked of a view about referrals.
+//! Queries about referrals.
 
 use crate::ledger::Ledger;
 use crate::model::{
@@ -8,19 +8,19 @@ use crate::model::{
 use crate::state::Comer;
 
 impl Ledger {
-    /// A referral that is open, or was closed not long ago.
+    /// Returns an open or recently closed referral.
     #[must_use]
     pub fn referral(&self, id: ReferralId) -> Option<&Referral> {
         self.state().referrals.records.get(id.0)
     }
 
-    /// Referrals from this number on, in order, closed ones that are remembered included.
+    /// Iterates over referrals in ID order starting at `id`, including recently closed ones.
     pub fn referrals_from(&self, id: ReferralId) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let referrals = self.state().referrals.records.iter_from(id.0);
         referrals.map(|(number, referral)| (ReferralId(number), referral))
     }
 
-    /// How many referrals are remembered.
+    /// Returns the number of retained referrals.
     #[must_use]
     pub const fn referral_count(&self) -> u64 {
         self.state().referrals.records.len()
@@ -31,22 +31,23 @@ impl Ledger {
         self.state().referrals.of(person)
     }
 
-    /// Whether facilities are told rather than asked at this level: only the way counts.
+    /// Whether this level is an emergency, in which facilities are only notified and are ranked by
+    /// travel time alone.
     #[must_use]
     pub fn is_emergency(&self, triage: Triage) -> bool {
         self.state().is_emergency(triage)
     }
 
-    /// Another referral of the same person that has a place of the same kind, or is offered one
-    /// that is kept: as long as it has, nothing is offered for this one. Whoever has one hoards no
-    /// other; but an emergency waits only for a place that was taken as one.
+    /// Returns another referral of the same patient that has booked or holds a place of the same
+    /// kind. While one exists, this referral gets no offers, which prevents hoarding. An emergency
+    /// is blocked only by another emergency's place.
     #[must_use]
     pub fn held_elsewhere(&self, id: ReferralId) -> Option<ReferralId> {
         self.state().held_elsewhere(id, self.referral(id)?)
     }
 
-    /// Whether what is left of a place is for others who were invited there, and go before somebody
-    /// with this turn: a hold of it would be refused.
+    /// Whether a place's remaining capacity is reserved for pending invitations that go before this
+    /// priority, so that a hold would be rejected.
     #[must_use]
     pub fn is_promised(
         &self,
@@ -59,8 +60,8 @@ impl Ledger {
         self.state().beyond_invited(place, now, 0, &comer).is_err()
     }
 
-    /// The other referrals of its person that have a place of the same kind, or are offered one
-    /// that is kept, and whose patient is not there yet.
+    /// Returns the patient's other referrals that have booked or hold a place of the same kind, and
+    /// where the patient has not arrived yet.
     pub fn placed_elsewhere<'a>(
         &'a self,
         id: ReferralId,
@@ -69,20 +70,19 @@ impl Ledger {
         self.state().placed_elsewhere(id, referral)
     }
 
-    /// The facility that one was found to be: itself, unless it was merged into another.
+    /// Returns the facility that `id` was merged into, or `id` itself.
     #[must_use]
     pub fn survivor(&self, id: FacilityId) -> FacilityId {
         self.state().survivor(id)
     }
 
-    /// Whether one more may be sent to a service beyond the room there is, as policy says.
+    /// Whether the policy allows one more patient over capacity at this service.
     #[must_use]
     pub fn may_crowd(&self, id: ServiceId) -> bool {
         self.state().may_crowd(id)
     }
 
-    /// The open referrals at a stage, those longest there first: open loops by age, and what a
-    /// worker has to search for.
+    /// Returns the open referrals at a stage, longest at that stage first.
     pub fn referrals_at(&self, stage: Stage) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let number = stage.number();
         let from = self.state().referrals.stages.range((number, Moment::ZERO, ReferralId(0))..);
@@ -90,8 +90,7 @@ impl Ledger {
         same.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// The worklist: open referrals whose clock ran out, those that press most first, and of these
-    /// the oldest.
+    /// Returns the worklist of escalated referrals, by urgency and then age.
     pub fn escalated(&self) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let worklist = self.state().referrals.worklist.iter();
         worklist.filter_map(|(.., id)| Some((*id, self.referral(*id)?)))
@@ -104,7 +103,7 @@ impl Ledger {
         same.filter_map(|(_, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// The classes of services of which somebody searches for something.
+    /// Returns the service classes that have a searching referral.
     pub fn queued_classes(&self) -> impl Iterator<Item = ServiceClass> + '_ {
         let queue = &self.state().referrals.queue;
         let first = queue.get_min().map(|(class, ..)| *class);
@@ -114,15 +113,15 @@ impl Ledger {
         })
     }
 
-    /// The referrals that search for something of a class, in the order of their turns.
+    /// Returns the referrals that are searching in a class, in priority order.
     pub fn queue(&self, class: ServiceClass) -> impl Iterator<Item = (ReferralId, &Referral)> {
         let from = self.state().referrals.queue.range((class, Turn::FIRST, ReferralId(0))..);
         let same = from.take_while(move |(other, _, _)| *other == class);
         same.filter_map(|(_, _, id)| Some((*id, self.referral(*id)?)))
     }
 
-    /// Who is next for a place at a service: the referrals that search for what it has, in the
-    /// order of their turns, without those it was passed over for; of so many in its class at most.
+    /// Returns the searching referrals that a service suits, in priority order, excluding those
+    /// that skip it. Examines at most `most` referrals of its class.
     pub fn queue_for(
         &self,
         service: ServiceId,
@@ -137,8 +136,8 @@ impl Ledger {
         queue.filter(move |(_, referral)| !referral.passed.contains(&service))
     }
 
-    /// How many searching referrals of the same class go before this one; none when it does not
-    /// search. Counted, so it takes as long as the queue before it.
+    /// Returns the number of referrals ahead of this one in its class's queue, or `None` if it is
+    /// not searching. Takes time linear in the result.
     #[must_use]
     pub fn queue_position(&self, id: ReferralId) -> Option<usize> {
         let referral = self.referral(id)?;

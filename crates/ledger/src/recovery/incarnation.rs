@@ -1,8 +1,8 @@
-//! A ledger that goes on as another incarnation, after a cluster lost its disks.
+//! Starting a new incarnation of the ledger after a cluster lost data.
 //!
-//! What callers heard of the lost part must not be mistaken for what happens from now on: numbers
-//! go on behind a gap, requests made before are answered only where their answer is known, and no
-//! bed is granted until its ward has counted anew.
+//! Clients may have seen the lost revisions and must not confuse them with new ones. IDs therefore
+//! continue after a gap, older requests succeed only if their outcome is cached, and no bed is
+//! granted until its ward reports again.
 
 use crate::ledger::Ledger;
 use crate::limits::RESTORED_AGENDAS_SKIPPED;
@@ -13,32 +13,32 @@ use crate::refusal::Refusal;
 use crate::state::State;
 
 impl Ledger {
-    /// The times that the cluster was restored, oldest first.
+    /// Returns the cluster's restorations, oldest first.
     #[must_use]
     pub fn restorations(&self) -> &[Restoration] {
         &self.state().restorations
     }
 
-    /// The restoration in which a revision was lost that somebody may have seen.
+    /// Returns the restoration in which this revision was lost, if any.
     #[must_use]
     pub fn lost_in(&self, revision: Revision) -> Option<&Restoration> {
         self.restorations().iter().find(|one| one.lost(revision))
     }
 
-    /// Why a commitment is not here: it ended long ago, was lost with a former incarnation, or
-    /// never was.
+    /// Returns the rejection for a missing commitment: it was evicted, was lost in a restoration,
+    /// or never existed.
     #[must_use]
     pub fn missing_commitment(&self, id: CommitmentId) -> Refusal {
         self.state().known(id).err().unwrap_or(Refusal::UnknownCommitment)
     }
 
-    /// Why a referral is not here, likewise.
+    /// Returns the rejection for a missing referral, as for a commitment.
     #[must_use]
     pub fn missing_referral(&self, id: ReferralId) -> Refusal {
         self.state().referrals.known(id).err().unwrap_or(Refusal::UnknownReferral)
     }
 
-    /// The greatest number that was given to anything so far, agendas apart.
+    /// Returns the highest ID or revision assigned so far, excluding agenda IDs.
     #[must_use]
     pub fn greatest_number(&self) -> u64 {
         let State { revision, next_commitment, permissions, referrals, .. } = self.state();
@@ -54,11 +54,11 @@ impl Ledger {
         numbers.into_iter().max().unwrap_or_default()
     }
 
-    /// Goes on as another incarnation at this moment, with numbers from `first` on. The journal has
-    /// to be led there by whoever keeps it.
+    /// Starts a new incarnation at `now`, with IDs starting at `first`. The caller must advance the
+    /// journal to match.
     ///
     /// # Panics
-    /// When the incarnation is no later one, or `first` may have been given already.
+    /// If the incarnation does not increase, or `first` may already have been assigned.
     pub fn begin_incarnation(&mut self, incarnation: u64, first: u64, now: Moment) {
         assert!(incarnation > self.incarnation(), "a new incarnation has a greater number");
         assert!(first > self.greatest_number().saturating_add(1), "numbers are never given twice");
@@ -71,7 +71,7 @@ impl Ledger {
             referral: state.referrals.next,
         };
         state.restorations.push(restoration);
-        // Programs of the first release pass over what is recorded of restorations.
+        // Binaries of the first release would ignore the restoration records.
         state.level = state.level.max(Feature::Restore.level());
         state.referrals.lost.push(restoration.referral..first);
         state.incarnation = incarnation;
@@ -87,7 +87,7 @@ impl Ledger {
         for number in 0..state.services.len() {
             state.services.update(number, |service| {
                 if let Some(ward) = &mut service.ward {
-                    // It counts without knowing who was sent there since.
+                    // The ward's last report does not include patients sent in the lost revisions.
                     ward.heard = Moment::ZERO;
                     ward.last_number = first - 1;
                 }
@@ -96,15 +96,15 @@ impl Ledger {
         }
     }
 
-    /// Skips more agenda numbers, which an earlier restore of the same backup may have used. Only
-    /// for a ledger that is being restored and is not replicated yet.
+    /// Skips more agenda IDs, which an earlier restore of the same backup may have used. Only for a
+    /// ledger that is being restored and is not replicated yet.
     pub fn skip_agenda_numbers(&mut self, count: u32) {
         let state = self.state_mut();
         state.next_agenda = state.next_agenda.saturating_add(count);
     }
 
-    /// Puts the newest feature level in force without a command. Only for a ledger that is being
-    /// restored: its single member runs this program, and older ones cannot join afterwards.
+    /// Enables the newest feature level without a command. Only for a ledger that is being
+    /// restored: its single member runs this binary, and older binaries cannot join afterwards.
     pub fn adopt_newest_level(&mut self) {
         self.state_mut().level = FeatureLevel::NEWEST;
     }

@@ -1,8 +1,8 @@
-//! Doing again what a journal tells, where no log leads there any more.
+//! Replays journal events onto the state when the raft log is no longer available.
 //!
-//! Events say less than commands: who was registered, what was permitted, a policy's rules, a
-//! referral's course and the record of a new facility are not in them. Those are left out, and told
-//! to whoever asks. Places that were taken, changed and given up come back.
+//! Events carry less than commands. Registrations, consents, policy rules, referral progress and
+//! new facilities cannot be rebuilt from them; such events are skipped and returned to the caller.
+//! Granted, changed and ended commitments are recovered.
 
 use crate::events::read::Shown;
 use crate::events::{Event, Happening};
@@ -23,12 +23,12 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl Ledger {
-    /// Does again what one batch of the journal tells, which covers the revisions after this one up
-    /// to `last`. Gives the events that could not be done again.
+    /// Replays one journal batch, which covers the revisions after the current one up to `last`.
+    /// Returns the events that could not be replayed.
     pub fn redo<'a>(&mut self, events: &'a [Event], last: Revision) -> Vec<&'a Event> {
         let mut left = Vec::new();
         for together in events.chunk_by(|one, next| one.revision == next.revision) {
-            // What was granted together is kept together, or not at all.
+            // Replay a group of grants entirely or not at all.
             let state = self.state();
             let grants = || together.iter().filter(|event| is_grant(event));
             let whole = grants().all(|event| state.has_place_for(event));
@@ -45,7 +45,7 @@ impl Ledger {
 
     fn redo_one(&mut self, event: &Event) -> bool {
         let act = self.act_of(&event.happening);
-        // The journal has them already.
+        // The emitted events are discarded, because the journal already has them.
         let mut told = Vec::new();
         let mut step = Step {
             state: self.state_mut(),
@@ -53,7 +53,7 @@ impl Ledger {
             revision: event.revision,
             moment: event.moment,
             author: event.author,
-            // Whoever asked was judged then.
+            // The caller was authorised when the event first happened.
             presence: Presence {
                 facility: event.office,
                 person: Added(event.happening.person()),
@@ -67,7 +67,7 @@ impl Ledger {
         }
     }
 
-    /// The command that has this event, where the event says all of it.
+    /// Returns the operation that produces this event, if the event has all of its data.
     fn act_of(&self, happening: &Happening) -> Option<Act> {
         Some(match happening {
             Happening::InstitutionPut { code, institution } => {
@@ -123,7 +123,7 @@ const fn is_grant(event: &Event) -> bool {
 }
 
 impl State {
-    /// Whether the place that was granted is known here.
+    /// Whether the granted place exists and the grant has not been applied yet.
     fn has_place_for(&self, granted: &Event) -> bool {
         let Happening::Granted { commitment, place, number, .. } = &granted.happening else {
             return false;
@@ -166,8 +166,8 @@ impl Step<'_> {
                 });
                 revoked.is_some()
             }
-            // A ward counts anew, and what falls due does so again by itself. What was shown or
-            // refused is in the journal alone.
+            // Nothing to replay: wards report again, timers fire again, and reads and denials exist
+            // only in the journal.
             Happening::CapacityProposed { .. }
             | Happening::ClaimHeld { .. }
             | Happening::BedsChanged { .. }
@@ -208,8 +208,8 @@ impl Step<'_> {
         }
     }
 
-    /// Takes the same place again, under the same numbers. Where what permitted it is not here, it
-    /// stands by the word that was given.
+    /// Replays a grant with its original IDs. If its legal basis is missing, the commitment is
+    /// marked as kept.
     fn grant_again(&mut self, event: &Event) -> bool {
         let Happening::Granted {
             commitment,
@@ -259,7 +259,7 @@ impl Step<'_> {
         true
     }
 
-    /// A basis as far as it is here.
+    /// Returns `basis` if it exists in this state, otherwise a `Kept` basis.
     fn standing(&self, basis: Basis) -> Basis {
         let permissions = &self.state.permissions;
         let here = match basis.kind {
@@ -280,7 +280,8 @@ impl Step<'_> {
         }
         let fits = (next..next.saturating_add(RESTORED_AGENDAS_SKIPPED)).contains(&agenda.0);
         self.state.next_agenda = if fits { agenda.0 } else { next };
-        // Overlaps were judged then: new hours lie over the slots that they dropped.
+        // Skip the overlap check, which passed originally: a new schedule overlaps the slots that
+        // it dropped.
         let facility = self.state.open_service(again.service).map(|service| service.facility);
         let facility = facility.ok().filter(|_| fits && again.judge_shape(self.moment).is_ok());
         facility
@@ -301,7 +302,7 @@ impl Step<'_> {
                 let fencing = self.revision;
                 self.state.set_deadline(id, *deadline);
                 self.state.commitments.update(id.0, |one| {
-                    // A booked bed that waits longer keeps its number.
+                    // Extending a booked bed does not change its fencing token.
                     if one.status == Status::Held {
                         one.fencing = fencing;
                     }

@@ -1,4 +1,4 @@
-//! Finding facilities and services, and what is committed there.
+//! Looking up, closing and reopening facilities and services.
 
 use super::{State, Step};
 use crate::limits::NAMED_COMMITMENTS_MAX;
@@ -10,7 +10,7 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 impl State {
-    /// A facility that takes part.
+    /// Returns a facility if it is open.
     pub fn open_facility(&self, id: FacilityId) -> Result<&Facility, Refusal> {
         let facility = self.facilities.get(u64::from(id.0)).ok_or(Refusal::UnknownFacility)?;
         if facility.status == FacilityStatus::Open {
@@ -20,14 +20,13 @@ impl State {
         }
     }
 
-    /// The facility that one was found to be: itself, unless it was merged into another, where its
-    /// code leads since.
+    /// Returns the facility that `id` was merged into, or `id` itself.
     pub fn survivor(&self, id: FacilityId) -> FacilityId {
         let code = self.facilities.get(u64::from(id.0)).map(|facility| facility.clues);
         code.and_then(|code| self.directory.get(&code)).copied().unwrap_or(id)
     }
 
-    /// A service that takes part, at a facility that does.
+    /// Returns a service if both it and its facility are open.
     pub fn open_service(&self, id: ServiceId) -> Result<&Service, Refusal> {
         let service = self.services.get(u64::from(id.0)).ok_or(Refusal::UnknownService)?;
         self.open_facility(service.facility)?;
@@ -47,7 +46,7 @@ impl State {
         Box::new(beds.into_iter().chain(agendas.flat_map(|agenda| agenda.taken.ids())))
     }
 
-    /// Refuses when anything is committed at one of these services, and names the first of it.
+    /// Rejects if any of these services has live commitments, listing the first few.
     pub fn nothing_stranded(
         &self,
         services: impl Iterator<Item = ServiceId>,
@@ -70,7 +69,7 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Closes a service and withdraws its hours and agendas; nothing may be committed there.
+    /// Closes a service and removes its schedule and agendas. It must have no live commitments.
     pub fn close(&mut self, id: ServiceId) {
         let agendas = self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Closed;
@@ -86,9 +85,8 @@ impl Step<'_> {
         self.state.note_vacancy(id);
     }
 
-    /// Opens a service again. There is nothing to be had until its ward reports or it publishes
-    /// slots: what the ward said before it was closed counts no more, even where heartbeats kept
-    /// it fresh since.
+    /// Reopens a service. It has no availability until it reports or publishes slots. Its earlier
+    /// report is invalid, even if heartbeats arrived since.
     pub fn open(&mut self, id: ServiceId) {
         self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Open;

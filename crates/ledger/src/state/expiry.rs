@@ -1,4 +1,4 @@
-//! What happens by itself, in the order in which it falls due.
+//! Timers, which fire in deadline order.
 
 use super::{State, Step};
 use crate::events::Happening;
@@ -10,37 +10,37 @@ use crate::model::{
     Moment, Place, ReferralId, Status,
 };
 
-/// What falls due.
+/// The subject of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub(crate) enum Due {
     /// A commitment's deadline.
     Commitment(CommitmentId),
-    /// The last slot of an agenda or of its week, and the time to say what became of it.
+    /// The eviction of an agenda, or of one of its weeks, after the period for reporting outcomes.
     Agenda(AgendaId),
-    /// The time of a person to say what becomes of a booking whose permission they withdrew.
+    /// The patient's deadline to keep or release a booking that lost its legal basis.
     Undecided(CommitmentId),
-    /// The time to answer a consent request.
+    /// The deadline to answer a consent request.
     ConsentRequest(ConsentRequestId),
-    /// The time to justify an emergency.
+    /// The deadline to justify an emergency.
     Justification(JustificationId),
-    /// A referral's clock. It comes last: a hold that ends at the same moment ends first, and says
-    /// so to its referral.
+    /// A referral's timer. It sorts last, so that a hold with the same deadline expires first and
+    /// updates its referral.
     Referral(ReferralId),
 }
 
 impl State {
-    /// When something falls due next.
+    /// Returns the time at which the next timer fires.
     pub fn next_due(&self) -> Option<Moment> {
         let deadline = self.deadlines.get_min().map(|(moment, _)| *moment);
         let deadline = deadline.filter(|moment| *moment < Moment::MAX);
-        // Who is to have an end has it with the next entry.
+        // An overdue booking that needs a deadline gets it with the next log entry.
         let endless = self.endless().map(|_| self.moment);
         let forgotten = self.oldest_ended().map(|(_, at)| at.plus_seconds(self.ended_seconds()));
         [deadline, endless, forgotten].into_iter().flatten().min()
     }
 
-    /// A booking whose patient was overdue before policy said for how long a bed is kept for them,
-    /// and how long that is in seconds. Those that have no end come last in the order of deadlines.
+    /// Returns a booking that became overdue before the policy set a time limit, and that limit in
+    /// seconds. Such bookings sort last in the deadline index.
     fn endless(&self) -> Option<(CommitmentId, u32)> {
         let Some((Moment::MAX, Due::Commitment(id))) = self.deadlines.get_max() else {
             return None;
@@ -48,29 +48,30 @@ impl State {
         Some((*id, self.permissions.policy()?.1.overdue_seconds.0?))
     }
 
-    /// How long an ended commitment is remembered.
+    /// Returns the retention of an ended commitment, in seconds.
     fn ended_seconds(&self) -> u64 {
         let corrected = self.level.supports(Feature::Corrections);
         if corrected { CORRECTION_SECONDS } else { ENDED_SECONDS }
     }
 
-    /// The longest ended commitment still remembered: its number in that order, and when it ended.
+    /// Returns the queue position and end time of the oldest retained ended commitment.
     fn oldest_ended(&self) -> Option<(u64, Moment)> {
         let (number, id) = self.ended.iter_from(0).next()?;
-        // An ended commitment's deadline says when it ended.
+        // An ended commitment's deadline holds its end time.
         self.commitments.get(id.0).map(|ended| (number, ended.deadline))
     }
 }
 
 impl Step<'_> {
-    /// Carries out what is due, at most [`EXPIRIES_PER_ENTRY_MAX`] of it: the rest waits for the
-    /// next entry, and meanwhile every check compares deadlines itself. `commands` is the size of
-    /// the entry: more is forgotten than it can end, so memory stays bounded at any rate.
+    /// Fires at most [`EXPIRIES_PER_ENTRY_MAX`] due timers. The rest wait for the next entry; until
+    /// then every check compares deadlines itself. `commands` is the entry's size. The eviction
+    /// budget exceeds the number of commitments that the entry can end, so memory stays bounded
+    /// under any load.
     pub fn expire(&mut self, commands: usize) {
         for _ in 0..EXPIRIES_PER_ENTRY_MAX {
             let first = self.state.deadlines.get_min().copied();
             let Some((due_at, due)) = first.filter(|(due_at, _)| *due_at <= self.moment) else {
-                // Nobody knows since when these are overdue: they have as long from now on.
+                // It is unknown when these became overdue, so their time limit starts now.
                 let Some((id, seconds)) = self.state.endless() else { break };
                 self.state.set_deadline(id, self.moment.plus_seconds(u64::from(seconds)));
                 continue;
@@ -112,17 +113,16 @@ impl Step<'_> {
         }
     }
 
-    /// A hold ends with all that were granted with it: they are confirmed or over together.
+    /// Expires a hold and the rest of its group, which is always confirmed or ended together.
     fn expire_hold(&mut self, id: CommitmentId) {
         let joined = self.state.commitments.get(id.0).map(|hold| hold.joined(id));
         joined.into_iter().flatten().for_each(|one| self.end(one, Ending::Expired));
     }
 
-    /// A person said nothing of a booking that lost what permitted it: policy decides, unless
-    /// something else permits it by now. Where it is only foreseen that their institution will
-    /// answer for them no longer, nothing is lost yet, and silence neither takes nor permits
-    /// anything: it rests on what permits the visit by now, or they may be asked again, and the day
-    /// decides.
+    /// Handles an undecided booking whose patient did not answer. It moves to another legal basis
+    /// if one exists; otherwise the policy's default applies. If the loss of coverage was only
+    /// predicted, the booking stays unchanged apart from its basis: the patient may be asked again,
+    /// and it is checked on the day of the visit.
     fn undecided_due(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else {
             unreachable!("a question belongs to a booking that is remembered")
@@ -154,7 +154,7 @@ impl Step<'_> {
         }
     }
 
-    /// Forgets ended commitments that are old enough, or too many.
+    /// Evicts ended commitments that are past their retention or over the limit.
     fn forget_ended(&mut self, commitments_max: usize) {
         for _ in 0..commitments_max {
             let Some((number, ended_at)) = self.state.oldest_ended() else {

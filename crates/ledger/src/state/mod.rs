@@ -1,4 +1,4 @@
-//! The ledger's records, and the few ways in which acts may change them.
+//! The ledger's records, and the primitives with which operations change them.
 
 pub(crate) mod bookings;
 mod catalogue;
@@ -39,21 +39,21 @@ use crate::model::{
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
 
-/// Everything that is replicated. A clone costs nothing and never changes.
+/// The whole replicated state. A clone is cheap and unaffected by later writes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct State {
     pub moment: Moment,
     pub revision: Revision,
     pub incarnation: u64,
-    /// Which behaviour is in force: every rule that came later than the first release asks it.
+    /// The enabled feature level. Every rule added after the first release checks it.
     pub level: FeatureLevel,
     pub journal: Journal,
-    /// The times that the cluster was restored, oldest first.
+    /// The cluster's restorations, oldest first.
     pub restorations: Vec<Restoration>,
     /// The revision at which institutions, facilities or services last changed.
     pub catalogue_revision: Revision,
     pub institutions: OrdMap<InstitutionCode, Institution>,
-    /// Every code, current and former, and the facility it leads to.
+    /// Maps every current and former code to its facility.
     pub directory: OrdMap<Clues, FacilityId>,
     pub facilities: PersistentArray<Facility>,
     pub services: PersistentArray<Service, 1>,
@@ -61,46 +61,45 @@ pub(crate) struct State {
     pub next_agenda: u32,
     /// The agendas in which each practitioner of a facility has slots. Derived.
     pub staffed: OrdSet<(FacilityId, u32, AgendaId)>,
-    /// What there is to be had of each service, at a glance. Derived.
+    /// The availability summary of each service. Derived.
     pub vacancies: Vacancies,
-    /// Who is on which waiting list. Derived.
+    /// The waiting lists that each person is on. Derived.
     pub waiting: OrdSet<(PersonId, ServiceId)>,
     pub commitments: PersistentArray<Commitment>,
     pub next_commitment: u64,
-    /// The live holds and bookings of people, under the number they were granted for. Derived.
+    /// Each person's live commitments, under the person ID used at grant time. Derived.
     pub owned: OrdSet<(PersonId, CommitmentId)>,
-    /// The remembered visits of each series, as (series, visit). Derived.
+    /// The retained visits of each series, as (series, visit). Derived.
     pub series: OrdSet<(CommitmentId, CommitmentId)>,
-    /// Commitments that have ended and are still remembered, oldest first, by a running number.
+    /// The eviction queue of ended commitments, oldest first, keyed by a running number.
     pub ended: PersistentArray<CommitmentId>,
     pub next_ended: u64,
     pub people: People,
     pub permissions: Permissions,
-    /// Envelopes by their commitment's number.
+    /// Envelopes by commitment ID.
     pub envelopes: PersistentArray<Envelope, 1>,
     /// Bytes of all envelopes. Derived.
     pub envelope_bytes: u64,
-    /// Envelopes by whom they identify, under the number their booking was made for. Derived.
+    /// Envelopes by patient, under the person ID of their booking. Derived.
     pub enveloped: OrdSet<(PersonId, CommitmentId)>,
     pub referrals: Referrals,
     pub logins: Logins,
     pub calendars: schedules::calendars::Calendars,
-    /// What falls due, and last those whose patient is overdue for as long as nobody says how long
-    /// that may be. Derived.
+    /// All timers, by deadline. Overdue bookings without a time limit sort last. Derived.
     pub deadlines: OrdSet<(Moment, Due)>,
     pub requests: Requests,
 }
 
-/// Where the journal stands: its head is part of the replicated state.
+/// The head of the journal, which is part of the replicated state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Journal {
-    /// Events written since the beginning.
+    /// The total number of events written.
     pub events: u64,
-    /// The hash that chains them all.
+    /// The latest hash of the chain over all events.
     pub head: [u8; 32],
 }
 
-/// One command being carried out.
+/// The context in which one command is applied.
 pub(crate) struct Step<'a> {
     pub state: &'a mut State,
     pub events: &'a mut Vec<Event>,
@@ -112,7 +111,7 @@ pub(crate) struct Step<'a> {
 }
 
 impl Step<'_> {
-    /// Records that something happened.
+    /// Emits an event.
     pub fn happened(&mut self, facility: Option<FacilityId>, happening: Happening) {
         self.events.push(Event {
             revision: self.revision,
@@ -144,7 +143,7 @@ impl State {
         .plus_some(self.calendars.digest())
     }
 
-    /// The digest computed afresh from every record.
+    /// Recomputes the digest from all records.
     pub fn recomputed_digest(&self) -> Digest {
         self.sum([
             self.facilities.recomputed_digest(),
@@ -175,11 +174,11 @@ impl State {
         for (number, table) in (2..).zip(tables) {
             sum = sum.plus(stamp(number, &table));
         }
-        // The first release, which computes the same digests, knows of no levels.
+        // The first release has no feature levels and must compute the same digest.
         if self.level > FeatureLevel::FIRST {
             sum = sum.plus(stamp(0, &self.level));
         }
-        // A cluster that never was restored keeps the digest that it had.
+        // Restorations add nothing to the digest of a cluster that was never restored.
         self.restorations.iter().fold(sum, |sum, one| sum.plus(stamp(1 << 16, one)))
     }
 }

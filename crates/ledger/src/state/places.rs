@@ -1,4 +1,4 @@
-//! Taking room and giving it up: the only code that writes what is taken.
+//! Checking, reserving and releasing the capacity of beds and slots.
 
 use super::{Due, State, Step};
 use crate::events::Happening;
@@ -20,10 +20,10 @@ impl State {
         Ok((id, service))
     }
 
-    /// Which service a place belongs to, without opening its record: it may lie far away in memory.
+    /// Returns the ID of a place's service without loading its record, which avoids a cache miss.
     pub fn service_at(&self, place: Place) -> Result<ServiceId, Refusal> {
         match place {
-            // Services are numbered without gaps, and never forgotten.
+            // Service IDs are dense, and services are never removed.
             Place::Bed(id) if u64::from(id.0) < self.services.len() => Ok(id),
             Place::Bed(_) => Err(Refusal::UnknownService),
             Place::Slot(slot) => Ok(self.agenda_of(slot)?.service),
@@ -35,7 +35,7 @@ impl State {
         if agenda.has(slot) { Ok(agenda) } else { Err(Refusal::UnknownSlot) }
     }
 
-    /// When a slot begins; [`Moment::ZERO`] for a bed.
+    /// Returns a slot's start time, or [`Moment::ZERO`] for a bed.
     pub fn start_of(&self, place: Place) -> Moment {
         match place {
             Place::Bed(_) => Moment::ZERO,
@@ -45,8 +45,8 @@ impl State {
         }
     }
 
-    /// Whether one more commitment may be granted here now, beside `taken` that the same command
-    /// takes. `beyond` skips the question whether there is room, and no other.
+    /// Checks that one more commitment can be granted here, in addition to `taken` places of the
+    /// same command. `beyond` skips only the capacity check.
     pub fn room(
         &self,
         place: Place,
@@ -57,7 +57,7 @@ impl State {
         self.room_for(Booker::default(), place, now, taken, beyond)
     }
 
-    /// The same for somebody who need not be a desk elsewhere.
+    /// Like `room`, but for a specific booker instead of a desk of another facility.
     pub fn room_for(
         &self,
         booker: Booker,
@@ -67,14 +67,15 @@ impl State {
         beyond: bool,
     ) -> Result<(), Refusal> {
         match place {
-            // An agenda is withdrawn with its service and its facility: where it is, they are open.
+            // Closing a service or facility withdraws its agendas, so an existing agenda implies
+            // that both are open.
             Place::Slot(slot) => slot_room(self.agenda_of(slot)?, slot, booker, now, taken, beyond),
             Place::Bed(id) => bed_room(self.open_service(id)?, now, taken, beyond),
         }
     }
 
-    /// Whether a bed of a service may be granted, as far as the service itself says: the services
-    /// of a closed facility are closed.
+    /// Checks that a bed can be granted, using only the service record. That suffices because
+    /// closing a facility closes its services.
     pub fn bed_room(service: &Service, now: Moment, beyond: bool) -> Result<(), Refusal> {
         if service.status != ServiceStatus::Open {
             return Err(Refusal::ServiceClosed);
@@ -82,19 +83,18 @@ impl State {
         bed_room(service, now, 0, beyond)
     }
 
-    /// Whether one more may be sent to a service beyond the room there is: how many may be there so
-    /// at once is policy's to say.
+    /// Whether the policy's limit allows one more patient over capacity at this service.
     pub fn may_crowd(&self, id: ServiceId) -> bool {
         let times = self.referral_times();
         let ward = self.services.get(u64::from(id.0)).and_then(|service| service.ward.as_ref());
         let (Some(policy), Some(ward)) = (&times.overcapacity.0, ward) else { return true };
-        // Whoever was there when the ward last had room to spare has a bed by now.
+        // Patients sent before the ward last had spare capacity have a bed by now.
         let since = ward.live.range(ward.eased_through.0.unwrap_or(0) + 1..);
         let live = since.filter_map(|(_, id)| self.commitments.get(id.0));
         live.filter(|one| one.is_beyond_room()).count() < policy.beds as usize
     }
 
-    /// Whether a ward has more free places than it keeps for its own institution's people.
+    /// Checks that a ward has more free beds than it reserves for its own institution's affiliates.
     pub fn beyond_reserve(&self, place: Place, taken: usize) -> Result<(), Refusal> {
         let Place::Bed(id) = place else { return Ok(()) };
         let service = self.services.get(u64::from(id.0)).ok_or(Refusal::UnknownService)?;
@@ -103,7 +103,7 @@ impl State {
         if reserved == 0 || free > taken + reserved { Ok(()) } else { Err(Refusal::Reserved) }
     }
 
-    /// The deadline of a booking here.
+    /// Returns the deadline of a booking at this place.
     pub fn booking_deadline(&self, place: Place, now: Moment, arrival_seconds: u32) -> Moment {
         match place {
             Place::Bed(_) => {
@@ -111,13 +111,13 @@ impl State {
                     if arrival_seconds == 0 { ARRIVAL_SECONDS_DEFAULT } else { arrival_seconds };
                 now.plus_seconds(u64::from(seconds))
             }
-            // It ends with its agenda, if nobody says before what became of it: a deadline of its
-            // own for each of a nation's appointments would cost more than it tells.
+            // An unreported appointment ends with its agenda. A timer per appointment would cost
+            // too much at national scale.
             Place::Slot(_) => Moment::MAX,
         }
     }
 
-    /// Moves a commitment's deadline, keeping the order of deadlines true.
+    /// Sets a commitment's deadline and updates the deadline index.
     pub fn set_deadline(&mut self, id: CommitmentId, deadline: Moment) {
         let before =
             self.commitments.update(id.0, |c| core::mem::replace(&mut c.deadline, deadline));
@@ -143,7 +143,7 @@ fn bed_room(service: &Service, now: Moment, taken: usize, beyond: bool) -> Resul
     if now.seconds_since(ward.heard) > limits::SILENT_AFTER_SECONDS {
         return Err(Refusal::StaleFacility);
     }
-    // No more are live than there ever were, and that number is at hand.
+    // The total ever granted bounds the live count and is cheaper to read.
     let ever = usize::try_from(ward.last_number).unwrap_or(usize::MAX).saturating_add(taken);
     let many = limits::LIVE_PER_WARD_MAX;
     if ever >= many && ward.live.len() + taken >= many {
@@ -178,7 +178,7 @@ fn slot_room(
 }
 
 impl Step<'_> {
-    /// Takes room for a commitment whose room was checked, and gives it its number.
+    /// Reserves capacity for a commitment that passed the capacity check, and returns its new ID.
     pub fn take(&mut self, mut commitment: Commitment, beyond: bool) -> CommitmentId {
         let id = CommitmentId(self.state.next_commitment);
         self.state.next_commitment += 1;
@@ -193,7 +193,7 @@ impl Step<'_> {
                     assert!(beyond || ward.available() > 0, "a bed was granted without room");
                     ward.last_number += 1;
                     Arc::make_mut(&mut ward.live).insert(ward.last_number, id);
-                    // Nobody has counted it yet, so it is subtracted from what the ward counted.
+                    // No report includes it yet, so it is subtracted from the reported free beds.
                     *ward.unaccounted += 1;
                     ward.last_number
                 });
@@ -243,19 +243,19 @@ impl Step<'_> {
         id
     }
 
-    /// Ends a live commitment and gives its room up. The end never adds to a number the ward
-    /// reported: a commitment the ward does not know of simply stops being subtracted, and one it
-    /// counted comes back with the ward's next word.
+    /// Ends a live commitment and releases its place. This never increases a reported count: an
+    /// unreported commitment just stops being subtracted, and a reported one is freed by the ward's
+    /// next report or acknowledgement.
     pub fn end(&mut self, id: CommitmentId, ending: Ending) {
         self.state.set_deadline(id, Moment::MAX);
         self.decided(id);
         let moment = self.moment;
         let ended = self.state.commitments.update(id.0, |commitment| {
             assert!(commitment.status.is_live(), "a commitment ended twice");
-            // Few live for a referral: only of those is it remembered how they stood.
+            // Clone the previous state only for the few commitments that have a referral.
             let referred = commitment.referral().map(|_| commitment.clone());
             commitment.status = Status::Ended(ending);
-            // Nothing falls due any more: from here on this says when it ended.
+            // From here on, the deadline holds the end time.
             commitment.deadline = moment;
             let (place, number, person) = (commitment.place, commitment.number, commitment.person);
             (place, number, person, commitment.basis().copied(), referred)
@@ -313,8 +313,8 @@ impl Step<'_> {
         }
     }
 
-    /// The service, the facility and the beginning of a place that is known to exist: a live
-    /// commitment's. An ended one may be remembered longer than its agenda.
+    /// Returns the service, facility and start time of a live commitment's place. Do not use it for
+    /// an ended commitment, which may outlive its agenda.
     pub fn whereabouts(&self, place: Place) -> (ServiceId, FacilityId, Moment) {
         let known = match place {
             Place::Bed(id) => {

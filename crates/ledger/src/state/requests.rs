@@ -1,7 +1,7 @@
-//! What was asked before, so that a retry has the first one's outcome, in bounded memory.
+//! Request deduplication in bounded memory, so that a retry gets the outcome of the first attempt.
 //!
-//! A UUIDv7 carries its own age. What is forgotten is forgotten oldest first, and the *floor* rises
-//! to it: a request below the floor is refused, so a late retry can never be carried out twice.
+//! A UUIDv7 contains its creation time. Entries are evicted oldest first, and the *floor* rises
+//! past them. Requests below the floor are rejected, so a late retry is never applied twice.
 
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, stamp};
@@ -16,56 +16,56 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 use imbl::OrdMap;
 
-/// What a command answered the first time.
+/// The cached outcome of a command's first attempt.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Receipt {
-    /// A fingerprint of the body, by which a reused id is told from a retry.
+    /// A hash of the command, which distinguishes a retry from a reused ID.
     pub fingerprint: u64,
-    /// Where in the log it took effect.
+    /// The revision at which it took effect.
     pub revision: Revision,
-    /// What it answered.
+    /// The command's outcome.
     pub outcome: Outcome,
 }
 
-/// What is remembered of one bulk stream.
+/// The deduplication state of one bulk stream.
 #[derive(Clone, Debug, Default)]
 pub struct Stream {
-    /// The lowest sequence that may still be asked about or carried out.
+    /// The lowest sequence number that is still accepted.
     pub first: u64,
-    /// When it was last used, to the minute.
+    /// The time of its last use, accurate to a minute.
     pub used: Moment,
     /// Outcomes by sequence.
     pub receipts: PersistentArray<Receipt>,
 }
 
-/// Receipts a stream keeps however many streams there are.
+/// Minimum outcomes cached per stream, regardless of the number of streams.
 const STREAM_WINDOW_MIN: u64 = 1_024;
-/// How exactly a stream's last use is noted, so that not every command touches the order of use.
+/// Resolution of a stream's last-use time, so that not every command updates the LRU index.
 const STREAM_USE_SECONDS: u64 = 60;
 
-/// What is remembered of all requests.
+/// The deduplication state of all requests.
 #[derive(Clone, Debug, Default)]
 pub struct Requests {
     unique: OrdMap<u128, Receipt>,
-    /// Unique requests made before this many milliseconds since 1970 are refused.
+    /// Unique requests created before this time, in milliseconds since 1970, are rejected.
     floor_millis: u64,
     streams: OrdMap<u128, Stream>,
     by_use: OrdMap<(Moment, Reverse<u128>), ()>,
-    /// Streams made before this are refused unless they are remembered.
+    /// Unknown streams created before this time are rejected.
     stream_floor_millis: u64,
     digest: Digest,
 }
 
 /// Whether a request was seen before.
 pub(crate) enum Seen {
-    /// It was, and had this answer.
+    /// The request is a retry, with this cached outcome.
     Before(Receipt),
-    /// It was not.
+    /// The request is new.
     Never,
 }
 
 impl Requests {
-    /// Looks a request up, judging its id by the log's moment.
+    /// Looks up a request, and validates a new ID against the log's time.
     pub(crate) fn look(
         &self,
         request: &RequestId,
@@ -81,7 +81,7 @@ impl Requests {
         }
     }
 
-    /// What this request answered, as far as it is remembered.
+    /// Returns a request's cached outcome, if it is still retained.
     pub(crate) fn receipt(&self, request: &RequestId) -> Option<&Receipt> {
         match request {
             RequestId::Natural => None,
@@ -112,7 +112,7 @@ impl Requests {
         }
     }
 
-    /// Remembers what a request answered, and forgets what there is no room for.
+    /// Caches a request's outcome, evicting older stream entries if needed.
     pub(crate) fn remember(&mut self, request: &RequestId, receipt: Receipt, now: Moment) {
         match request {
             RequestId::Natural => {}
@@ -127,16 +127,16 @@ impl Requests {
         }
     }
 
-    /// Whether there is no room for another stream: every one of them is in use. What a clock that
-    /// is ahead made is no younger than the present by the time it may be forgotten, so the floor
-    /// never refuses a stream that is made now.
+    /// Whether the stream table is full and no stream is idle enough to evict. The idle threshold
+    /// equals the allowed clock skew, so an eviction never raises the floor above a stream created
+    /// now.
     fn is_crowded(&self, now: Moment) -> bool {
         let idle =
             self.idlest().is_some_and(|(used, _)| now.seconds_since(used) > REQUEST_AHEAD_SECONDS);
         self.streams.len() >= STREAMS_MAX && !idle
     }
 
-    /// The stream that was not used for longest, and since when.
+    /// Returns the last-use time and ID of the least recently used stream.
     fn idlest(&self) -> Option<(Moment, u128)> {
         self.by_use.get_min().map(|((used, Reverse(id)), ())| (*used, *id))
     }
@@ -171,7 +171,7 @@ impl Requests {
         }
         let before = stream.receipts.digest();
         stream.receipts.insert(sequence, receipt);
-        // Two go for one that comes, so a window that has become smaller is reached gradually.
+        // Evict up to two per insertion, so that a window that has shrunk is reached gradually.
         for _ in 0..2 {
             let Some(oldest) = stream.receipts.iter_from(0).next().map(|(number, _)| number) else {
                 break;
@@ -185,8 +185,8 @@ impl Requests {
         self.digest = self.digest.minus(before.0).plus(stream.receipts.digest().0);
     }
 
-    /// What was asked before this moment is answered where the answer is remembered, and not
-    /// carried out any more: whether it was, nobody here knows.
+    /// Rejects all requests created before `now` that have no cached outcome, because it is unknown
+    /// whether they were applied.
     pub(crate) fn close(&mut self, now: Moment) {
         let millis = now.micros() / 1_000;
         self.floor_millis = self.floor_millis.max(millis);
@@ -199,7 +199,8 @@ impl Requests {
         }
     }
 
-    /// Forgets what is too old or too much: a bounded number of requests each time.
+    /// Evicts entries that are too old or over the limit, at most `requests_max` unique requests
+    /// per call.
     pub(crate) fn forget(&mut self, now: Moment, requests_max: usize) {
         let oldest = (now.micros() / 1_000).saturating_sub(REQUEST_SECONDS * 1_000);
         for _ in 0..requests_max {
@@ -219,7 +220,7 @@ impl Requests {
         }
     }
 
-    /// How many unique requests, streams and receipts of streams are remembered.
+    /// Returns the number of retained unique requests and streams.
     pub(crate) fn len(&self) -> (usize, usize) {
         (self.unique.len(), self.streams.len())
     }
@@ -228,7 +229,7 @@ impl Requests {
         self.digest.plus(self.floor_millis).plus(self.stream_floor_millis.rotate_left(32))
     }
 
-    /// The digest of the receipts, computed afresh.
+    /// Recomputes the digest from all cached outcomes.
     pub(crate) fn recomputed_digest(&self) -> Digest {
         let unique = self.unique.iter().map(|(uuid, receipt)| unique_stamp(*uuid, receipt));
         let streams = self.streams.values().map(|s| s.receipts.recomputed_digest().0);
@@ -251,18 +252,18 @@ impl Requests {
         self.streams.iter().map(|(id, stream)| (*id, stream))
     }
 
-    /// An empty memory with these floors, to be filled from a checkpoint.
+    /// Creates an empty table with these floors, to be filled from a checkpoint.
     pub(crate) fn restored(floor_millis: u64, stream_floor_millis: u64) -> Self {
         Self { floor_millis, stream_floor_millis, ..Self::default() }
     }
 
-    /// Puts a receipt of a checkpoint back; false when there is one already.
+    /// Restores a cached outcome from a checkpoint. Returns `false` for a duplicate.
     pub(crate) fn restore_unique(&mut self, uuid: u128, receipt: Receipt) -> bool {
         self.digest = self.digest.plus(unique_stamp(uuid, &receipt));
         self.unique.insert(uuid, receipt).is_none()
     }
 
-    /// Puts a stream of a checkpoint back; false when there is one already.
+    /// Restores a stream from a checkpoint. Returns `false` for a duplicate.
     pub(crate) fn restore_stream(&mut self, id: u128, first: u64, used: Moment) -> bool {
         self.by_use.insert((used, Reverse(id)), ());
         self.streams
@@ -270,7 +271,8 @@ impl Requests {
             .is_none()
     }
 
-    /// Puts a stream's receipt of a checkpoint back; false when there is one, or no such stream.
+    /// Restores a stream's cached outcome from a checkpoint. Returns `false` for a duplicate or an
+    /// unknown stream.
     pub(crate) fn restore_receipt(&mut self, id: u128, sequence: u64, receipt: Receipt) -> bool {
         let Some(stream) = self.streams.get_mut(&id) else {
             return false;

@@ -14,10 +14,10 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// The numbers of a checkpoint that belong to no record.
+/// The counters and other checkpoint data that belong to no record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meta {
-    /// The moment of the last entry.
+    /// The timestamp of the last log entry.
     pub moment: Moment,
     /// The revision of the last command.
     pub revision: Revision,
@@ -25,51 +25,51 @@ pub struct Meta {
     pub incarnation: u64,
     /// The feature level in force.
     pub level: FeatureLevel,
-    /// Where the journal stood.
+    /// The head of the journal.
     pub journal: Journal,
-    /// When the catalogue last changed.
+    /// The revision at which the catalogue last changed.
     pub catalogue_revision: Revision,
-    /// The next agenda's number.
+    /// The next agenda ID.
     pub next_agenda: u32,
-    /// The next commitment's number.
+    /// The next commitment ID.
     pub next_commitment: u64,
-    /// The number of the next ended commitment in the order of ending.
+    /// The next position in the eviction queue of ended commitments.
     pub next_ended: u64,
-    /// Unique requests made before this many milliseconds since 1970 are refused.
+    /// Unique requests created before this time, in milliseconds since 1970, are rejected.
     pub request_floor_millis: u64,
-    /// Streams made before this many milliseconds since 1970 are refused.
+    /// Streams created before this time, in milliseconds since 1970, are rejected.
     pub stream_floor_millis: u64,
-    /// The next consent's number.
+    /// The next consent ID.
     pub next_consent: u64,
-    /// The next judicial order's number.
+    /// The next judicial order ID.
     pub next_order: u64,
-    /// The next consent request's number.
+    /// The next consent request ID.
     pub next_consent_request: u64,
-    /// The next justification's number.
+    /// The next justification ID.
     pub next_justification: u64,
-    /// The next referral's number.
+    /// The next referral ID.
     pub next_referral: u64,
-    /// The times that the cluster was restored, oldest first.
+    /// The cluster's restorations, oldest first.
     pub restorations: Vec<Restoration>,
-    /// The digest of the whole.
+    /// The digest of the whole state.
     pub digest: Digest,
 }
 
-/// Why the records make no ledger.
+/// An error from loading a checkpoint's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestoreError {
-    /// A record came twice, or one that it belongs to did not come before it.
+    /// A record is a duplicate, or refers to one that was not loaded before it.
     Misplaced {
         /// The table it belongs to.
         table: &'static str,
-        /// Its number.
+        /// The record's key.
         number: u64,
     },
-    /// The records' digest is not the checkpoint's.
+    /// The digest of the loaded records differs from the checkpoint's.
     DigestDiffers {
-        /// The checkpoint's.
+        /// The digest stored in the checkpoint.
         expected: Digest,
-        /// The records'.
+        /// The digest of the loaded records.
         found: Digest,
     },
 }
@@ -89,8 +89,8 @@ impl fmt::Display for RestoreError {
 
 impl core::error::Error for RestoreError {}
 
-/// Takes a checkpoint's records, table by table in the order of its methods, and rebuilds what is
-/// derived from them.
+/// Loads a checkpoint's records and rebuilds the derived state. Tables must be loaded in the order
+/// of the methods.
 #[derive(Debug)]
 pub struct Restorer {
     state: State,
@@ -98,7 +98,7 @@ pub struct Restorer {
 }
 
 impl Restorer {
-    /// Begins with a checkpoint's numbers.
+    /// Starts a restore from a checkpoint's metadata.
     #[must_use]
     pub fn new(meta: &Meta) -> Self {
         let state = State {
@@ -130,21 +130,22 @@ impl Restorer {
         Self { state, expected: meta.digest }
     }
 
-    /// An institution.
+    /// Loads an institution.
     pub fn institution(&mut self, code: InstitutionCode, institution: Institution) {
         self.state.institutions.insert(code, institution);
     }
 
-    /// A facility; its codes enter the directory.
+    /// Loads a facility and adds its codes to the directory.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn facility(&mut self, id: FacilityId, facility: Facility) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         fresh("facilities", number, self.state.facilities.get(number).is_none())?;
         let former: Vec<Clues> = facility.aliases.iter().map(|alias| alias.clues).collect();
         for clues in former.into_iter().chain([facility.clues]) {
-            // A merged facility keeps its own code as its name, but the code leads to the other.
+            // A merged facility keeps its code for display, but the code resolves to the surviving
+            // facility.
             if facility.status != crate::model::FacilityStatus::Merged {
                 self.state.directory.insert(clues, id);
             }
@@ -153,10 +154,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// A service, without what is derived.
+    /// Loads a service and resets its derived fields.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn service(&mut self, id: ServiceId, mut service: Service) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         fresh("services", number, self.state.services.get(number).is_none())?;
@@ -169,10 +170,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// An agenda, without what is derived.
+    /// Loads an agenda and resets its derived fields.
     ///
     /// # Errors
-    /// When its number came before or its service did not.
+    /// Fails on a duplicate ID or a missing service.
     pub fn agenda(&mut self, id: AgendaId, mut agenda: Agenda) -> Result<(), RestoreError> {
         let number = u64::from(id.0);
         fresh("agendas", number, self.state.agendas.get(number).is_none())?;
@@ -188,10 +189,11 @@ impl Restorer {
         Ok(())
     }
 
-    /// A commitment; its place counts it again if it is live. Commitments come in order.
+    /// Loads a commitment and, if it is live, adds it to its ward or agenda. Commitments must be
+    /// loaded in ID order.
     ///
     /// # Errors
-    /// When its number came before or its place did not.
+    /// Fails on a duplicate ID or a missing place.
     pub fn commitment(
         &mut self,
         id: CommitmentId,
@@ -232,10 +234,10 @@ impl Restorer {
         }
     }
 
-    /// An ended commitment's place in the order of ending.
+    /// Loads an ended commitment's position in the eviction queue.
     ///
     /// # Errors
-    /// When the number came before, or the commitment did not come or has not ended.
+    /// Fails on a duplicate position, or if the commitment is missing or live.
     pub fn ended(&mut self, number: u64, id: CommitmentId) -> Result<(), RestoreError> {
         let ended = self.state.commitments.get(id.0);
         let ended = ended.is_some_and(|c| matches!(c.status, Status::Ended(_)));
@@ -244,26 +246,26 @@ impl Restorer {
         Ok(())
     }
 
-    /// What a unique request answered.
+    /// Loads a unique request's cached outcome.
     ///
     /// # Errors
-    /// When it came before.
+    /// Fails on a duplicate.
     pub fn unique(&mut self, uuid: u128, receipt: Receipt) -> Result<(), RestoreError> {
         fresh("requests", uuid as u64, self.state.requests.restore_unique(uuid, receipt))
     }
 
-    /// A bulk stream.
+    /// Loads a bulk stream.
     ///
     /// # Errors
-    /// When it came before.
+    /// Fails on a duplicate.
     pub fn stream(&mut self, id: u128, first: u64, used: Moment) -> Result<(), RestoreError> {
         fresh("streams", id as u64, self.state.requests.restore_stream(id, first, used))
     }
 
-    /// What a command of a stream answered.
+    /// Loads the cached outcome of a stream's command.
     ///
     /// # Errors
-    /// When it came before or its stream did not.
+    /// Fails on a duplicate or a missing stream.
     pub fn stream_receipt(
         &mut self,
         id: u128,
@@ -274,10 +276,10 @@ impl Restorer {
         fresh("stream receipts", sequence, fits)
     }
 
-    /// A person.
+    /// Loads a person.
     ///
     /// # Errors
-    /// When their number came before.
+    /// Fails on a duplicate ID.
     pub fn person(&mut self, id: PersonId, person: Person) -> Result<(), RestoreError> {
         let free = self.state.people.record(id).is_none();
         fresh("people", id.key() as u64, free)?;
@@ -285,20 +287,20 @@ impl Restorer {
         Ok(())
     }
 
-    /// Where an institution's feed stands.
+    /// Loads the position of an institution's feed.
     pub fn feed(&mut self, institution: InstitutionCode, feed: Feed) {
         self.state.people.feeds.insert(institution, feed);
     }
 
-    /// A credential that is void before its time.
+    /// Loads an entry of the credential revocation list.
     pub fn voided(&mut self, until: Day, person: PersonId, generation: u16) {
         self.state.people.void(person, generation, until);
     }
 
-    /// A version of the policy. They come in order.
+    /// Loads a policy version. Versions must be loaded in order.
     ///
     /// # Errors
-    /// When it is not the next one.
+    /// Fails if it is not the next version.
     pub fn policy(&mut self, version: PolicyVersion, policy: Policy) -> Result<(), RestoreError> {
         let number = u64::from(version.0);
         let policies = &mut self.state.permissions.policies;
@@ -307,20 +309,20 @@ impl Restorer {
         Ok(())
     }
 
-    /// Whose tokens were ended, and when.
+    /// Loads a token revocation.
     pub fn logins_ended(&mut self, author: Author, at: Moment) {
         self.state.logins.insert(author, at);
     }
 
-    /// A calendar that has an address.
+    /// Loads a calendar feed.
     pub fn calendar(&mut self, owner: CalendarOwner, calendar: Calendar) {
         self.state.calendars.put(owner, Some(calendar));
     }
 
-    /// A consent.
+    /// Loads a consent.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn consent(&mut self, id: ConsentId, consent: Consent) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
         fresh("consents", id.0, permissions.consents.get(id.0).is_none())?;
@@ -330,10 +332,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// A judicial order.
+    /// Loads a judicial order.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn order(&mut self, id: OrderId, order: Order) -> Result<(), RestoreError> {
         let permissions = &mut self.state.permissions;
         fresh("orders", id.0, permissions.orders.get(id.0).is_none())?;
@@ -342,10 +344,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// A consent request that waits for its answer.
+    /// Loads a pending consent request.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn consent_request(
         &mut self,
         id: ConsentRequestId,
@@ -359,10 +361,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// A justification that is owed.
+    /// Loads a pending justification.
     ///
     /// # Errors
-    /// When its number came before.
+    /// Fails on a duplicate ID.
     pub fn justification(
         &mut self,
         id: JustificationId,
@@ -377,10 +379,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// The envelope of a commitment.
+    /// Loads a commitment's envelope.
     ///
     /// # Errors
-    /// When it came before, or its commitment did not come or is for nobody.
+    /// Fails on a duplicate, or if the commitment is missing or has no patient.
     pub fn envelope(&mut self, id: CommitmentId, envelope: Envelope) -> Result<(), RestoreError> {
         let person = self.state.commitments.get(id.0).and_then(|commitment| commitment.person);
         let new = person.is_some() && self.state.envelopes.get(id.0).is_none();
@@ -391,10 +393,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// A referral; it is filed where it is looked for.
+    /// Loads and indexes a referral.
     ///
     /// # Errors
-    /// When its number came before, or is yet to come.
+    /// Fails on a duplicate or not yet assigned ID.
     pub fn referral(&mut self, id: ReferralId, referral: Referral) -> Result<(), RestoreError> {
         let referrals = &self.state.referrals;
         let fits = id.0 < referrals.next && referrals.records.get(id.0).is_none();
@@ -403,10 +405,10 @@ impl Restorer {
         Ok(())
     }
 
-    /// The ledger.
+    /// Rebuilds the remaining derived state and returns the result.
     ///
     /// # Errors
-    /// When the records' digest is not the checkpoint's.
+    /// Fails if the records' digest differs from the checkpoint's.
     pub(crate) fn finish(mut self) -> Result<State, RestoreError> {
         for (.., agenda) in self.state.staffed.clone() {
             self.state.refresh_busy(agenda);

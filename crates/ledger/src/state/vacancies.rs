@@ -1,34 +1,35 @@
-//! Which services have something to be had: what a search asks before it looks, and where it looks
-//! for what is rare, instead of at a nation.
+//! The availability index. Searches use it to filter services, and to find scarce places without
+//! scanning the whole country.
 
 use super::State;
 use crate::collections::persistent_array::PersistentArray;
 use crate::model::{Moment, ServiceClass, ServiceId, Vacancy};
 use imbl::{OrdMap, OrdSet};
 
-/// Services a word has room for, at four bits each.
+/// Services per 64-bit word, at four bits each.
 const PER_WORD: u64 = 16;
 
-/// Words that are one record, so that a quarter of a million services are two steps away.
+/// Words per record, chosen to keep the tree shallow for a quarter of a million services.
 const WORDS: u64 = 8;
 
-/// Services whose first free slot has passed that are looked at again, ten times a second: a
-/// nation's 310,000 within the hour.
+/// Services refreshed per batch after their first free slot has passed. At ten batches a second,
+/// all 310,000 services are covered within an hour.
 const RENEWED_AT_ONCE: usize = 16;
 
-/// What there is to be had, at a glance. Derived.
+/// The availability summaries of all services. Derived.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Vacancies {
     roomy: OrdMap<ServiceClass, OrdSet<ServiceId>>,
     bits: PersistentArray<[u64; WORDS as usize], 8>,
-    /// For services with slots: none that has room begins earlier, but for what has begun.
+    /// A lower bound for the start of each appointment service's next free slot.
     opens: PersistentArray<Moment, 64>,
-    /// The same by class and in order, to the hour, so that most bookings leave it as it is.
+    /// The same bounds by class, sorted and rounded to the hour so that most bookings do not change
+    /// them.
     soonest: OrdMap<ServiceClass, OrdSet<(Moment, ServiceId)>>,
 }
 
 impl Vacancies {
-    /// Those of a class that have room.
+    /// Returns the services of a class that have availability.
     pub fn roomy(&self, class: ServiceClass) -> Option<&OrdSet<ServiceId>> {
         self.roomy.get(&class)
     }
@@ -39,13 +40,14 @@ impl Vacancies {
         words.map_or(Vacancy::Nothing, |words| Vacancy::from_bits(words[word] >> shift))
     }
 
-    /// Before this moment, none of a service's slots that are to come has room. It may be earlier
-    /// than it could be said, and is for beds.
+    /// Returns a lower bound for the start of a service's next free slot. It may be too early, as
+    /// it always is for bed services.
     pub fn opens(&self, id: ServiceId) -> Moment {
         self.opens.get(u64::from(id.0)).copied().unwrap_or(Moment::ZERO)
     }
 
-    /// The services of a class that may have a free slot, by the hour before which they have none.
+    /// Returns the services of a class that may have a free slot, sorted by the hour of their lower
+    /// bound.
     pub fn soonest(&self, class: ServiceClass) -> impl Iterator<Item = (Moment, ServiceId)> {
         self.soonest.get(&class).into_iter().flatten().copied()
     }
@@ -62,7 +64,7 @@ impl Vacancies {
         }
     }
 
-    /// How many are listed by class, whatever the bits say.
+    /// Returns the number of services in the per-class lists, independently of the summary bits.
     pub fn listed(&self) -> usize {
         self.roomy.values().map(OrdSet::len).sum()
     }
@@ -85,20 +87,20 @@ impl Vacancies {
     }
 }
 
-/// When the hour of a moment begins.
+/// Rounds a timestamp down to the hour.
 const fn hour(moment: Moment) -> Moment {
     Moment::from_seconds(moment.seconds() / 3_600 * 3_600)
 }
 
-/// In which record a service is, in which of its words, and where there.
+/// Returns the record index, word index and bit offset of a service's summary.
 const fn at(id: ServiceId) -> (u64, usize, u64) {
     let (number, word) = (id.0 as u64, id.0 as u64 / PER_WORD);
     (word / WORDS, (word % WORDS) as usize, number % PER_WORD * 4)
 }
 
 impl State {
-    /// To be called whenever a slot that begins at `start` may have got room or lost it. What is
-    /// known is found again if it may be wrong, or if the slot it speaks of has begun.
+    /// Must be called whenever the availability of a slot starting at `start` may have changed.
+    /// Recomputes the service's lower bound if it may be wrong or has passed.
     pub fn note_slot(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let known = self.vacancies.opens(id);
         if known <= now || (now < start && start <= known) {
@@ -106,7 +108,7 @@ impl State {
         }
     }
 
-    /// To be called when a service has a new agenda, whose first slot begins at `start`.
+    /// Must be called when a service gets a new agenda whose first slot starts at `start`.
     pub fn note_agenda(&mut self, id: ServiceId, start: Moment, now: Moment) {
         let known = self.vacancies.opens(id);
         if known <= now || start < known {
@@ -114,7 +116,7 @@ impl State {
         }
     }
 
-    /// Finds a service's first slot with room after this moment.
+    /// Recomputes the start of a service's first free slot after `now`.
     pub fn find_opening(&mut self, id: ServiceId, now: Moment) {
         let number = u64::from(id.0);
         let Some(service) = self.services.get(number) else {
@@ -127,8 +129,9 @@ impl State {
         self.vacancies.set_opens(service.profile.kind.class(), id, first);
     }
 
-    /// Finds the next free slot of some services whose first one went unused: all evening every
-    /// search would else take them for having room now. To be called before time moves on to `now`.
+    /// Refreshes a batch of services whose first free slot passed unused. Otherwise every search
+    /// that evening would treat them as available now. Call this before advancing the time to
+    /// `now`.
     pub fn renew_openings(&mut self, now: Moment) {
         if now.micros() / 100_000 == self.moment.micros() / 100_000 {
             return;
@@ -140,7 +143,7 @@ impl State {
         }
     }
 
-    /// To be called whenever what there is to be had of a service may have changed.
+    /// Must be called whenever a service's availability summary may have changed.
     pub fn note_vacancy(&mut self, id: ServiceId) {
         let Some(service) = self.services.get(u64::from(id.0)) else {
             return;

@@ -1,4 +1,4 @@
-//! Institutions, facilities, services: what changes, and what refuses to strand a commitment.
+//! Changes to institutions, facilities and services, which must never strand a commitment.
 
 use super::check;
 use super::script::{BEGINNING, Script};

@@ -1,4 +1,4 @@
-//! Feature levels: raised once, never back, and asked for before anything that came later.
+//! Feature levels only increase, and every newer operation requires its level.
 
 use super::check;
 use super::recovery::restoring::check_restored;
@@ -28,7 +28,7 @@ fn a_level_is_raised_once_and_never_goes_back() {
     check_restored(&script.ledger);
 }
 
-/// A node of the first release computes the same digests as long as its level is in force.
+/// A node of the first release must compute the same digests while the first level is in force.
 #[test]
 fn the_first_level_leaves_no_trace_in_the_digest() {
     let (mut first, mut second) = (Ledger::new(7), Ledger::new(7));
@@ -54,7 +54,7 @@ fn what_came_later_waits_for_its_level() {
     assert!(matches!(ask(Act::Tick), Outcome::Done(_)));
 }
 
-/// Deciding by older rules than the others would be worse.
+/// Stopping is safer than applying older rules than the other nodes.
 #[test]
 fn a_level_that_is_not_known_stops_the_node() {
     let stopped = std::panic::catch_unwind(|| check("0 o1 level 9999 => ok"));

@@ -1,4 +1,4 @@
-//! Tables of commands and outcomes, and properties, over the public face of the ledger.
+//! Table-driven and property tests of the ledger's public interface.
 
 pub(crate) mod beds;
 pub(crate) mod bookings;

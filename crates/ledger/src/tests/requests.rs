@@ -1,4 +1,4 @@
-//! The same request has one outcome; what is too old, too early or malformed is refused.
+//! Request deduplication, and rejection of request IDs that are too old, too new or malformed.
 
 use super::check;
 
@@ -114,7 +114,7 @@ fn the_idlest_stream_makes_room_and_never_repeats_itself() {
     use crate::model::{Moment, RequestId};
     use crate::{Act, Command, Ledger, Refusal};
     let at = |seconds: u64| Moment::from_seconds(1_000_000 + seconds);
-    // Clocks differ: some of the streams are made as far ahead as they may be.
+    // Simulate clock skew: some stream IDs are as far in the future as allowed.
     let stream = |made: u64, number: u64| {
         let ahead = number % 7 * REQUEST_AHEAD_SECONDS / 6;
         let millis = u128::from((at(made).micros() / 1_000) + ahead * 1_000);
@@ -134,12 +134,12 @@ fn the_idlest_stream_makes_room_and_never_repeats_itself() {
     let soon = REQUEST_AHEAD_SECONDS;
     assert_eq!(ask(soon, stream(soon, 0)).1, Refusal::TooManyStreams.into());
 
-    // Whoever comes later finds room, even with a clock that is right while others' are not.
+    // Later streams are accepted, even with an accurate clock while others are skewed.
     let later = soon + 1;
     for number in 0..100 {
         assert_eq!(ask(later, stream(later, 7 * number)).1, crate::Done::Plain.into());
     }
-    // A late retry has the first answer or none; nothing is carried out twice.
+    // A late retry gets the cached outcome or is rejected; nothing is applied twice.
     let again: alloc::vec::Vec<_> = (0..many).map(|n| ask(later, stream(0, n))).collect();
     let forgotten = again.iter().zip(&before).filter(|(again, before)| again != before);
     assert_eq!(forgotten.clone().count(), 100);

@@ -1,4 +1,4 @@
-//! Who may do what to whom: by role, and by what they are to the person or the place.
+//! Authorisation by role, and by the caller's relationship to the person or place.
 
 use super::check;
 use super::script::Script;
@@ -8,7 +8,7 @@ use crate::{Act, Happening};
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
-/// Persons 1 and 2 are of IMS; the agenda is of IMB.
+/// Persons 1 and 2 are covered by IMS; the agenda belongs to IMB.
 const LAW: &str = "
     0 o1 level 3 => ok
     0 o1 policy consent:all:all asking:hold:all emergency:hold+book+receive:booking => policy 1
@@ -22,8 +22,8 @@ fn law(table: &str) -> Script {
     check(&[LAW, table].concat())
 }
 
-/// Numbers of questions, permissions and bookings follow each other: whoever has none of the places
-/// they are about says whose word it is.
+/// IDs are sequential and guessable, so a caller who owns no affected commitment must name the
+/// person.
 #[test]
 fn a_bare_number_does_not_speak_for_somebody() {
     law("
@@ -40,7 +40,7 @@ fn a_bare_number_does_not_speak_for_somebody() {
         4 c9 decide 0 keep named=2 => OtherPerson
         4 d1 decide 0 keep via=counter witness=2 => kept 1 released 0 undecided 0
     ");
-    // Who took the place may bring the answer as they did before, and so may the register.
+    // The hold's author and operators may relay the answer without naming the person.
     law("
         0 d1 hold 0-0 person=1 ask=yes for=600 => granted 0 at 0
         0 d2 hold 0-1 person=2 ask=yes for=600 => granted 1 at 0
@@ -62,7 +62,7 @@ fn nobody_but_they_and_the_register_has_somebody_erased() {
     ");
 }
 
-/// What a desk booked for somebody is theirs to move and to cancel, and stays the desk's to see to.
+/// A patient can move and cancel what a desk booked, and the desk stays its author.
 #[test]
 fn a_patient_moves_and_cancels_what_a_desk_booked() {
     let script = law("
@@ -81,7 +81,7 @@ fn a_patient_moves_and_cancels_what_a_desk_booked() {
     assert_eq!(moved.map(|author| (author.principal, author.role)), Some((1, Role::Desk)));
 }
 
-/// A mistyped number would put one's papers with the other's.
+/// A mistyped ID must not mix up two patients' records.
 #[test]
 fn whoever_names_a_person_asks_about_nobody_else() {
     law("
@@ -97,7 +97,7 @@ fn whoever_names_a_person_asks_about_nobody_else() {
     ");
 }
 
-/// A facility that says which one it is answers for its own patients.
+/// A facility user who names their facility can act only on its patients.
 #[test]
 fn a_facility_receives_its_own_patients() {
     let script = law("
@@ -111,7 +111,7 @@ fn a_facility_receives_its_own_patients() {
     assert_eq!(arrived.map(|event| event.office.0), Some(Some(FacilityId(1))));
 }
 
-/// What was told is in the journal, whoever heard it and whether they said who they are.
+/// A read is journalled whether or not the caller is identified.
 #[test]
 fn what_was_told_is_remembered() {
     let script = law("
@@ -144,7 +144,7 @@ fn what_names_everybody_is_handed_to_who_answers_for_it() {
     assert_eq!(handed.collect::<Vec<_>>(), [(Extract::Journal, "MX"), (Extract::Copy, "MX")]);
 }
 
-/// Programs of before go on as they did until the level is raised.
+/// Older binaries keep their behaviour until the level is raised.
 #[test]
 fn lower_levels_ask_for_less_and_take_nothing_new() {
     check(
@@ -166,7 +166,8 @@ fn lower_levels_ask_for_less_and_take_nothing_new() {
     assert_eq!(export.level(), Feature::OwnershipChecks.level());
 }
 
-/// The receiving doctor needs the note; the emergency opens that of its own booking alone.
+/// The receiving doctor needs the transfer note. An emergency opens only its own booking's
+/// envelope.
 #[test]
 fn an_emergency_opens_the_note_of_its_own_booking() {
     law("
@@ -181,7 +182,8 @@ fn an_emergency_opens_the_note_of_its_own_booking() {
     ");
 }
 
-/// What waits for its patient's word says so at the door, with the day and who decides.
+/// Arriving for an undecided booking gets a rejection that names the pending decision and its
+/// deadline.
 #[test]
 fn whoever_is_turned_away_hears_what_can_be_done() {
     let mut script = law("

@@ -1,4 +1,4 @@
-//! Calls over one stream that stays open, and who waits for their answers.
+//! Multiplexes calls over one long-lived stream and matches responses to callers.
 
 use auth::Unsecured;
 use bytes::Bytes;
@@ -16,10 +16,10 @@ use wire::internal::converse_response::Outcome;
 use wire::internal::peer_service_client::PeerServiceClient;
 use wire::internal::{ConverseRequest, ConverseResponse, Passport};
 
-/// What becomes of a call.
+/// The result of a call.
 type Answer = Result<Bytes, Unreachable>;
 
-/// The caller's side of a conversation. Once it is over, calls are answered with the reason.
+/// The client side of a peer stream. After it closes, calls fail with the reason.
 #[derive(Clone, Debug)]
 pub(super) struct Conversation {
     /// Bounded by the permits of the calls.
@@ -27,7 +27,7 @@ pub(super) struct Conversation {
     waiting: Arc<Waiting>,
 }
 
-/// Who waits for an answer.
+/// The calls that await a response.
 #[derive(Debug, Default)]
 struct Waiting(Mutex<State>);
 
@@ -35,23 +35,24 @@ struct Waiting(Mutex<State>);
 struct State {
     last: u64,
     calls: BTreeMap<u64, Waiter>,
-    /// Why no answer will ever come again.
+    /// The reason why the stream closed, if it has.
     over: Option<Unreachable>,
 }
 
 #[derive(Debug)]
 struct Waiter {
     answer: oneshot::Sender<Answer>,
-    /// Kept until the peer has answered, even if its caller has gone: the peer still works on it.
+    /// Held until the peer responds, even if the caller has given up, because the peer is still
+    /// working.
     _permit: OwnedSemaphorePermit,
 }
 
 impl Conversation {
-    /// Begins one: connects if need be, and says who calls whom.
+    /// Opens a stream: connects if necessary and sends the identity header.
     pub fn begin(client: PeerServiceClient<Channel>, passport: Passport) -> Self {
         let (calls, said) = mpsc::unbounded_channel();
         let greeting = ConverseRequest { passport: Some(passport), ..ConverseRequest::default() };
-        // The receiver is at hand.
+        // Cannot fail: the receiver is still in scope.
         drop(calls.send(greeting));
         let waiting = Arc::new(Waiting::default());
         let listener = Arc::clone(&waiting);
@@ -67,12 +68,12 @@ impl Conversation {
         Self { calls, waiting }
     }
 
-    /// Whether no call is answered any more.
+    /// Returns whether the stream has closed.
     pub fn is_over(&self) -> bool {
         self.waiting.lock().over.is_some()
     }
 
-    /// Sends a call. The answer comes out of what is returned.
+    /// Sends a call and returns the receiver for its response.
     pub fn ask(
         &self,
         call: PeerCall,
@@ -83,7 +84,7 @@ impl Conversation {
         let (answer, receiver) = oneshot::channel();
         let mut state = self.waiting.lock();
         if let Some(over) = &state.over {
-            // This call never left, whatever became of those before it.
+            // This call was not sent, whatever the outcome of earlier ones.
             let reason = over.to_string();
             drop(answer.send(Err(Unreachable::NotSent { reason })));
             return receiver;
@@ -95,7 +96,7 @@ impl Conversation {
         let wait_micros = u64::try_from(wait.as_micros()).unwrap_or(u64::MAX);
         let kind = call.number();
         let request = ConverseRequest { passport: None, number, kind, wait_micros, body };
-        // Whoever no longer takes it in tells everybody that it is over.
+        // If the receiver is gone, the reader task fails all pending calls.
         drop(self.calls.send(request));
         receiver
     }
@@ -106,7 +107,7 @@ impl Waiting {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Hands out answers until none will come any more, and returns why.
+    /// Dispatches responses until the stream ends, and returns the reason.
     async fn listen(
         &self,
         mut client: PeerServiceClient<Channel>,
@@ -136,7 +137,7 @@ impl Waiting {
             None => Err(Unreachable::Unknown { reason: String::from("the deadline passed") }),
         };
         if let Some(waiter) = waiter {
-            // Its caller may have gone.
+            // The caller may have given up.
             drop(waiter.answer.send(answer));
         }
     }
@@ -150,7 +151,8 @@ impl Waiting {
     }
 }
 
-/// Whether calls may have had an effect: not when no connection was made.
+/// Classifies a failure by whether calls may have had an effect. Without a connection they had
+/// none.
 fn unreachable(status: &Status) -> Unreachable {
     let unsecured = Unsecured::behind(status).map(|unsecured| unsecured.to_string());
     let reason = unsecured.unwrap_or_else(|| status.message().to_owned());
@@ -160,7 +162,7 @@ fn unreachable(status: &Status) -> Unreachable {
         connected &= !error.is::<ConnectError>();
         source = error.source();
     }
-    // A peer of another version does not know how to converse, and to strangers none does.
+    // A peer of another version may not implement the RPC, and every peer rejects unknown callers.
     let refused = matches!(status.code(), Code::Unimplemented | Code::PermissionDenied);
     if !connected || refused {
         return Unreachable::NotSent { reason };

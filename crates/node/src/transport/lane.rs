@@ -1,4 +1,4 @@
-//! The way to a peer for calls of one kind: one connection, and the conversation open on it.
+//! A channel to a peer for one kind of call: one connection and its open stream.
 
 use super::Passport;
 use super::conversation::Conversation;
@@ -13,38 +13,38 @@ use tonic::transport::{Channel, Endpoint, Error};
 use wire::internal;
 use wire::internal::peer_service_client::PeerServiceClient;
 
-/// Which connection a call takes. A large body in front of a heartbeat on the same connection
-/// would delay it until the leader is doubted, so that what is large has its own.
+/// The connection that a call uses. Large bodies have their own, because they could delay a
+/// heartbeat enough to trigger an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// Votes, heartbeats, entries, read indices, clocks.
     Agreement,
-    /// Commands on their way to the leader.
+    /// Commands forwarded to the leader.
     Forwarding,
     /// Checkpoints and the journal.
     Bulk,
 }
 
-/// One connection and what is said on it.
+/// One connection and its stream.
 #[derive(Clone, Debug)]
 pub(super) struct Lane(Arc<Way>);
 
 #[derive(Debug)]
 struct Way {
-    /// It connects when it is first needed, and again whenever it was cut.
+    /// Connects lazily, and reconnects after a disconnect.
     client: PeerServiceClient<Channel>,
     passport: internal::Passport,
-    /// One permit per call under way.
+    /// One permit per call in flight.
     permits: Arc<Semaphore>,
-    /// The last conversation; none before the first call.
+    /// The most recent stream; `None` before the first call.
     conversation: Mutex<Option<Conversation>>,
 }
 
 impl Lane {
-    /// A lane to the node `to` at `host:port`, under TLS or without.
+    /// Creates a channel to node `to` at `host:port`, with or without TLS.
     ///
     /// # Errors
-    /// The address is none.
+    /// If the address is invalid.
     pub fn new(
         address: &str,
         passport: &Passport,
@@ -79,7 +79,7 @@ impl Lane {
     /// Calls the peer.
     ///
     /// # Errors
-    /// When there is no answer by then.
+    /// If there is no response by the deadline.
     pub async fn call(
         &self,
         call: PeerCall,
@@ -100,13 +100,13 @@ impl Lane {
         }
     }
 
-    /// Whether nobody is there to talk to: who refuses a call is.
+    /// Returns whether no stream is open. A peer that rejects a call still counts as connected.
     pub fn is_cut(&self) -> bool {
         let last = self.0.conversation.lock().unwrap_or_else(PoisonError::into_inner);
         last.as_ref().is_none_or(Conversation::is_over)
     }
 
-    /// The conversation that is open, or a new one.
+    /// Returns the open stream, or opens a new one.
     fn conversation(&self) -> Conversation {
         let mut last = self.0.conversation.lock().unwrap_or_else(PoisonError::into_inner);
         let open = last.take().filter(|conversation| !conversation.is_over());
@@ -116,7 +116,7 @@ impl Lane {
     }
 }
 
-/// A channel whose connections are made under TLS, to this node and no other.
+/// Returns a TLS channel that accepts only node `to` as its server.
 fn secured(endpoint: &Endpoint, address: &str, to: u64, tls: Tls) -> Channel {
     let address = address.to_owned();
     endpoint.connect_with_connector_lazy(connector(CONNECT_TIMEOUT, move || {

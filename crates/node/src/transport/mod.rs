@@ -1,8 +1,8 @@
-//! How nodes reach each other: conversations over gRPC that stay open and begin with the names of
-//! the cluster, its configuration, the caller and whom it means; each call has its deadline.
+//! Peer transport: long-lived gRPC streams that start with the cluster id, configuration
+//! fingerprint, sender and recipient. Each call has a deadline.
 //!
-//! Enter at [`PeerClient`], which carries calls out, and [`PeerServer`], which takes them in. What
-//! is said is the replica's own; here it is only bytes.
+//! [`PeerClient`] sends calls and [`PeerServer`] receives them. Payloads belong to the replica and
+//! are opaque bytes here.
 
 mod conversation;
 mod lane;
@@ -15,26 +15,26 @@ pub use peer_server::PeerServer;
 use configuration::Cluster;
 use wire::internal;
 
-/// By what a node is known to its peers; equal parts are compared before a call is read.
+/// Identifies a node to its peers. The fields that must match are checked before any call is read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passport {
-    /// The cluster, in hexadecimal.
+    /// The cluster id, in hexadecimal.
     pub cluster: String,
     /// The fingerprint of its configuration, in hexadecimal.
     pub fingerprint: String,
-    /// The node.
+    /// The node id.
     pub node: u64,
 }
 
 impl Passport {
-    /// The passport of a node of this cluster.
+    /// Returns the identity of a node of this cluster.
     #[must_use]
     pub fn new(cluster: &Cluster, node: u64) -> Self {
         let fingerprint = audit::hexadecimal(&cluster.fingerprint());
         Self { cluster: format!("{:032x}", cluster.id()), fingerprint, node }
     }
 
-    /// The same for whoever is called.
+    /// Converts it to the header of a stream to node `to`.
     fn to_message(&self, to: u64) -> internal::Passport {
         let Self { cluster, fingerprint, node } = self.clone();
         internal::Passport { cluster_id: cluster, fingerprint, from: node, to }

@@ -1,4 +1,4 @@
-//! Calls to other nodes.
+//! Sends calls to other nodes.
 
 use super::Passport;
 use super::lane::{Kind, Lane};
@@ -10,20 +10,20 @@ use replica::{Instant, Member, Network, NodeId, PeerCall, Unreachable};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
-/// The ways to all peers this node has called.
+/// The channels to all peers that this node has called.
 #[derive(Debug)]
 pub struct PeerClient {
     passport: Passport,
-    /// How connections are secured; none where they are plain.
+    /// The TLS configuration; `None` for plaintext.
     tls: Option<Tls>,
-    /// What is added to a member's port, where callers reach it, for its peers.
+    /// The offset from a member's client port to its peer port.
     port_offset: u16,
-    /// Where nodes are by this node's own settings.
+    /// Member addresses from this node's configuration.
     settings: BTreeMap<NodeId, String>,
-    /// Nodes that were not reached where the members know them, and are called where the settings
-    /// say: machines that all came back under other addresses find each other so.
+    /// Nodes that were unreachable at their membership address and are called at the configured
+    /// address instead. This lets a cluster re-form after all addresses have changed.
     moved: Mutex<BTreeSet<NodeId>>,
-    /// By node; members come and go rarely, so that the oldest are never many.
+    /// Channels by node. Membership rarely changes, so few entries are stale.
     peers: Mutex<BTreeMap<NodeId, Peer>>,
 }
 
@@ -36,28 +36,28 @@ struct Peer {
 }
 
 impl PeerClient {
-    /// The ways from the node of this passport, whose settings name these addresses of members.
+    /// Creates a client with this node's identity and the configured member addresses.
     #[must_use]
     pub fn new(passport: Passport, port_offset: u16, settings: BTreeMap<NodeId, String>) -> Self {
         let (moved, peers) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
         Self { passport, tls: None, port_offset, settings, moved, peers }
     }
 
-    /// The same ways, secured as the node's files say.
+    /// Sets the TLS configuration.
     #[must_use]
     pub fn secured(self, tls: Option<Tls>) -> Self {
         Self { tls, ..self }
     }
 
-    /// Where a member is called now.
+    /// Returns the member with the address currently used to call it.
     fn place(&self, to: &Member) -> Member {
         let moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
         let elsewhere = self.settings.get(&to.id).filter(|_| moved.contains(&to.id));
         Member { id: to.id, address: elsewhere.unwrap_or(&to.address).clone() }
     }
 
-    /// A member was not reached at an address: the next call goes to the other one, if there is
-    /// one.
+    /// Records a failure to reach a member, so that the next call tries its other address, if it
+    /// has one.
     fn missed(&self, to: &Member, address: &str) {
         if self.settings.get(&to.id).is_some_and(|other| *other != to.address) {
             let mut moved = self.moved.lock().unwrap_or_else(PoisonError::into_inner);
@@ -106,8 +106,8 @@ impl PeerClient {
 
 const fn kind(call: PeerCall, bytes: usize) -> Kind {
     match call {
-        // A leader forwards nothing, so that this way is free for what would be in front of its
-        // heartbeats. It does no harm when one overtakes the other.
+        // A leader forwards nothing, so that channel is free for large appends that would delay its
+        // heartbeats. Reordering between the two is harmless.
         PeerCall::Append if bytes > limits::PEER_HEARTBEAT_BYTES_MAX => Kind::Forwarding,
         PeerCall::Hello
         | PeerCall::Vote
@@ -130,7 +130,7 @@ impl Network for PeerClient {
         body: Bytes,
         until: Instant,
     ) -> Result<Bytes, Unreachable> {
-        // Who is to be let in must be where it is said to be.
+        // A joining node must be reachable at the address given for it.
         let place = if call == PeerCall::Hello { to.clone() } else { self.place(to) };
         let lane = self.lane(&place, call, body.len())?;
         let answer = lane.call(call, body, until).await;

@@ -1,4 +1,4 @@
-//! Calls from other nodes.
+//! Receives calls from other nodes.
 
 use super::Passport;
 use crate::limits;
@@ -17,33 +17,33 @@ use wire::internal::converse_response::Outcome;
 use wire::internal::peer_service_server::{PeerService, PeerServiceServer};
 use wire::internal::{ConverseRequest, ConverseResponse};
 
-/// Takes calls in from peers of the same cluster that mean this node.
+/// Accepts calls that peers of the same cluster address to this node.
 #[derive(Clone)]
 pub struct PeerServer {
     passport: Passport,
     replica: Replica,
-    /// How connections are secured; none where they are plain.
+    /// The TLS acceptor; `None` for plaintext.
     acceptor: Option<Acceptor>,
     stop: CancellationToken,
 }
 
 impl PeerServer {
-    /// The peer server of a node, which serves until told to stop.
+    /// Creates a peer server that runs until `stop` is cancelled.
     #[must_use]
     pub const fn new(passport: Passport, replica: Replica, stop: CancellationToken) -> Self {
         Self { passport, replica, acceptor: None, stop }
     }
 
-    /// The same server, secured.
+    /// Sets the TLS acceptor.
     #[must_use]
     pub fn secured(self, acceptor: Option<Acceptor>) -> Self {
         Self { acceptor, ..self }
     }
 
-    /// Takes calls until told to stop, and answers those it took.
+    /// Serves until stopped, then finishes the accepted calls.
     ///
     /// # Errors
-    /// The transport's, when it cannot serve.
+    /// If the transport fails.
     pub async fn serve(self, listener: TcpListener) -> Result<(), tonic::transport::Error> {
         let (stop, acceptor) = (self.stop.clone(), self.acceptor.clone());
         let service = PeerServiceServer::new(self)
@@ -63,7 +63,7 @@ impl PeerServer {
             .await
     }
 
-    /// Whether a caller means this node and is of this cluster.
+    /// Checks that the caller belongs to this cluster and is addressing this node.
     fn admit(&self, caller: &internal::Passport) -> Result<(), String> {
         let Passport { cluster, fingerprint, node } = &self.passport;
         if caller.cluster_id != *cluster {
@@ -81,7 +81,8 @@ impl PeerServer {
         Ok(())
     }
 
-    /// Answers a call, and be it with nothing in time: its caller counts those under way.
+    /// Handles a call. Always responds, with an empty outcome on timeout, because the caller counts
+    /// calls in flight.
     async fn answer(
         self,
         request: ConverseRequest,
@@ -90,7 +91,7 @@ impl PeerServer {
         let ConverseRequest { number, kind, wait_micros, body, .. } = request;
         let unknown = || String::from("this call is unknown here: upgrade this node");
         let call = PeerCall::from_number(kind).ok_or_else(unknown);
-        // A greeting is answered to strangers too, so that they learn why they are.
+        // Rejected peers still get a handshake response, so that they learn why they were rejected.
         let call = call.and_then(|call| match call {
             PeerCall::Hello => Ok(call),
             _ => admitted.map(|()| call),
@@ -110,7 +111,7 @@ impl PeerServer {
     }
 }
 
-/// Whether a certificate is that of the node that its holder says to be.
+/// Checks that the certificate belongs to the node that the caller claims to be.
 fn prove(certified: &Certified, from: u64) -> Result<(), String> {
     match certified {
         Certified::Node { node, .. } if *node == from => Ok(()),

@@ -1,4 +1,4 @@
-//! Three nodes that talk through real sockets, and strangers who try to connect.
+//! Tests the peer transport over real sockets, including rejected peers.
 
 use super::{Passport, PeerClient, PeerServer};
 use auth::{Authority, Certified, Tls, TlsFiles};
@@ -24,8 +24,8 @@ fn passport(node: u64) -> Passport {
     Passport { cluster: format!("{:032x}", 5), fingerprint, node }
 }
 
-/// A node whose peer server is at a port of its own; the address it is known by is that port
-/// without the offset, as for callers.
+/// Starts a node with its peer server on a free port. Its member address is that port minus the
+/// offset.
 async fn node(number: u64) -> (Replica, Member) {
     const OFFSET: u16 = 1;
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("the system has a port");

@@ -14,7 +14,7 @@ use lettre::transport::smtp::{Error, commands};
 use lettre::{Address, Message};
 use rustls::pki_types::ServerName;
 
-/// Bytes of an address (RFC 5321, 4.5.3.1.3).
+/// The maximum length of an address in bytes (RFC 5321, 4.5.3.1.3).
 const MAILBOX_BYTES_MAX: usize = 254;
 
 /// A blocking SMTP client that opens one connection for each message.
@@ -189,7 +189,7 @@ mod tests {
     use std::io::{BufRead, BufReader, Write};
     use std::net::TcpListener;
 
-    /// Addresses are judged here and never asked.
+    /// The addresses are only parsed; no connection is made.
     #[test]
     fn mail_is_plain_only_on_this_machine_and_without_a_password() {
         for (address, login, expected) in [

@@ -1,4 +1,4 @@
-//! Where reminders go.
+//! Delivery channels for reminders.
 
 mod mail;
 mod webhook;
@@ -15,21 +15,22 @@ use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
-/// What stands for a person's number in the address of a recipient.
+/// The placeholder for the person's ID in a recipient address.
 pub const PERSON: &str = "{person}";
 
-/// What takes reminders.
+/// A delivery channel.
 pub enum Channel {
-    /// A file. It is opened for each, so that its reader may move it away.
+    /// A file. It is reopened for each reminder, so that its reader can rotate it.
     File(PathBuf),
-    /// Somebody's server.
+    /// An external webhook.
     Webhook(Box<Webhook>),
-    /// A mail server, and the address of recipients with [`PERSON`] in it.
+    /// A mail server, and a recipient address template that contains [`PERSON`].
     Mail(Mail, String),
 }
 
 impl Channel {
-    /// Hands a reminder over. A receiver may take it later; a file that cannot be written ends all.
+    /// Sends a reminder. The inner error is a delivery failure; the outer error, an unwritable
+    /// file, is fatal.
     pub fn send(&self, reminder: &Reminder) -> Result<Result<(), Undelivered>, PeopleError> {
         let body = serde_json::to_string(reminder).expect("texts are JSON");
         match self {
@@ -50,7 +51,7 @@ impl Channel {
 fn append(file: &Path, line: &str) -> io::Result<()> {
     let mut open =
         OpenOptions::new().read(true).append(true).create(true).mode(0o600).open(file)?;
-    // Half a line, left by a crash or a full disk, must not spoil this one.
+    // A partial line left by a crash or a full disk must not corrupt this one.
     let mut last = [b'\n'];
     open.read_at(&mut last, open.metadata()?.len().saturating_sub(1))?;
     let begin = if last == [b'\n'] { "" } else { "\n" };

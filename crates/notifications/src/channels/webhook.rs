@@ -1,4 +1,5 @@
-//! Messages to somebody else's server, signed as Standard Webhooks are, so that it knows who calls.
+//! Sends webhooks signed according to Standard Webhooks, so that the receiver can authenticate
+//! them.
 
 use crate::limits::{WEBHOOK_SECRET_BYTES, WEBHOOK_TIMEOUT};
 use auth::http_client::Web;
@@ -12,7 +13,7 @@ use ureq::Agent;
 use ureq::http::{StatusCode, Uri};
 use zeroize::Zeroizing;
 
-/// An address that takes signed messages. It keeps whoever calls it waiting: it is for commands.
+/// A webhook endpoint. Sending blocks, so it is meant for CLI commands.
 #[derive(Debug)]
 pub struct Webhook {
     agent: Agent,
@@ -45,10 +46,10 @@ impl Undelivered {
 }
 
 impl Webhook {
-    /// A receiver with whom this secret is shared: base64, with or without `whsec_` before it.
+    /// Creates a webhook with a shared secret in base64, optionally prefixed with `whsec_`.
     ///
     /// # Errors
-    /// What is wrong with either, in Spanish and in English. Neither is repeated.
+    /// Which argument is invalid, in Spanish and English. The text includes neither.
     pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
         let agent = Web::new(None, address).and_then(|web| web.agent(address).cloned());
         let (Ok(agent), Ok(address)) = (agent, address.parse()) else {
@@ -64,10 +65,10 @@ impl Webhook {
         Ok(Self { agent, address, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
     }
 
-    /// Sends JSON under an id that stays the same when it is sent again.
+    /// Sends a JSON body under an id that stays the same across retries.
     ///
     /// # Errors
-    /// The receiver did not say that it has it.
+    /// If the receiver does not acknowledge it.
     pub fn send(&self, id: &str, body: &str) -> Result<(), Undelivered> {
         let now = get_current_timestamp();
         let request = self
@@ -126,7 +127,7 @@ fn retry_after(value: &str, now: SystemTime) -> Option<Duration> {
 mod tests {
     use super::*;
 
-    /// Addresses are judged here and never asked.
+    /// This URL is only validated; no request is made.
     const HERE: &str = "http://127.0.0.1/";
     const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYX";
 

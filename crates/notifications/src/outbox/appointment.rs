@@ -1,4 +1,4 @@
-//! What the outbox stores for one booking.
+//! The state that the outbox stores for one booking.
 
 use super::backoff::Backoff;
 use crate::timing::zone;
@@ -43,7 +43,7 @@ pub enum Mode {
     /// The booking has not been read yet, and the journal does not state the modality.
     #[default]
     Unread,
-    /// The same, but the modality has been changed since it was booked.
+    /// Like `Unread`, but the modality has changed since it was booked.
     UnreadChanged,
     /// An ordinary visit.
     Clinic,
@@ -69,14 +69,14 @@ impl Mode {
     }
 }
 
-/// What a message states about a visit.
+/// The facts that a message states about a visit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Facts {
-    /// Its state.
+    /// The visit's state.
     pub state: State,
-    /// The number of its first booking; 0 if unknown.
+    /// The ID of the visit's first booking; 0 if unknown.
     pub number: u64,
-    /// Its start in the patient's local time, in RFC 3339; empty if unknown.
+    /// The start in the patient's local time, in RFC 3339; empty if unknown.
     pub start: String,
     /// Where the patient goes, `facilities/{clues}`; empty if unknown.
     pub facility: String,
@@ -117,11 +117,11 @@ impl Facts {
 pub struct Attempt {
     /// The message's id.
     pub id: String,
-    /// What it stated.
+    /// The facts that it stated.
     pub facts: Facts,
 }
 
-/// One booking, with the sides that were granted with it for the same start.
+/// One booking, with those of the other participants that were granted with it for the same start.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Appointment {
@@ -133,13 +133,13 @@ pub struct Appointment {
     pub facility: String,
     /// The time zone of `facility`.
     pub zone: String,
-    /// `{agenda}-{index}` of each side, separated by spaces.
+    /// `{agenda}-{index}` of each participant, separated by spaces.
     pub slot: String,
     /// A hash of the patient's number; 0 if unknown.
     pub patient: u64,
     /// The revision at which it was granted.
     pub granted: u64,
-    /// The revision of its last change. Ids of news include it.
+    /// The revision of its last change. IDs of change notices include it.
     pub version: u64,
     /// What the patient knows, from the last message or else from making the booking.
     pub known: Facts,
@@ -163,13 +163,13 @@ pub struct Appointment {
     /// Whether any message about it was delivered.
     #[serde(skip_serializing_if = "is_default")]
     pub notified: bool,
-    /// Whether the receiver rejected the last message for good.
+    /// Whether the receiver permanently rejected the last message.
     #[serde(skip_serializing_if = "is_default")]
     pub rejected: bool,
     /// The last reminder that was sent, by its hours before the start.
     #[serde(skip_serializing_if = "is_default")]
     pub sent: Option<u16>,
-    /// The highest version that an id has included.
+    /// The highest version used in a message ID.
     #[serde(skip_serializing_if = "is_default")]
     pub announced: u64,
     /// The last message, unless its delivery was confirmed.
@@ -203,7 +203,7 @@ impl Appointment {
         self.backoff.lift();
     }
 
-    /// Records that no news is pending.
+    /// Records that no change notice is pending.
     pub fn settle(&mut self) {
         (self.dirty, self.news, self.unsure, self.rejected) = (false, false, false, false);
         (self.attempt, self.backoff) = (None, Backoff::default());

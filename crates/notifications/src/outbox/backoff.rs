@@ -10,7 +10,7 @@ use std::time::Duration;
 pub struct Backoff {
     /// Failures since the last success.
     pub failures: u32,
-    /// Seconds of Unix time.
+    /// The time of the next attempt, in Unix seconds.
     until: u64,
 }
 

@@ -1,5 +1,5 @@
-//! Applies journal events to the outbox. An event only marks which bookings to read again: what a
-//! message says comes from their current state (`plan`).
+//! Applies journal events to the outbox. An event only marks which bookings to read again; message
+//! content comes from their current state (`plan`).
 
 use super::appointment::{Appointment, Facts, Mode, State};
 use super::{Outbox, hash};
@@ -22,13 +22,13 @@ use wire::v1::{
 struct Change<'a> {
     of: &'a CommitmentChange,
     event: &'a Event,
-    /// Whether the patient needs a message even if they never had one about this booking. Patients
-    /// know of their own changes, and have learned of old ones by now.
+    /// Whether the patient needs a message even if they have had none about this booking. Patients
+    /// are assumed to know of their own changes and of old ones.
     is_news: bool,
 }
 
 impl Outbox {
-    /// Applies a part of the journal.
+    /// Applies a batch of journal events.
     pub fn apply(&mut self, part: &TailEventsResponse, now: Moment) -> Result<(), PeopleError> {
         if self.stored.appointments.len() + part.events.len() > OUTBOX_APPOINTMENTS_MAX {
             let max = OUTBOX_APPOINTMENTS_MAX;
@@ -74,7 +74,7 @@ impl Outbox {
         Ok(())
     }
 
-    /// Fills in the patients of an outbox that was converted from a release.
+    /// Fills in the patient hashes of an outbox converted from the legacy format.
     pub fn identify_patients(&mut self, part: &TailEventsResponse) {
         for (of, _) in changes(part).filter(|(of, _)| !of.person.is_empty()) {
             if let Some(appointment) = self.remove(of.id) {
@@ -83,7 +83,7 @@ impl Outbox {
         }
     }
 
-    /// A patient who is told that a booking is off is also told of the newest one made after it,
+    /// When a patient is notified that a booking ended, also confirms their newest later booking,
     /// which probably replaces it: a desk books before it cancels, and an accepted offer ends the
     /// later appointment.
     fn confirm_replacement(&mut self, id: u64, revision: u64) {
@@ -158,7 +158,8 @@ impl Outbox {
         }
     }
 
-    /// The appointment that has this booking, as itself or as one of its sides.
+    /// Returns the ID of the appointment that includes this booking, directly or as one of its
+    /// participants.
     fn holder(&self, of: &CommitmentChange) -> Option<u64> {
         let earlier = of.id.saturating_sub(LEGS_MAX as u64)..=of.id;
         let has_side =
@@ -180,7 +181,7 @@ impl Outbox {
             self.touch_related(of.id, event.revision);
             return;
         }
-        // The patient was asked to confirm an offer, and it ended early without their doing.
+        // The patient was asked to confirm an offer, and it was withdrawn early by staff.
         let withdraws_offer = of.status() == Status::Released
             && is_news
             && (one.offered && !one.booked && one.is_announced());
@@ -217,7 +218,7 @@ impl Outbox {
         if new.start <= now.seconds() && from.is_none() {
             return;
         }
-        // Sides that start together are one appointment.
+        // Participants' bookings that start together are one appointment.
         let earlier = of.id.saturating_sub(of.joint_index.into())..of.id;
         let mut joined = self.stored.appointments.range_mut(earlier);
         if let Some((_, first)) = joined.find(|(_, other)| other.start == new.start) {
@@ -232,7 +233,8 @@ impl Outbox {
         } else if new.booked && self.has_cancellation(new.patient) {
             (new.known.state, new.news) = (State::Rebooked, true);
         }
-        // Only the booking itself shows which of those granted together are sides of one visit.
+        // Only reading the booking shows which of those granted together are participants of one
+        // visit.
         new.dirty = new.news || new.is_announced() || of.joint_count > 1;
         self.insert(of.id, new);
         self.touch_related(of.id, event.revision);
@@ -256,13 +258,15 @@ impl Outbox {
         });
     }
 
-    /// Whether a sent or pending message says that an upcoming appointment will not take place.
+    /// Returns whether a sent or pending message cancels one of the patient's upcoming
+    /// appointments.
     fn has_cancellation(&self, patient: u64) -> bool {
         self.of_patient(patient).any(|(_, one)| one.ended)
     }
 }
 
-/// The appointment as a patient knows it who has just booked it; `None` for a bed or no patient.
+/// Builds the appointment as the patient knows it right after booking. Returns `None` for a bed or
+/// an anonymous booking.
 fn appointment(&Change { of, event, .. }: &Change<'_>) -> Option<Appointment> {
     let start =
         u64::try_from(of.slot_start_time?.seconds).ok().filter(|_| !of.person.is_empty())?;

@@ -1,5 +1,5 @@
-//! The upcoming appointments, what was sent for each, and how far the journal was read. They are
-//! one file that is replaced atomically, so the three always agree.
+//! The upcoming appointments, the messages sent for each, and the journal position. They share one
+//! file that is replaced atomically, so they are always consistent.
 
 pub mod appointment;
 pub mod backoff;
@@ -45,18 +45,18 @@ impl Drop for Outbox {
 pub struct Stored {
     /// `facilities/{clues}`; empty for all.
     pub facility: String,
-    /// The first revision that was not read; 0 before any was.
+    /// The next revision to read; 0 before the first read.
     pub next: u64,
-    /// Whether it is new and has not reached the end of the journal. It may replace a lost outbox,
-    /// so it does not know which of the changes until then were announced.
+    /// Whether the outbox is new and has not yet reached the end of the journal. It may replace a
+    /// lost outbox, so it cannot know which earlier changes were announced.
     pub rebuilding: bool,
-    /// Whether it was converted from a release that stored no hashes of patients.
+    /// Whether it was converted from a legacy format without patient hashes.
     pub lacks_patients: bool,
     /// A hash of the channel's settings.
     pub channel: u64,
     /// When the channel may be used again.
     pub backoff: Backoff,
-    /// By booking number.
+    /// The appointments, by booking ID.
     pub appointments: BTreeMap<u64, Appointment>,
 }
 
@@ -87,7 +87,7 @@ impl Outbox {
         Ok(Self { file: file.to_owned(), stored, by_patient, lock })
     }
 
-    /// Writes it to disk.
+    /// Writes the outbox to disk.
     pub fn save(&self) -> Result<(), PeopleError> {
         let bytes = serde_json::to_vec(&self.stored).expect("numbers and texts are JSON");
         files::replace(&self.file, &bytes).map_err(|error| unwritable(&self.file, error))
@@ -101,7 +101,7 @@ impl Outbox {
         }
     }
 
-    /// How many appointments are upcoming.
+    /// Returns the number of upcoming appointments.
     pub fn appointments(&self) -> usize {
         self.stored.appointments.values().filter(|one| one.booked).count()
     }
@@ -189,7 +189,7 @@ pub fn hash(bytes: &[u8]) -> u64 {
     u64::from_be_bytes(*Sha256::digest(bytes).first_chunk().expect("a digest has 32 bytes"))
 }
 
-/// The outbox itself is replaced, so its lock is a file beside it.
+/// Locks a separate file next to the outbox, because the outbox file itself gets replaced.
 fn lock(file: &Path) -> Result<File, PeopleError> {
     let lock = File::create(file.with_added_extension("lock"));
     let lock = lock.map_err(|error| unwritable(file, error))?;

@@ -1,4 +1,4 @@
-//! Reads the outbox format of releases 1e63d4c and 01c256d.
+//! Reads the legacy outbox format of releases 1e63d4c and 01c256d.
 
 use super::Stored;
 use super::appointment::{Appointment, Facts, Mode, State};
@@ -34,7 +34,7 @@ struct Entry {
     closed: bool,
 }
 
-/// Converts a released outbox. What was sent stays sent, and what was pending stays pending.
+/// Converts a legacy outbox, preserving which messages were sent and which are pending.
 pub fn parse(bytes: &[u8]) -> Option<Stored> {
     let File { facility, next, appointments } = serde_json::from_slice(bytes).ok()?;
     let appointments = appointments.into_iter().map(|(id, entry)| (id, convert(id, entry)));

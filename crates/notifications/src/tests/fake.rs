@@ -99,7 +99,7 @@ pub struct Fake {
 }
 
 impl Fake {
-    /// A world at so many hours before the first slot.
+    /// Creates a fake whose clock is this many hours before the first slot.
     pub fn new(hours: u64) -> Self {
         Self { now: FIRST_START - hours * HOUR, ..Self::default() }
     }
@@ -237,7 +237,8 @@ impl Fake {
         self.zone.filter(|_| facility == FACILITIES[0]).unwrap_or(facility[1])
     }
 
-    /// The sides of a booking's teleconsultation, the specialist's first; empty if it has none.
+    /// Returns the participants' bookings of a teleconsultation, the specialist's first; empty for
+    /// other bookings.
     pub fn sides(&self, id: u64) -> Vec<u64> {
         let (own, of) = (&self.bookings[&id], |id: &u64| self.bookings[id].slot);
         let mut sides: Vec<_> =
@@ -308,7 +309,7 @@ impl Environment for Fake {
             stranded: self.is_stranded(id),
             ..Default::default()
         };
-        // The ledger forgets an ended booking, and its history has fewer fields.
+        // The ledger evicts an ended booking, and its history has fewer fields.
         if booking.ended.is_some_and(|ended| ended + ledger::limits::ENDED_SECONDS < self.now) {
             return Ok(v1::GetBookingResponse {
                 commitment: Some(commitment),

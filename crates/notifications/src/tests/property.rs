@@ -29,7 +29,7 @@ const SHAPES: [&[(Agenda, u32)]; 6] = [
     &[(Agenda::EarlyRoom, 0), (Agenda::Specialist, 0)],
 ];
 
-/// What a patient must know of their visit.
+/// The true state of a visit, which the patient must end up knowing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Truth {
     Cancelled,
@@ -178,7 +178,7 @@ impl World {
     }
 }
 
-/// What a message states. Its text must agree with its fields.
+/// Returns the state that a message reports, and checks that its text agrees with its fields.
 fn stated(message: &Reminder) -> Truth {
     let (start, text) = (message.start_time.clone(), &message.text_en);
     if message.kind == "cancelled" {

@@ -1,4 +1,4 @@
-//! Which messages a round sends, and when it retries them.
+//! Tests of which messages a round sends and when it retries them.
 
 use super::fake::Agenda::*;
 use super::fake::{FACILITIES, FIRST_START, Fake, Fault, HOUR, unavailable};
@@ -19,7 +19,7 @@ struct Test {
 }
 
 impl Test {
-    /// Starts so many hours before the first slot, with an outbox that has read the journal.
+    /// Starts this many hours before the first slot, with an outbox that has read the journal.
     fn new(hours: u64) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
         let (fake, file) = (Fake::new(hours), folder.path().join("outbox"));

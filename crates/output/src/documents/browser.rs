@@ -1,10 +1,10 @@
-//! Pages that are printed: one HTML file each, with everything in it, so that a browser shows it
-//! without a network and a printer puts it on letter paper.
+//! Printable HTML pages. Each is one self-contained file that displays offline and prints on letter
+//! paper.
 
 use i18n::Language;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-/// One typeface, black on white; a table's head again on each sheet, and no row cut in two.
+/// One typeface, black on white. Table headers repeat on each page, and rows are not split.
 const STYLE: &str = "
 @page { size: letter landscape; margin: 12mm; }
 body { font: 10pt/1.35 system-ui, sans-serif; color: #000; margin: 0 auto; max-width: 64rem; }
@@ -27,7 +27,7 @@ th, td { padding: .15em .8em .15em 0; }
 .blank td { height: 2.1em; border: .5pt solid #000; }
 ";
 
-/// A whole page.
+/// Renders a complete HTML document.
 pub(super) fn page(language: Language, title: &str, body: &Markup) -> String {
     let whole = html! {
         (DOCTYPE)

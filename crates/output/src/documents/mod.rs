@@ -1,8 +1,8 @@
-//! What is printed, on letter paper.
+//! Printable documents, on letter paper.
 //!
-//! Enter at [`Regional`], the beds of a region as a page for a browser; at [`slip::pages`], an
-//! appointment's slip; and at [`transfer::pages`], a referral's sheet, into which a physician
-//! writes a [`note`].
+//! The entry points are [`Regional`], an HTML list of a region's beds; [`slip::pages`], an
+//! appointment slip; and [`transfer::pages`], a referral's transfer form, which includes the
+//! physician's [`note`].
 
 mod browser;
 pub mod note;

@@ -1,6 +1,6 @@
-//! A transfer note: what NOM-004-SSA3-2012 (6.3 and 7.3, with 5.9 and 5.10) asks of the physician
-//! who sends a patient, as a form in TOML. It travels sealed to the facility that receives them;
-//! the servers never see it.
+//! The transfer note that NOM-004-SSA3-2012 (6.3 and 7.3, with 5.9 and 5.10) requires of a
+//! referring physician, as a TOML form. It is encrypted for the receiving facility, so the servers
+//! never see it.
 
 use crate::drawing::is_printable;
 use errors::problem;
@@ -8,22 +8,22 @@ use i18n::Texts;
 use identity::limits::ENVELOPE_PLAINTEXT_BYTES_MAX;
 use std::fmt::{self, Write as _};
 
-/// Characters of a line, and of a text.
+/// Maximum length, in characters, of a single-line field and of a multi-line field.
 const LINE_MAX: usize = 120;
 const TEXT_MAX: usize = 2_000;
 
 /// A field of the form.
 #[derive(Debug)]
 pub struct Part {
-    /// Its key.
+    /// The TOML key.
     pub key: &'static str,
-    /// What the sheet calls it.
+    /// The label on the printed form.
     pub label: &'static str,
-    /// Whether the norm asks for it.
+    /// Whether the standard requires it.
     pub is_required: bool,
-    /// How much goes into it.
+    /// The maximum length, in characters.
     pub characters_max: usize,
-    /// What the sample says.
+    /// The value in the sample note.
     example: &'static str,
 }
 
@@ -37,7 +37,7 @@ const fn part(
     Part { key, label, is_required, characters_max, example }
 }
 
-/// The form, in the order of the sheet.
+/// The form's fields, in printed order.
 pub static FORM: [Part; 19] = [
     part(
         "patient_name",
@@ -108,63 +108,63 @@ pub static FORM: [Part; 19] = [
     part("time", "Hora (5.10)", true, 5, "14:30"),
 ];
 
-/// Why a text is no transfer note. None of these repeats what it says.
+/// An error in a transfer note. Messages never quote the note's contents.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoteError {
-    /// It is no TOML.
+    /// The text is not valid TOML.
     #[error("line {line} is no TOML; cupo envelope note-sample prints a note")]
     Malformed {
-        /// Where, from 1.
+        /// The 1-based line number.
         line: usize,
     },
-    /// A key is none of the form.
+    /// A key is not a field of the form.
     #[error("a key is none of the form; it has {known}")]
     Unknown {
-        /// The keys there are.
+        /// The valid keys.
         known: String,
     },
-    /// A field is no text.
+    /// A field is not a string.
     #[error("{key} must be a text in quotes")]
     NoText {
-        /// Which.
+        /// The field's key.
         key: &'static str,
     },
-    /// The norm asks for a field that is missing or empty.
+    /// A required field is missing or empty.
     #[error("{key} is missing, and NOM-004-SSA3-2012 asks for it; give it")]
     Missing {
-        /// Which.
+        /// The field's key.
         key: &'static str,
     },
     /// A field is too long.
     #[error("{key} has {characters} characters; at most {characters_max}")]
     TooLong {
-        /// Which.
+        /// The field's key.
         key: &'static str,
-        /// How long it is.
+        /// The actual length, in characters.
         characters: usize,
-        /// How long it may be.
+        /// The maximum length, in characters.
         characters_max: usize,
     },
     /// A character cannot be printed.
     #[error("{key} holds U+{code:04X}, which cannot be printed; write it in other words")]
     Unprintable {
-        /// Of which.
+        /// The field's key.
         key: &'static str,
-        /// Which character.
+        /// The character's code point.
         code: u32,
     },
-    /// A field has another form.
+    /// A field has the wrong format.
     #[error("{key} must be {form}")]
     Form {
-        /// Which.
+        /// The field's key.
         key: &'static str,
-        /// The form it must have.
+        /// The required format.
         form: &'static str,
     },
 }
 
 impl NoteError {
-    /// It in both languages.
+    /// Returns the message in both languages.
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
@@ -184,11 +184,11 @@ impl NoteError {
     }
 }
 
-/// A note that says what the norm asks for.
+/// A validated transfer note.
 #[derive(PartialEq)]
 pub struct Note(toml::Table);
 
-/// Nothing of a patient is shown by chance.
+/// Hides the contents, so that patient data is never logged by accident.
 impl fmt::Debug for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Note(…)")
@@ -196,13 +196,13 @@ impl fmt::Debug for Note {
 }
 
 impl Note {
-    /// Bytes of a note: what an envelope takes.
+    /// Maximum size of a note, in bytes: the capacity of an envelope.
     pub const BYTES_MAX: usize = ENVELOPE_PLAINTEXT_BYTES_MAX;
 
-    /// The note that a text is.
+    /// Parses and validates a note.
     ///
     /// # Errors
-    /// What is wrong with it, by its field.
+    /// Returns the first error, with its field.
     pub fn parse(text: &str) -> Result<Self, NoteError> {
         let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
             let from = error.span().map_or(0, |span| span.start);
@@ -217,7 +217,7 @@ impl Note {
         Ok(Self(table))
     }
 
-    /// What a field says; nothing where it was left out.
+    /// Returns a field's value, or an empty string if it is absent.
     #[must_use]
     pub fn says(&self, key: &str) -> &str {
         self.0.get(key).and_then(toml::Value::as_str).unwrap_or_default()
@@ -259,7 +259,7 @@ fn is_time(text: &str) -> bool {
     text.split_once(':').is_some_and(|(hour, minute)| number(hour, 23) && number(minute, 59))
 }
 
-/// What a sample begins with.
+/// The header comment of the sample note.
 const SAMPLE_HEAD: &str = "\
 # Nota de referencia o traslado (NOM-004-SSA3-2012, 6.3 y 7.3).
 # Se sella para quien recibe: el clúster no la ve.
@@ -269,7 +269,7 @@ const SAMPLE_HEAD: &str = "\
 #   cupo referral sheet 7 --note note.toml --to sheet.pdf
 ";
 
-/// A note to fill in.
+/// Returns a sample note to fill in.
 #[must_use]
 pub fn sample() -> String {
     let mut text = SAMPLE_HEAD.to_owned();

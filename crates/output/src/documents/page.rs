@@ -1,61 +1,62 @@
-//! Pages that are filled from the top: rows of boxes, texts that go on overleaf, lines to sign on.
+//! Top-to-bottom page layout: rows of boxes, text that continues on the next page, and signature
+//! lines.
 
 use crate::drawing::{Drawing, Shape, text_width_um};
 
-/// Letter paper, which Mexico prints on: 215.9 × 279.4 mm. All lengths are micrometres.
+/// Letter paper, the standard in Mexico: 215.9 × 279.4 mm. All lengths are in micrometres.
 const PAPER: (u32, u32) = (215_900, 279_400);
-/// What stays free at each side, for printers and folders.
+/// The margin on each side, for printers and binders.
 const MARGIN: u32 = 15_000;
-/// Where the text of a page ends; its number stands below.
+/// The bottom of the content area. The page number is below it.
 const BOTTOM: u32 = PAPER.1 - MARGIN - 5_000;
-/// Between the margins.
+/// The width between the margins.
 const WIDTH: u32 = PAPER.0 - 2 * MARGIN;
-/// Parts of the width that a row is divided into.
+/// The number of grid columns in a row.
 const PARTS: u32 = 12;
-/// From a box's edge to its text.
+/// The distance from a box's edge to its text.
 const PADDING: u32 = 1_200;
-/// A box's label, and the line it takes.
+/// The font size and line height of a box's label.
 const LABEL: (u32, u32) = (2_100, 3_400);
-/// What is filled in, and the line it takes.
+/// The font size and line height of a box's value.
 const VALUE: (u32, u32) = (3_100, 4_000);
-/// A line to write on by hand.
+/// The height of a line for handwriting.
 const HAND_LINE: u32 = 7_000;
-/// What stands below a line to sign on, and the line it takes.
+/// The font size and line height of the text below a signature line.
 const SIGNED: (u32, u32) = (2_500, 3_200);
-/// Room for a signature, and between two.
+/// The space above a signature line, and the gap between two signatures.
 const SIGNATURE_ROOM: u32 = 16_000;
 const SIGNATURE_GAP: u32 = 2_000;
-/// A line that screens show too.
+/// The stroke width, thick enough to show on screens.
 const STROKE: u32 = 300;
-/// Lines of a text that stay together where it goes on overleaf.
+/// The minimum number of lines kept together before a page break.
 const TOGETHER: usize = 2;
 
-/// A box of a row.
+/// One box of a row.
 pub(super) struct Field<'a> {
-    /// What it is.
+    /// The label.
     pub label: &'a str,
-    /// What is filled in; nothing leaves room for a hand.
+    /// The value; empty leaves space for handwriting.
     pub value: &'a str,
-    /// Its width, in twelfths.
+    /// The width, in twelfths of the row.
     pub parts: u32,
 }
 
-/// Pages in the making.
+/// A document being laid out.
 pub(super) struct Paper {
     pages: Vec<Drawing>,
-    /// Where the next thing goes, from the top.
+    /// The vertical position of the next element, from the top.
     y: u32,
-    /// What every page after the first begins with.
+    /// The running header of every page after the first.
     running: String,
 }
 
 impl Paper {
-    /// Empty paper.
+    /// Creates an empty document.
     pub fn new(running: String) -> Self {
         Self { pages: vec![Drawing::new(PAPER.0, PAPER.1)], y: MARGIN, running }
     }
 
-    /// The title of it all, and a line below.
+    /// Adds the document's title and subtitle.
     pub fn title(&mut self, title: &str, below: &str) {
         self.text_at(MARGIN, 5_200, true, title);
         self.y += 7_500;
@@ -63,7 +64,7 @@ impl Paper {
         self.y += 5_000;
     }
 
-    /// A heading, with room for what it heads.
+    /// Adds a section heading, on a new page if its content would not fit below it.
     pub fn section(&mut self, title: &str) {
         self.room(24_000);
         self.y += 2_200;
@@ -73,7 +74,7 @@ impl Paper {
         self.y += 1_200;
     }
 
-    /// Boxes side by side, as high as the fullest.
+    /// Adds a row of boxes, all as tall as the tallest.
     pub fn row(&mut self, fields: &[Field<'_>]) {
         let width = |field: &Field<'_>| WIDTH * field.parts / PARTS;
         let wrapped = |field: &Field<'_>| wrap(field.value, width(field) - 2 * PADDING);
@@ -89,7 +90,7 @@ impl Paper {
         self.y += height;
     }
 
-    /// A text across the page, which goes on overleaf; without one, room for a hand.
+    /// Adds a full-width text box that can span pages. An empty text leaves space for handwriting.
     pub fn text(&mut self, label: &str, text: &str, hand_lines: u32) {
         let lines = wrap(text, WIDTH - 2 * PADDING);
         if lines.is_empty() {
@@ -115,7 +116,7 @@ impl Paper {
         }
     }
 
-    /// Lines to sign on, side by side, each with a name and what stands below it.
+    /// Adds signature lines side by side, each with a name and a caption.
     pub fn signatures(&mut self, below: &[[&str; 2]]) {
         let count = u32::try_from(below.len().max(1)).unwrap_or(u32::MAX);
         let (each, width) = (WIDTH / count, WIDTH / count - 2 * SIGNATURE_GAP);
@@ -142,7 +143,7 @@ impl Paper {
         self.y += height;
     }
 
-    /// The pages, each with a line at its foot and its number.
+    /// Returns the pages, each with a footer and its page number.
     pub fn finish(mut self, foot: &str) -> Vec<Drawing> {
         let count = self.pages.len();
         for (number, page) in (1..).zip(&mut self.pages) {
@@ -152,7 +153,7 @@ impl Paper {
         self.pages
     }
 
-    /// Begins a page where so much does not fit on this one.
+    /// Starts a new page if this height does not fit on the current one.
     fn room(&mut self, height: u32) {
         if self.y + height <= BOTTOM {
             return;
@@ -197,12 +198,12 @@ fn times(count: usize, length: u32) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX).saturating_mul(length)
 }
 
-/// A text in lines of what is filled in.
+/// Wraps text in the value font.
 fn wrap(text: &str, width: u32) -> Vec<String> {
     wrap_as(text, width, VALUE.0, false)
 }
 
-/// A text in lines that are no wider than this; a word that is wider is cut.
+/// Wraps text to this width. A word that is wider is split.
 fn wrap_as(text: &str, width: u32, size: u32, is_bold: bool) -> Vec<String> {
     let fits = |line: &str| text_width_um(line, size, is_bold) <= width;
     let mut lines = Vec::new();

@@ -1,50 +1,50 @@
-//! The beds with room of a region, for the hour when the network or the quorum is gone and a place
-//! is found by telephone.
+//! A printable list of a region's free beds, for finding a place by phone during a network or
+//! quorum outage.
 
 use super::browser::page;
 use i18n::Language;
 use i18n::t;
 use maud::{Markup, html};
 
-/// A list of one moment.
+/// A snapshot of a region's free beds.
 #[derive(Clone, Debug)]
 pub struct Regional {
-    /// Of which states, by the two letters of their CLUES.
+    /// The states, by their two-letter CLUES prefix.
     pub states: Vec<String>,
-    /// When it was read, as the region's clocks show it, with the zone.
+    /// The time of the snapshot, in the region's local time with its zone.
     pub read: String,
-    /// The revision of what was read.
+    /// The revision of the snapshot.
     pub revision: u64,
-    /// Services with room, by area; within an area in the order in which they are to be called.
+    /// The wards with free beds, by area, each area in calling order.
     pub areas: Vec<(String, Vec<Ward>)>,
-    /// Services without room.
+    /// The number of full wards.
     pub full: usize,
-    /// Services that have never been heard of, or not for so long that they are not counted on.
+    /// The number of wards that have never reported, or whose report is too old to use.
     pub silent: usize,
 }
 
-/// A service with room.
+/// A ward with free beds.
 #[derive(Clone, Debug)]
 pub struct Ward {
     /// The facility's CLUES.
     pub clues: String,
     /// The facility's name.
     pub name: String,
-    /// The number of its switchboard; empty when nobody said.
+    /// The facility's switchboard number; empty if unknown.
     pub telephone: String,
-    /// Its institution.
+    /// The facility's institution.
     pub institution: String,
-    /// Its level of care.
+    /// The facility's level of care.
     pub level: String,
-    /// Whom the beds are fit for, and what they have.
+    /// The beds' age group and equipment.
     pub fit: String,
-    /// How many are free.
+    /// The number of free beds.
     pub free: u32,
-    /// When it was last heard of, by its own clocks.
+    /// The time of the last report, in the facility's local time.
     pub heard: String,
-    /// Whether that is so long ago that it should be asked before it is relied upon.
+    /// Whether the report is old enough that it should be confirmed before use.
     pub aged: bool,
-    /// How far away it is as the crow flies, in kilometres, where somebody said from where.
+    /// The straight-line distance in kilometres, if an origin was given.
     pub kilometres: Option<u32>,
 }
 
@@ -52,13 +52,13 @@ pub struct Ward {
 const BLANK_ROWS: usize = 12;
 
 impl Regional {
-    /// Services on it.
+    /// Returns the number of wards on the list.
     #[must_use]
     pub fn rows(&self) -> usize {
         self.areas.iter().map(|(_, wards)| wards.len()).sum()
     }
 
-    /// The page.
+    /// Renders the list as an HTML page.
     #[must_use]
     pub fn html(&self, language: Language) -> String {
         let title = format!("{} · {}", t!(language, "document-beds-room"), self.known_as());
@@ -128,8 +128,8 @@ fn table(wards: &[Ward], near: bool, language: Language) -> Markup {
     }
 }
 
-/// What is done without the cluster has to be told to it afterwards: these are the questions it
-/// will ask. Nobody's name stands among them.
+/// Renders a blank table for transfers made during the outage, with the data needed to enter them
+/// later. It has no column for patient names.
 fn blanks(language: Language) -> Markup {
     let heads = [
         t!(language, "document-time"),

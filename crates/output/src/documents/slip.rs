@@ -1,5 +1,5 @@
-//! The slip that a patient takes home: folio, hour, address, what to bring. It is in Spanish
-//! whatever the language of who prints it, and names nobody.
+//! The slip that a patient takes home: booking number, time, address and what to bring. It is
+//! always in Spanish and has no patient name.
 
 use super::page::Paper;
 use super::transfer::{Party, field, read};
@@ -10,7 +10,8 @@ use i18n::Language;
 use prost_types::Timestamp;
 use wire::v1;
 
-/// The pages of a booking's slip: one. Of a teleconsultation, `sides` has the specialist's first.
+/// Renders a booking's one-page slip. For a teleconsultation, `sides` has the specialist's slot
+/// first.
 #[must_use]
 pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Drawing> {
     let (folio, Party { facility, institution }) = (booking.id.to_string(), at);
@@ -41,7 +42,7 @@ pub fn pages(booking: &v1::Commitment, sides: &[v1::Slot], at: &Party) -> Vec<Dr
     paper.finish(&format!("Folio {folio}"))
 }
 
-/// Whether the patient of a teleconsultation with so many sides goes anywhere.
+/// Returns the attendance instructions for a teleconsultation with this many participants.
 const fn how(modality: v1::Modality, sides: usize) -> Option<&'static str> {
     match (modality, sides) {
         (v1::Modality::Telephone, _) => Some("No vayas a la unidad: la consulta es por teléfono."),
@@ -51,7 +52,7 @@ const fn how(modality: v1::Modality, sides: usize) -> Option<&'static str> {
     }
 }
 
-/// A time as people in Mexico write it.
+/// Formats a local time in the Mexican style.
 fn when(time: &Timestamp, zone: &str) -> Option<String> {
     let there = Zone::parse(zone).ok()?.local(wire::time::moment("", time).ok()?);
     let (date, hour) = (there.date.to_string(), there.time.to_string());

@@ -1,4 +1,4 @@
-//! The card to print: cupo's words and a QR code, and nobody's name.
+//! The printable card: fixed text and a QR code, without the holder's name.
 
 use super::{Drawing, Picture, Shape};
 use crate::drawing::error::PictureError;
@@ -8,25 +8,25 @@ use identity::SignedCredential;
 /// An ID-1 card (ISO/IEC 7810): 85.60 × 53.98 mm.
 const CARD_UM: (u32, u32) = (85_600, 53_980);
 
-/// Letter paper, which Mexico prints on: 215.9 × 279.4 mm.
+/// Letter paper, the standard in Mexico: 215.9 × 279.4 mm.
 const SHEET_UM: (u32, u32) = (215_900, 279_400);
 
-/// Between two cards of a sheet, for the scissors.
+/// Cutting gap between cards on a sheet.
 const GAP_UM: u32 = 4_000;
 
-/// Cards side by side.
+/// Columns of cards per sheet.
 const COLUMNS: u32 = 2;
 
-/// Cards above one another.
+/// Rows of cards per sheet.
 const ROWS: u32 = 4;
 
-/// The QR code's side with its quiet modules: of what is left, the text takes the rest.
+/// Side of the QR code, including the quiet zone. The text uses the remaining width.
 const CODE_UM: u32 = 46_000;
 
-/// From the card's edge to its text.
+/// Margin between the card's edge and its text.
 const MARGIN_UM: u32 = 4_000;
 
-/// Letters of the text, and from one line to the next.
+/// Font size of the text, followed by the line spacing.
 const LETTER_UM: u32 = 2_300;
 const LINE_UM: u32 = 2_900;
 
@@ -36,10 +36,10 @@ const _: () = {
     assert!(ROWS * CARD_UM.1 + (ROWS - 1) * GAP_UM <= SHEET_UM.1);
 };
 
-/// The front of a card for a credential, at its physical size.
+/// Draws the front of a credential's card at its physical size.
 ///
 /// # Errors
-/// When it is no credential.
+/// Fails if the credential is malformed.
 pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
     let malformed = PictureError::Malformed { bytes: signed.as_bytes().len() };
     let (credential, key) = signed.read().ok_or(malformed)?;
@@ -74,10 +74,10 @@ pub fn card(signed: &SignedCredential) -> Result<Drawing, PictureError> {
     Ok(drawing)
 }
 
-/// A sheet of up to eight cards on letter paper, with lines to cut along.
+/// Draws up to eight cards on letter paper, with cut lines.
 ///
 /// # Errors
-/// When there are none or more than eight, or one is no credential.
+/// Fails if there are no credentials or more than eight, or if one is malformed.
 pub fn sheet(credentials: &[SignedCredential]) -> Result<Drawing, PictureError> {
     if credentials.is_empty() || credentials.len() > SHEET_CARDS_MAX {
         return Err(PictureError::Cards { cards: credentials.len() });

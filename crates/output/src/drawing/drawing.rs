@@ -1,7 +1,7 @@
-//! Shapes on a surface of physical size, before they become a file.
+//! Vector shapes on a canvas of physical size, independent of the output format.
 
-/// A surface and what stands on it. Lengths are whole micrometres, counted from the upper left, so
-/// that the same drawing is the same file on every machine.
+/// A canvas and its shapes. Lengths are whole micrometres from the top-left corner, so that a
+/// drawing produces the same file on every machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drawing {
     width_um: u32,
@@ -9,77 +9,77 @@ pub struct Drawing {
     shapes: Vec<Shape>,
 }
 
-/// One thing drawn, in black; lengths in micrometres.
+/// A shape, drawn in black. Lengths are in micrometres.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shape {
     /// A filled rectangle.
     Fill {
-        /// From the left.
+        /// Distance from the left edge.
         x: u32,
-        /// From the top.
+        /// Distance from the top edge.
         y: u32,
-        /// Its width.
+        /// Width of the rectangle.
         width: u32,
-        /// Its height.
+        /// Height of the rectangle.
         height: u32,
     },
-    /// A thin line around a rectangle, along which to cut.
+    /// A thin rectangular outline to cut along.
     Cut {
-        /// From the left.
+        /// Distance from the left edge.
         x: u32,
-        /// From the top.
+        /// Distance from the top edge.
         y: u32,
-        /// Its width.
+        /// Width of the rectangle.
         width: u32,
-        /// Its height.
+        /// Height of the rectangle.
         height: u32,
     },
-    /// A line of text without serifs.
+    /// A line of sans-serif text.
     Text {
-        /// Where it begins, from the left.
+        /// Distance from the left edge to the start of the text.
         x: u32,
-        /// Its baseline, from the top.
+        /// Distance from the top edge to the baseline.
         y: u32,
-        /// The size of the letters.
+        /// Font size.
         size: u32,
-        /// Whether it is bold.
+        /// Whether the text is bold.
         is_bold: bool,
-        /// What it says, in characters that [`super::is_printable`] knows.
+        /// The text, in characters that [`super::is_printable`] accepts.
         text: String,
     },
 }
 
 impl Drawing {
-    /// An empty surface.
+    /// Creates an empty canvas.
     #[must_use]
     pub fn new(width_um: u32, height_um: u32) -> Self {
         Self { width_um, height_um, shapes: Vec::new() }
     }
 
-    /// Its width.
+    /// Returns the width in micrometres.
     #[must_use]
     pub fn width_um(&self) -> u32 {
         self.width_um
     }
 
-    /// Its height.
+    /// Returns the height in micrometres.
     #[must_use]
     pub fn height_um(&self) -> u32 {
         self.height_um
     }
 
-    /// What stands on it, in the order in which it is drawn.
+    /// Returns the shapes in drawing order.
     #[must_use]
     pub fn shapes(&self) -> &[Shape] {
         &self.shapes
     }
 
-    /// Draws something over what is there.
+    /// Adds a shape on top of the existing ones.
     pub fn push(&mut self, shape: Shape) {
         self.shapes.push(shape);
     }
 
-    /// Puts another drawing on this one, its upper left at a place.
+    /// Overlays another drawing, with its top-left corner at (`left`, `top`).
     pub(super) fn put(&mut self, other: Self, left: u32, top: u32) {
         for mut shape in other.shapes {
             match &mut shape {

@@ -4,23 +4,23 @@ use i18n::{Texts, t};
 use identity::Spanish;
 use thiserror::Error;
 
-/// Why a picture is not drawn.
+/// An error in rendering a credential.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.texts().en)]
 pub enum PictureError {
-    /// It is no credential.
+    /// The bytes are not a credential.
     Malformed {
-        /// Bytes given.
+        /// The actual length in bytes.
         bytes: usize,
     },
-    /// Too many or no pixels.
+    /// The module size is zero or too large.
     Pixels {
-        /// Pixels asked for.
+        /// The requested pixels per module.
         module_pixels: u32,
     },
-    /// Too many or no cards.
+    /// There are no cards or too many.
     Cards {
-        /// Cards given.
+        /// The number of cards.
         cards: usize,
     },
 }
@@ -44,5 +44,5 @@ impl Spanish for PictureError {
 /// Cards on one sheet of letter paper (215.9 × 279.4 mm): two columns of four.
 pub const SHEET_CARDS_MAX: usize = 8;
 
-/// Pixels a side of one QR module may take in a picture: beyond it nobody sees a difference.
+/// Maximum pixels per side of a QR module. More makes no visible difference.
 pub const MODULE_PIXELS_MAX: u32 = 64;

@@ -1,6 +1,6 @@
-//! The letters that every reader of PDF has, and how wide they are.
+//! Encodings and character widths of the standard PDF fonts.
 
-/// Widths of Helvetica from the space on, in thousandths of the letters' size (Adobe's metrics).
+/// Helvetica widths, starting at the space, in thousandths of the font size (Adobe's metrics).
 #[rustfmt::skip]
 const PLAIN: [u16; 95] = [
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278,
@@ -22,7 +22,7 @@ const BOLD: [u16; 95] = [
     611, 611, 389, 556, 333, 611, 556, 778, 556, 556, 500, 389, 280, 389, 584,
 ];
 
-/// What stands between 128 and 159, where the fonts' encoding is not ISO 8859-1.
+/// Characters at codes 128 to 159, where the font encoding differs from ISO 8859-1.
 const TYPOGRAPHIC: [(char, u8); 16] = [
     ('€', 128),
     ('‚', 130),
@@ -42,7 +42,7 @@ const TYPOGRAPHIC: [(char, u8); 16] = [
     ('œ', 156),
 ];
 
-/// Signs and Greek letters in the encoding of the font Symbol, with their widths in thousandths.
+/// Symbols and Greek letters in the Symbol font's encoding, with their widths in thousandths.
 #[rustfmt::skip]
 const SYMBOLS: [(char, u8, u16); 36] = [
     ('−', 45, 549), ('Δ', 68, 612), ('∆', 68, 612), ('Σ', 83, 592), ('Ω', 87, 768),
@@ -55,19 +55,19 @@ const SYMBOLS: [(char, u8, u16); 36] = [
     ('∑', 229, 713),
 ];
 
-/// The widest letter that is none of the above, in thousandths.
+/// Fallback width for all other characters (that of the widest), in thousandths.
 const WIDEST: u16 = 1_000;
 
-/// The font that has a character, and its byte there.
+/// The font that contains a character, and the character's code in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Encoded {
-    /// In the fonts for letters (WinAnsi).
+    /// A code in the text fonts (WinAnsi).
     Letter(u8),
-    /// In the font for signs.
+    /// A code in the Symbol font.
     Symbol(u8),
 }
 
-/// A character in the encoding of the font that has it; none where no font does.
+/// Encodes a character for the font that contains it. Returns `None` if no font does.
 pub(super) fn encoded(character: char) -> Option<Encoded> {
     let character = alike(character);
     if let Ok(byte @ (32..=126 | 160..=255)) = u8::try_from(u32::from(character)) {
@@ -79,8 +79,8 @@ pub(super) fn encoded(character: char) -> Option<Encoded> {
     letter.map(|(_, byte)| Encoded::Letter(*byte)).or_else(symbol)
 }
 
-/// What is printed for a character: a digit below or above the line stands on it, and blanks and
-/// hyphens are those that every font has.
+/// Returns a printable substitute: subscript and superscript digits become plain digits, and
+/// special spaces and hyphens become their ASCII forms.
 fn alike(character: char) -> char {
     let digit = |first: u32| char::from_digit(u32::from(character) - first, 10);
     match character {
@@ -94,15 +94,15 @@ fn alike(character: char) -> char {
     }
 }
 
-/// Whether a character can be printed: those of Western European languages, common quotes and
-/// dashes, and the signs and Greek letters of medicine.
+/// Returns whether a character can be printed. This covers Western European letters, common quotes
+/// and dashes, and the symbols and Greek letters used in medicine.
 #[must_use]
 pub fn is_printable(character: char) -> bool {
     encoded(character).is_some()
 }
 
-/// How wide a line of text is, for letters of this size; both in micrometres. Letters with accents
-/// are as wide as without; rare ones count as the widest.
+/// Returns the width of a line of text at font size `size`, both in micrometres. Accented letters
+/// count as their base letter, and rare characters as the widest.
 #[must_use]
 pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
     let widths = if is_bold { &BOLD } else { &PLAIN };
@@ -118,7 +118,7 @@ pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
     u32::try_from(thousandths * u64::from(size) / 1_000).unwrap_or(u32::MAX)
 }
 
-/// A character without its accent; others as they are.
+/// Strips the accent from a letter. Some punctuation maps to an ASCII character of similar width.
 const fn plain(character: char) -> char {
     match character {
         'À'..='Å' => 'A',

@@ -1,4 +1,4 @@
-//! The credential to look at: a QR code for a screen, and a card to print.
+//! Credential rendering: a QR code for screens and a printable card.
 
 mod card;
 mod drawing;
@@ -16,23 +16,23 @@ pub use pdf::pdf;
 use identity::SignedCredential;
 use qrcode::{Color, EcLevel, QrCode};
 
-/// Light modules a QR code keeps around itself (ISO/IEC 18004, 6.3.8).
+/// Width of a QR code's quiet zone, in modules (ISO/IEC 18004, 6.3.8).
 const QUIET_MODULES: u32 = 4;
 
-/// A credential's QR code: its text in alphanumeric mode, with a correction of 15 % for a card that
-/// has been in a pocket.
+/// A credential's QR code: its text in alphanumeric mode, with 15 % error correction to tolerate
+/// worn cards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Picture {
-    /// Modules a side, without the quiet ones.
+    /// Modules per side, excluding the quiet zone.
     modules: u32,
     dark: Vec<bool>,
 }
 
 impl Picture {
-    /// The QR code of a credential.
+    /// Encodes a credential as a QR code.
     ///
     /// # Errors
-    /// When the credential is longer than one can be.
+    /// Fails if the credential exceeds the maximum size.
     pub fn of(credential: &SignedCredential) -> Result<Self, PictureError> {
         let text = credential.to_text();
         let bytes = credential.as_bytes().len();
@@ -46,13 +46,13 @@ impl Picture {
         Ok(Self { modules, dark })
     }
 
-    /// Modules a side, with the quiet ones around.
+    /// Returns the modules per side, including the quiet zone.
     #[must_use]
     pub fn side_modules(&self) -> u32 {
         self.modules + 2 * QUIET_MODULES
     }
 
-    /// The code as shapes, at so many micrometres a module.
+    /// Renders the code as shapes, with `module_um` micrometres per module.
     #[must_use]
     pub fn drawing(&self, module_um: u32) -> Drawing {
         let side = self.side_modules() * module_um;
@@ -75,10 +75,10 @@ impl Picture {
         drawing
     }
 
-    /// The code as a picture of black and white pixels, so many a module.
+    /// Renders the code as a black-and-white PNG, with `module_pixels` pixels per module.
     ///
     /// # Errors
-    /// When it is 0 or more than 64 pixels a module.
+    /// Fails if `module_pixels` is 0 or more than 64.
     pub fn png(&self, module_pixels: u32) -> Result<Vec<u8>, PictureError> {
         if module_pixels == 0 || module_pixels > MODULE_PIXELS_MAX {
             return Err(PictureError::Pixels { module_pixels });
@@ -100,7 +100,7 @@ impl Picture {
         Ok(file)
     }
 
-    /// Whether the module at a place is dark, quiet ones counted.
+    /// Returns whether a module is dark. Coordinates include the quiet zone.
     fn is_dark(&self, column: u32, row: u32) -> bool {
         let inside = |at: u32| at.checked_sub(QUIET_MODULES).filter(|at| *at < self.modules);
         let (Some(x), Some(y)) = (inside(column), inside(row)) else { return false };

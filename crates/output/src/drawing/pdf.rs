@@ -1,18 +1,18 @@
-//! Drawings as pages of a PDF, with the fonts every reader has.
+//! Renders drawings as PDF pages, using only the standard fonts.
 
 use super::letters::{self, Encoded};
 use super::{Drawing, Shape};
 use pdf_writer::{Content, Finish, Name, Pdf, Rect, Ref, Str};
 
-/// Points of a page in a millimetre: 72 to the inch.
+/// PDF points per millimetre (72 per inch).
 const POINTS_PER_MM: f32 = 72.0 / 25.4;
 
 const PLAIN: Name<'static> = Name(b"Plain");
 const BOLD: Name<'static> = Name(b"Bold");
 const SYMBOLS: Name<'static> = Name(b"Symbols");
 
-/// A PDF of a page for each drawing, which prints at its size. It carries no date and no name of
-/// who made it: the same drawings are the same file.
+/// Renders a PDF with one page per drawing, at physical size. It has no date or author metadata, so
+/// the output is reproducible.
 #[must_use]
 pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
     let mut next = 1..;
@@ -26,7 +26,7 @@ pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
     for (font, name) in [(plain, Name(b"Helvetica")), (bold, Name(b"Helvetica-Bold"))] {
         file.type1_font(font).base_font(name).encoding_predefined(Name(b"WinAnsiEncoding"));
     }
-    // It has an encoding of its own.
+    // The Symbol font has its own built-in encoding.
     file.type1_font(symbols).base_font(Name(b"Symbol"));
     for (drawing, (page_id, content_id)) in drawings.iter().zip(pages) {
         let mut page = file.page(page_id);
@@ -39,7 +39,7 @@ pub fn pdf(drawings: &[Drawing]) -> Vec<u8> {
     file.finish()
 }
 
-/// What is on a page. A page counts upwards from its foot.
+/// Returns the content stream of a page. PDF's y axis points up from the bottom edge.
 fn content(drawing: &Drawing) -> pdf_writer::Buf {
     let up = |from_top: u32| points(drawing.height_um() - from_top.min(drawing.height_um()));
     let mut content = Content::new();
@@ -75,7 +75,7 @@ fn content(drawing: &Drawing) -> pdf_writer::Buf {
     content.finish()
 }
 
-/// The parts of a text that one font has, in its encoding, and whether that is the one for signs.
+/// Splits text into encoded runs of one font each. The flag is true for the Symbol font.
 fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
     let mut runs: Vec<(bool, Vec<u8>)> = Vec::new();
     for character in text.chars() {
@@ -93,6 +93,6 @@ fn runs(text: &str) -> Vec<(bool, Vec<u8>)> {
 }
 
 fn points(um: u32) -> f32 {
-    // Pages are far below the 16 metres up to which the conversion is exact.
+    // The conversion is exact up to 16 metres, far more than any page.
     um as f32 / 1_000.0 * POINTS_PER_MM
 }

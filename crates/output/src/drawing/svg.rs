@@ -1,9 +1,9 @@
-//! Drawings as SVG 1.1, in millimetres.
+//! Renders drawings as SVG 1.1, in millimetres.
 
 use super::{Drawing, Shape};
 use std::fmt::{self, Display, Write as _};
 
-/// Micrometres, shown as millimetres.
+/// A length in micrometres that displays as millimetres.
 struct Millimetres(u32);
 
 impl Display for Millimetres {
@@ -14,7 +14,7 @@ impl Display for Millimetres {
 }
 
 impl Drawing {
-    /// The drawing as an SVG file, which prints at its size.
+    /// Renders the drawing as SVG, at physical size.
     #[must_use]
     pub fn svg(&self) -> String {
         let mut text = String::new();
@@ -30,7 +30,7 @@ impl Drawing {
              viewBox=\"0 0 {width} {height}\">\n\
              <rect width=\"{width}\" height=\"{height}\" fill=\"#fff\"/>"
         )?;
-        // One path for all that is filled: between shapes of their own, screens show seams.
+        // Use one path for all fills, because screens show seams between separate shapes.
         write!(out, "<path shape-rendering=\"crispEdges\" d=\"")?;
         for shape in self.shapes() {
             if let Shape::Fill { x, y, width, height } = shape {

@@ -1,4 +1,4 @@
-//! Pictures, read again by another library than the one that drew them.
+//! Tests that decode rendered QR codes with an independent library.
 
 use super::*;
 use crate::drawing::error::SHEET_CARDS_MAX;
@@ -16,7 +16,7 @@ fn signed(generation: u16) -> SignedCredential {
     issuer.issue(Credential { person, generation, issued, expires }).expect("days in order")
 }
 
-/// The text of the only QR code on a surface where some places are dark.
+/// Decodes the only QR code in a square bitmap.
 fn scanned(side: usize, is_dark: impl Fn(usize, usize) -> bool) -> String {
     let light = |x, y| if is_dark(x, y) { 0 } else { 255 };
     let mut image = rqrr::PreparedImage::prepare_from_greyscale(side, side, light);
@@ -49,7 +49,7 @@ fn a_card_is_scanned_and_has_its_size() {
     assert!(svg.contains("2026-04-13 - 2036-04-12"));
     assert!(svg.contains("Generación 3"));
 
-    // Everything stands on the card, and at five pixels a millimetre and more it is scanned.
+    // All shapes are inside the card, and the code scans at five or more pixels per millimetre.
     let mut dark = vec![false; 860 * 860];
     for shape in drawing.shapes() {
         if let Shape::Fill { x, y, width, height } = shape {
@@ -74,7 +74,7 @@ fn text_and_code_do_not_meet() {
     let code = fills.min().expect("a code has dark modules");
     for shape in drawing.shapes() {
         let Shape::Text { x, y, size, text, .. } = shape else { continue };
-        // Letters of these fonts are on average 0.55 as wide as they are high, digits 0.556.
+        // In these fonts, the mean width is 0.55 of the font size for letters and 0.556 for digits.
         let width = u32::try_from(text.chars().count()).expect("a short line") * size * 11 / 20;
         assert!(x + width <= code && *y < 53_000, "{text} reaches {}", x + width);
     }
@@ -96,7 +96,7 @@ fn a_sheet_is_a_page_of_letter_paper() {
     let file = pdf(&[drawing.clone(), card(&cards[0]).expect("an issuer signed it")]);
     let shown = String::from_utf8_lossy(&file);
     assert!(shown.starts_with("%PDF-1.7") && shown.trim_end().ends_with("%%EOF"));
-    // 612 by 792 points are a letter page.
+    // A letter page is 612 by 792 points.
     assert!(shown.contains("/MediaBox [0 0 612 792]"), "{shown}");
     assert!(shown.contains("/Count 2"));
     assert_eq!(file, pdf(&[drawing, card(&cards[0]).expect("an issuer signed it")]));

@@ -1,4 +1,4 @@
-//! One value, for people and for programs.
+//! A single value, with human-readable and machine-readable forms.
 
 use super::printer::record;
 use super::sheet::Rows;
@@ -9,65 +9,65 @@ use serde_json::{Number, Value, json};
 /// One value of a record.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Cell {
-    /// Nothing is known.
+    /// An unknown or absent value.
     #[default]
     Nothing,
-    /// Text as it is.
+    /// Plain text.
     Text(String),
-    /// A whole number that counts something: people read it in groups of three.
+    /// A count, shown with thousands separators.
     Whole(u64),
-    /// A number that names something, such as a revision: written so that it can be given back.
+    /// An identifier, such as a revision, shown without separators so that it can be pasted back.
     Number(u64),
-    /// A number with decimals: degrees, kilometres, milliseconds.
+    /// A decimal number, such as degrees, kilometres or milliseconds.
     Decimal {
         /// The number.
         value: f64,
-        /// How many decimals people are shown.
+        /// The decimal places shown in tables.
         places: usize,
     },
-    /// A word of a closed list: its code for programs, its name for people.
+    /// An enum value, with a code for programs and a label for people.
     Word {
-        /// The code.
+        /// The machine-readable code.
         code: &'static str,
-        /// The names.
+        /// The label in each language.
         names: Message,
     },
     /// Yes or no.
     Flag(bool),
-    /// A time at a place. Its column has a key that ends in `time`; in the forms for programs what
-    /// the place's clocks show stands beside it, under the same key with `_local`.
+    /// A time with its time zone. Its column key must end in `time`. Machine-readable formats add
+    /// the local time under the same key plus `_local`.
     Time {
-        /// The moment in RFC 3339, for programs.
+        /// The timestamp in RFC 3339, for programs.
         stamp: String,
-        /// What the place's clocks show then: RFC 3339 with their distance from UTC.
+        /// The local time in RFC 3339, with its UTC offset.
         local: String,
-        /// The place's zone.
+        /// The time zone's name.
         zone: &'static str,
     },
-    /// How long ago.
+    /// The time elapsed since an event.
     Age {
-        /// In seconds.
+        /// The age in seconds.
         seconds: u64,
     },
-    /// How far.
+    /// A distance.
     Distance {
-        /// In metres.
+        /// The distance in metres.
         metres: u64,
     },
-    /// Several.
+    /// A list of values.
     List(Vec<Self>),
-    /// Records within a record; programs that read JSON get them by their keys.
+    /// Nested records, which JSON output includes with their keys.
     Records(Rows),
 }
 
 impl Cell {
-    /// Text, or nothing where it is empty.
+    /// Creates a text cell, or an empty cell if the text is empty.
     pub fn text(text: impl Into<String>) -> Self {
         let text = text.into();
         if text.is_empty() { Self::Nothing } else { Self::Text(text) }
     }
 
-    /// The value as JSON.
+    /// Returns the value as JSON.
     #[must_use]
     pub fn json(&self) -> Value {
         match self {
@@ -90,7 +90,7 @@ impl Cell {
         }
     }
 
-    /// The value as a field of CSV.
+    /// Returns the value as a CSV field.
     #[must_use]
     pub fn field(&self) -> String {
         match self {
@@ -103,7 +103,7 @@ impl Cell {
         }
     }
 
-    /// The value as people read it.
+    /// Returns the value in human-readable form.
     #[must_use]
     pub fn human(&self, language: Language) -> String {
         match self {
@@ -128,7 +128,7 @@ impl Cell {
         }
     }
 
-    /// Whether people expect it at the right edge of its column.
+    /// Returns whether the value is numeric, and so right-aligned in tables.
     #[must_use]
     pub const fn is_number(&self) -> bool {
         matches!(
@@ -142,7 +142,7 @@ impl Cell {
     }
 }
 
-/// A number in groups of three, as Mexico writes it.
+/// Formats a number with commas as thousands separators, as is usual in Mexico.
 fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
@@ -155,7 +155,7 @@ fn grouped(number: u64) -> String {
     text
 }
 
-/// `2026-11-22T08:30:00-06:00` as `2026-11-22 08:30:00 America/Mexico_City`.
+/// Formats `2026-11-22T08:30:00-06:00` as `2026-11-22 08:30:00 America/Mexico_City`.
 fn shown(local: &str, zone: &str) -> String {
     let clock = local.get(..19).unwrap_or(local).replacen('T', " ", 1);
     format!("{clock} {zone}")

@@ -1,24 +1,24 @@
-//! Texts that a spreadsheet would take for a formula.
+//! Protection against CSV formula injection.
 //!
-//! In CSV nothing tells a text from a formula but its first character, so an apostrophe is written
-//! before such a text. Reading takes it away again, and every text comes back as it was.
+//! Spreadsheets recognise a formula by its first character, so such text is prefixed with an
+//! apostrophe. Reading removes the prefix, so every text round-trips.
 
 use std::borrow::Cow;
 
-/// A text as a cell of CSV in which no spreadsheet computes.
+/// Escapes text so that spreadsheets do not evaluate it as a formula.
 #[must_use]
 pub fn guarded(text: &str) -> Cow<'_, str> {
     if is_formula(text) { Cow::Owned(format!("'{text}")) } else { Cow::Borrowed(text) }
 }
 
-/// The text of a cell that [`guarded`] wrote; any other as it is.
+/// Reverses [`guarded`]. Other text is returned unchanged.
 #[must_use]
 pub fn unguarded(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(cell)
 }
 
-/// Whether a text would be computed, now or once its apostrophe is gone. A number alone is none,
-/// nor is the name of an option, `--data`, which programs look for.
+/// Returns whether the text would be evaluated, now or after its apostrophes are removed. Plain
+/// numbers are exempt, as are option names such as `--data`, which programs search for.
 fn is_formula(text: &str) -> bool {
     let bare = text.trim_start_matches('\'');
     let is_number = || bare.parse::<f64>().is_ok_and(f64::is_finite);

@@ -1,8 +1,8 @@
-//! What goes to stdout: records, as a table for people or in a form for programs.
-//! Everything else goes to stderr.
+//! Prints records to stdout, as a table or in a machine-readable format. Everything else goes to
+//! stderr.
 //!
-//! Enter at [`Printer`]. Keys of columns and codes of words are the same in every language; only
-//! the table is translated.
+//! Start at [`Printer`]. Column keys and enum codes are the same in every language; only the table
+//! is translated.
 
 mod cell;
 mod formula;

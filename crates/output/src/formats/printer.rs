@@ -1,4 +1,4 @@
-//! Prints records in the form that was asked for.
+//! Prints records in the requested format.
 
 use super::cell::Cell;
 use super::formula::guarded;
@@ -10,21 +10,21 @@ use serde::{Serialize, Serializer};
 use serde_json::Value;
 use std::io::{self, Write};
 
-/// In which form records are printed.
+/// The output format for records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum Format {
-    /// For people.
+    /// A human-readable table.
     #[default]
     Table,
-    /// One JSON document: a list, or one record where there is only one by nature.
+    /// One JSON document: a list, or an object for commands that return a single record.
     Json,
     /// One JSON record per line.
     Ndjson,
-    /// Comma-separated, with a line of keys.
+    /// Comma-separated values, with a header line of keys.
     Csv,
 }
 
-/// One column of a sheet.
+/// One column of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Column {
     /// Its key in JSON and CSV, the same in every language.
@@ -40,14 +40,14 @@ impl Column {
         Self { key, titles }
     }
 
-    /// Whether a time stands under it.
+    /// Returns whether the column holds times.
     #[must_use]
     pub fn is_time(&self) -> bool {
         self.key == "moment" || self.key == "time" || self.key.ends_with("_time")
     }
 }
 
-/// The width of the terminal that stdout is; none where it is no terminal.
+/// Returns the terminal's width, or `None` if stdout is not a terminal.
 #[must_use]
 pub fn width() -> Option<u16> {
     Table::new().width()
@@ -62,30 +62,30 @@ pub struct Printer<W: Write> {
 }
 
 impl<W: Write> Printer<W> {
-    /// A printer to this writer.
+    /// Creates a printer that writes to `out`.
     pub const fn new(out: W, format: Format, language: Language) -> Self {
         Self { out, format, language, width: usize::MAX }
     }
 
-    /// The same for somebody who reads lines of so many characters: a wider table is printed record
-    /// by record. Nothing changes where no width is known.
+    /// Sets the maximum line width. A wider table is printed vertically, record by record. `None`
+    /// means no limit.
     #[must_use]
     pub fn within(self, width: Option<u16>) -> Self {
         Self { width: width.map_or(usize::MAX, usize::from), ..self }
     }
 
-    /// Prints a whole table.
+    /// Prints a complete table.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn records<T>(&mut self, sheet: &Sheet<T>, rows: &[Row<T>]) -> io::Result<()> {
         self.rows(&sheet.with(rows.iter().cloned()))
     }
 
-    /// Prints a whole table, whichever it is.
+    /// Prints a complete table of any type.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn rows(&mut self, rows: &Rows) -> io::Result<()> {
         let columns = rows.columns();
         match self.format {
@@ -115,10 +115,10 @@ impl<W: Write> Printer<W> {
         }
     }
 
-    /// Prints one thing: people read its values one below the other.
+    /// Prints a single record; in table format, one value per line.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn thing<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
         let columns = sheet.columns();
         match self.format {
@@ -131,7 +131,7 @@ impl<W: Write> Printer<W> {
         }
     }
 
-    /// The values of a record one below the other, without those that say nothing.
+    /// Prints a record's values one per line, skipping empty ones.
     fn downwards(&mut self, columns: &[Column], row: &[Cell]) -> io::Result<()> {
         let title = |column: &Column| column.titles.into_language(self.language);
         let width = columns.iter().map(|c| title(c).chars().count()).max().unwrap_or(0);
@@ -143,10 +143,10 @@ impl<W: Write> Printer<W> {
         Ok(())
     }
 
-    /// Begins an endless sheet, whose lines are printed as they come.
+    /// Prints the header of a streamed table, whose rows are printed as they arrive.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn header<T>(&mut self, sheet: &Sheet<T>) -> io::Result<()> {
         self.keys(sheet.columns())
     }
@@ -161,10 +161,10 @@ impl<W: Write> Printer<W> {
         }
     }
 
-    /// Prints one line of an endless sheet; JSON is one record per line there.
+    /// Prints one row of a streamed table. JSON is printed as one record per line.
     ///
     /// # Errors
-    /// The writer's.
+    /// Returns any error from the writer.
     pub fn line<T>(&mut self, sheet: &Sheet<T>, row: &Row<T>) -> io::Result<()> {
         self.row(sheet.columns(), row)
     }
@@ -188,7 +188,7 @@ impl<W: Write> Printer<W> {
         self.out.flush()
     }
 
-    /// A table without the columns that no row has anything for.
+    /// Builds a table, omitting columns that are empty in every row.
     fn table(&self, rows: &Rows) -> Table {
         let columns = rows.columns();
         let says = |at: &usize| rows.is_empty() || rows.iter().any(|row| row[*at] != Cell::Nothing);
@@ -213,7 +213,7 @@ impl<W: Write> Printer<W> {
     }
 }
 
-/// One record as JSON, its fields in the order of the columns.
+/// One record as JSON, with its fields in column order.
 struct Record<'a>(&'a [Column], &'a [Cell]);
 
 impl Serialize for Record<'_> {
@@ -222,7 +222,8 @@ impl Serialize for Record<'_> {
     }
 }
 
-/// The fields of a record for programs: its columns, then what clocks show at each of its times.
+/// Returns a record's machine-readable fields: its columns, then the local time of each time
+/// column.
 pub(super) fn record<'a>(
     columns: &'a [Column],
     row: &'a [Cell],
@@ -231,17 +232,17 @@ pub(super) fn record<'a>(
     own.chain(times(columns).map(|(at, column)| (local(column), clock(&row[at]).into())))
 }
 
-/// The columns under which a time stands, each with its place.
+/// Returns the time columns with their indexes.
 fn times(columns: &[Column]) -> impl Iterator<Item = (usize, &Column)> {
     columns.iter().enumerate().filter(|(_, column)| column.is_time())
 }
 
-/// The key of what clocks show at a column's time.
+/// Returns the key of a time column's local time.
 fn local(column: &Column) -> String {
     format!("{}_local", column.key)
 }
 
-/// What clocks show at a time; nothing where there is none.
+/// Returns a cell's local time, or `None` if it is not a time.
 fn clock(cell: &Cell) -> Option<&str> {
     match cell {
         Cell::Time { local, .. } => Some(local),
@@ -249,7 +250,7 @@ fn clock(cell: &Cell) -> Option<&str> {
     }
 }
 
-/// A value as a field of CSV. What people wrote is no formula, whatever it begins with.
+/// Formats a cell as a CSV field, escaping user text that looks like a formula.
 fn in_csv(cell: &Cell) -> String {
     match cell {
         Cell::Text(_) | Cell::List(_) => guarded(&cell.field()).into_owned(),

@@ -1,8 +1,8 @@
-//! How far something long has come.
+//! Progress bars for long operations.
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-/// A progress bar on stderr, where that is a terminal.
+/// Creates a progress bar on stderr, shown only if that is a terminal.
 pub fn progress(length: u64) -> ProgressBar {
     let style = ProgressStyle::with_template("{bar:40} {pos}/{len} {eta}")
         .unwrap_or_else(|_| ProgressStyle::default_bar());

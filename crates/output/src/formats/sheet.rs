@@ -1,6 +1,8 @@
-//! A table as one list: each column with its cell, so that names and values cannot differ.
+//! Table definitions that pair each column with its cell, so that headers and values cannot get out
+//! of step.
 //!
-//! [`sheet!`] is the only way to a [`Sheet`] and its [`Row`]s: the type says which belong together.
+//! [`sheet!`] is the only way to create a [`Sheet`] and its [`Row`]s. The type parameter ties them
+//! together.
 
 use super::cell::Cell;
 use super::printer::Column;
@@ -21,7 +23,7 @@ pub struct Row<T> {
     table: PhantomData<fn(T)>,
 }
 
-/// Rows under their columns, whichever table it is.
+/// Rows with their columns, for a table of any type.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rows {
     columns: &'static [Column],
@@ -29,40 +31,40 @@ pub struct Rows {
 }
 
 impl<T> Sheet<T> {
-    /// For [`sheet!`] alone.
+    /// Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
     pub const fn of(columns: &'static [Column]) -> Self {
         Self { columns, table: PhantomData }
     }
 
-    /// Its columns.
+    /// Returns the columns.
     #[must_use]
     pub const fn columns(&self) -> &'static [Column] {
         self.columns
     }
 
-    /// Some of its rows.
+    /// Combines rows with this table's columns.
     pub fn with(&self, rows: impl IntoIterator<Item = Row<T>>) -> Rows {
         let rows = rows.into_iter().map(|row| row.cells).collect();
         Rows { columns: self.columns, rows }
     }
 
-    /// The cells of one of its rows; as many that say nothing where there is none.
+    /// Returns a row's cells, or empty cells if the row is `None`.
     pub fn cells(&self, row: impl Into<Option<Row<T>>>) -> Vec<Cell> {
         row.into().map_or_else(|| vec![Cell::Nothing; self.columns.len()], |row| row.cells)
     }
 }
 
 impl<T> Row<T> {
-    /// For [`sheet!`] alone.
+    /// Only for use by [`sheet!`].
     #[doc(hidden)]
     #[must_use]
     pub const fn of(cells: Vec<Cell>) -> Self {
         Self { cells, table: PhantomData }
     }
 
-    /// The same with nothing in these columns, by key.
+    /// Clears the cells of the columns with these keys.
     #[must_use]
     pub fn without(mut self, sheet: &Sheet<T>, keys: &[&str]) -> Self {
         for (cell, column) in self.cells.iter_mut().zip(sheet.columns) {
@@ -89,24 +91,24 @@ impl<T> Deref for Row<T> {
 }
 
 impl Rows {
-    /// Their columns.
+    /// Returns the columns.
     #[must_use]
     pub const fn columns(&self) -> &'static [Column] {
         self.columns
     }
 
-    /// The cells of each.
+    /// Iterates over the cells of each row.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &[Cell]> {
         self.rows.iter().map(Vec::as_slice)
     }
 
-    /// How many there are.
+    /// Returns the number of rows.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.rows.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether there are no rows.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.rows.is_empty()
@@ -165,7 +167,7 @@ macro_rules! sheet {
     };
 }
 
-/// The columns of several tables side by side.
+/// Concatenates the columns of several tables.
 #[must_use]
 pub const fn joined<const N: usize>(parts: &[&[Column]]) -> [Column; N] {
     let mut all = [parts[0][0]; N];

@@ -1,4 +1,4 @@
-//! The four forms on fixed data.
+//! Snapshot tests of the four output formats.
 
 use super::{Cell, Format, Printer, Row};
 use crate::sheet;
@@ -20,7 +20,7 @@ sheet! {
 }
 
 sheet! {
-    /// A name and something about it.
+    /// A name and an arbitrary value.
     PAIR pair(name: &str, other: Cell) {
         "name" t!("column-confirmed-name") => Cell::text(name);
         "other" t!("column-certificate-state") => other;

@@ -1,4 +1,4 @@
-//! What an auditor is shown.
+//! Tables for auditors.
 
 use super::{events, permissions, times};
 use crate::formats::Cell;
@@ -10,7 +10,7 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// A signed head, and whether its signature holds; or why there is none.
+    /// A signed head and whether its signature is valid, or the error in fetching it.
     pub HEAD head(address: &str, answer: Result<(&v1::SignedHead, bool), &str>) {
         let told = |of: fn(&v1::SignedHead) -> Cell| {
             answer.map_or(Cell::Nothing, |(head, _)| of(head))
@@ -31,7 +31,7 @@ sheet! {
 }
 
 sheet! {
-    /// A proof, and whether it holds.
+    /// A proof and whether it is valid.
     pub PROOF proof(proof: &v1::ProveResponse, holds: bool) {
         let head = proof.head.clone().unwrap_or_default();
         let hashes = proof.inclusion.len() + proof.consistency.len();
@@ -48,7 +48,7 @@ sheet! {
 }
 
 sheet! {
-    /// An export that holds.
+    /// A verified export.
     pub EXPORT export(report: &Report) {
         let header = &report.header;
         "cluster" t!("column-export-cluster") => Cell::text(&header.cluster);
@@ -66,7 +66,7 @@ sheet! {
 }
 
 sheet! {
-    /// Who saw or decided about a person: one event that names them.
+    /// One access to or decision about a person.
     pub SEEN seen(event: &v1::Event) {
         let told = events::told(event.happening.as_ref());
         let author = event.author.as_ref();
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    /// Who looked, at what institution, what for, by what right.
+    /// The row shows the author, institution, purpose and legal basis.
     #[test]
     fn a_person_sees_who_looked_and_why() {
         let shown = |institution_code: &str, basis| v1::Event {
@@ -131,7 +131,7 @@ mod tests {
         assert_eq!((&told[2], &told[6..8]), (&json!("desk"), &expected[..]));
         assert_eq!(told[8], json!("consent:7"));
         assert_eq!(told[10], json!("OCIMB000011"), "of which hospital the desk is");
-        // The register's own people look on behalf of no institution, and by no right.
+        // Registry staff access data without an institution or a legal basis.
         let told = row(&shown("", None));
         assert_eq!((&told[6], &told[8]), (&json!(null), &json!(null)));
     }

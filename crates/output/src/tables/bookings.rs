@@ -1,4 +1,4 @@
-//! Holds and bookings.
+//! Tables for holds and bookings.
 
 use super::schedules::{given, modality, practitioner};
 use super::{times, words};
@@ -10,7 +10,7 @@ use uuid::Uuid;
 use wire::v1;
 
 sheet! {
-    /// A place that was taken, its time in the zone of its facility.
+    /// A granted place, with times in its facility's time zone.
     pub GRANT grant(granted: &v1::Grant, answer: &v1::GrantResponse, zone: &str) {
         "name" t!("column-grant-name") => Cell::text(&granted.name);
         "id" t!("column-grant-id") => Cell::Number(granted.id);
@@ -32,7 +32,7 @@ sheet! {
     }
 }
 
-/// Names of records; nothing where there is none.
+/// Returns a list of resource names, or an empty cell if there are none.
 pub(super) fn named(names: &[String]) -> Cell {
     match names {
         [] => Cell::Nothing,
@@ -41,7 +41,7 @@ pub(super) fn named(names: &[String]) -> Cell {
 }
 
 sheet! {
-    /// A hold or booking, its times in the zone of its facility.
+    /// A hold or booking, with times in its facility's time zone.
     pub COMMITMENT row(commitment: &v1::Commitment, told: fn(Option<&Timestamp>, &str) -> Cell) {
         let time = |time: &Option<Timestamp>| told(time.as_ref(), &commitment.time_zone);
         "name" t!("column-commitment-name") => Cell::text(&commitment.name);
@@ -62,7 +62,7 @@ sheet! {
         "fencing" t!("column-commitment-fencing") =>
             if commitment.fencing == 0 { Cell::Nothing } else { Cell::Number(commitment.fencing) };
         "undecided_time" t!("column-commitment-undecided-time") => time(&commitment.undecided_time);
-        // What its person says is entered with this; nobody else's word counts.
+        // The command that records the patient's decision, which only the patient can make.
         "decide_with" t!("column-commitment-decide-with") =>
             commitment.undecided_time.as_ref().map_or(Cell::Nothing, |_| {
                 Cell::Text(format!("cupo consent decide {} --disposal keep|release", commitment.id))
@@ -80,8 +80,7 @@ sheet! {
 }
 
 sheet! {
-    /// A booking whose slot was taken out of use, and the next best place for it; times in the zone
-    /// of its facility.
+    /// A stranded booking and its best alternative, with times in the facility's time zone.
     pub STRANDED stranded(one: &v1::StrandedBooking) {
         let booking = one.booking.clone().unwrap_or_default();
         let next = one.places.first();
@@ -99,19 +98,19 @@ sheet! {
     }
 }
 
-/// A hold or booking of one facility.
+/// Returns the row of a hold or booking in a single facility's table.
 #[must_use]
 pub fn commitment(commitment: &v1::Commitment) -> Row<COMMITMENT> {
     row(commitment, times::time)
 }
 
-/// A hold or booking among those of many facilities.
+/// Returns the row of a hold or booking in a table that spans facilities.
 #[must_use]
 pub fn commitment_among(commitment: &v1::Commitment) -> Row<COMMITMENT> {
     row(commitment, times::moment)
 }
 
-/// A person's random number; it means nothing outside.
+/// Formats a person ID, which is random and meaningless outside cupo.
 pub(super) fn person(bytes: &[u8]) -> Cell {
     Uuid::from_slice(bytes).map_or(Cell::Nothing, |id| Cell::Text(id.to_string()))
 }

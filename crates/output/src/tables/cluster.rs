@@ -1,4 +1,4 @@
-//! The members of the cluster and how each stands.
+//! Tables for cluster members and their status.
 
 use super::{times, words};
 use crate::formats::Cell;
@@ -7,37 +7,37 @@ use i18n::t;
 use i18n::{Language, Texts};
 use wire::v1;
 
-/// How a server stands towards the cluster.
+/// A server's status in relation to the cluster.
 #[derive(Debug)]
 pub enum Standing<'a> {
-    /// A member that answers.
+    /// A member that responds.
     Member {
-        /// As the cluster names it.
+        /// The cluster's membership entry.
         member: &'a v1::Member,
-        /// What it says of itself.
+        /// The status that it reports.
         status: &'a v1::GetStatusResponse,
     },
-    /// Somebody who does not answer: a member, or whoever is meant to be at an address.
+    /// A member or configured address that does not respond.
     Silent {
-        /// As the cluster names it, where it does.
+        /// The cluster's membership entry, if any.
         member: Option<&'a v1::Member>,
-        /// What was heard.
+        /// The last error seen from it.
         heard: Texts<String>,
     },
-    /// A node that answers and is no member: taken out, or not let in yet.
+    /// A node that responds but is not a member: it was removed or has not joined yet.
     Stranger {
-        /// What it says of itself.
+        /// The status that it reports.
         status: &'a v1::GetStatusResponse,
     },
-    /// A node that answers while there is no cluster.
+    /// A node that responds before the cluster has been bootstrapped.
     Unfounded {
-        /// What it says of itself.
+        /// The status that it reports.
         status: &'a v1::GetStatusResponse,
     },
 }
 
 sheet! {
-    /// A server, or why nothing is known of it.
+    /// A server's status, or the reason why it is unknown.
     pub MEMBER member(address: &str, standing: &Standing, language: Language) {
         let (member, status, problem) = match standing {
             Standing::Member { member, status } => (Some(*member), Some(*status), ailing(status)),
@@ -55,7 +55,7 @@ sheet! {
         "node" t!("column-member-node") => number.map_or(Cell::Nothing, Cell::Number);
         "address" t!("column-member-address") => Cell::text(address);
         "voter" t!("column-member-voter") => votes.map_or(Cell::Nothing, Cell::Flag);
-        // What a stranger believes of itself is no longer so.
+        // A non-member's own view of its role is out of date.
         "role" t!("column-member-role") =>
             if is_stranger { Cell::Nothing } else { told(|status| words::role(status.role)) };
         "ready" t!("column-member-ready") =>
@@ -74,7 +74,7 @@ sheet! {
             told(|status| Cell::text(status.digest.get(..16).unwrap_or(&status.digest)));
         "problem" t!("column-member-problem") =>
             problem.map_or(Cell::Nothing, |texts| Cell::text(texts.into_language(language)));
-        // Servers of the first release say nothing of levels.
+        // Servers of the first release do not report feature levels.
         "level" t!("column-member-level") =>
             told(|status| Cell::Number(status.level.max(1).into()));
         "known_level" t!("column-member-known-level") =>
@@ -83,7 +83,7 @@ sheet! {
 }
 
 sheet! {
-    /// What a member's program knows, and whether that is the newest level.
+    /// The feature level that a member supports, and whether it is the newest.
     pub MEMBER_LEVEL member_level(member: &v1::MemberLevel, newest: u32) {
         let known = Some(member.known_level).filter(|level| *level > 0);
         let problem = Some(&member.problem).filter(|problem| !problem.is_empty());
@@ -96,7 +96,7 @@ sheet! {
     }
 }
 
-/// What keeps a member from doing all that it should.
+/// Returns a member's health problems, if it has any.
 fn ailing(status: &v1::GetStatusResponse) -> Option<Texts<String>> {
     let ails = |figure: &str| status.figures.get(figure).is_some_and(|told| told == "true");
     let problems = [
@@ -126,7 +126,7 @@ fn task_failure(failure: &v1::TaskFailure) -> Texts<String> {
     t!("output-task-failures", task, state = texts, count)
 }
 
-/// Why a node that answers is no member.
+/// Explains why a responding node is not a member.
 fn stranger(status: &v1::GetStatusResponse) -> Texts<String> {
     let texts = if status.revision > 0 || !status.members.is_empty() {
         t!("output-removed-cluster")
@@ -137,7 +137,7 @@ fn stranger(status: &v1::GetStatusResponse) -> Texts<String> {
 }
 
 sheet! {
-    /// A member as the cluster names it.
+    /// A membership entry.
     pub MEMBERSHIP membership(member: &v1::Member) {
         "node" t!("column-membership-node") => Cell::Number(member.id);
         "address" t!("column-membership-address") => Cell::text(&member.address);
@@ -146,7 +146,7 @@ sheet! {
 }
 
 sheet! {
-    /// A checkpoint that was written, or why not.
+    /// A written checkpoint, or the error in writing it.
     pub SNAPSHOT snapshot(address: &str, answer: Result<&v1::SaveSnapshotResponse, &str>) {
         let (revision, digest, problem) = match answer {
             Ok(saved) => (Cell::Number(saved.revision), Cell::text(&saved.digest), Cell::Nothing),
@@ -160,7 +160,7 @@ sheet! {
 }
 
 sheet! {
-    /// A state that was verified, or why not.
+    /// The result of a state verification, or its error.
     pub VERIFIED verified(address: &str, answer: Result<&v1::VerifySnapshotResponse, &str>) {
         let told = |of: fn(&v1::VerifySnapshotResponse) -> Cell| answer.map_or(Cell::Nothing, of);
         "address" t!("column-verified-address") => Cell::text(address);
@@ -171,7 +171,7 @@ sheet! {
             told(|found| Cell::text(&found.recomputed_digest));
         "checkpoint_bytes" t!("column-verified-checkpoint-bytes") =>
             told(|found| Cell::Number(found.checkpoint_bytes));
-        // A copy of a checkpoint has no journal.
+        // A checkpoint backup has no journal.
         "journal_revision" t!("column-verified-journal-revision") =>
             told(|found| nonzero(found.journal_revision));
         "problem" t!("column-verified-problem") =>
@@ -179,7 +179,7 @@ sheet! {
     }
 }
 
-/// A number, or nothing where it is 0.
+/// Returns a number cell, or an empty cell for 0.
 pub(super) const fn nonzero(number: u64) -> Cell {
     if number == 0 { Cell::Nothing } else { Cell::Number(number) }
 }

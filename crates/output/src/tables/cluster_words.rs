@@ -1,4 +1,4 @@
-//! What happens to the cluster and to the journal, in words.
+//! Labels for cluster and journal events.
 
 use super::words::words;
 use crate::formats::Cell;
@@ -6,7 +6,7 @@ use i18n::t;
 use wire::v1;
 
 words! {
-    /// What happens to the cluster itself.
+    /// Returns the label of a cluster event.
     cluster_change(v1::cluster_change::Kind) {
         Unspecified: "cluster", t!("word-cluster-change-cluster");
         LevelRaised: "level_raised", t!("word-cluster-change-level-raised");

@@ -1,4 +1,4 @@
-//! What happened.
+//! Tables for events.
 
 use super::{bookings, cluster_words, permissions, times, words};
 use crate::formats::Cell;
@@ -9,7 +9,8 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// An event of the facility with this zone; without one, an event among those of many.
+    /// An event in the time zone of a single facility or, if `zone` is empty, in a table that spans
+    /// facilities.
     pub EVENT event(event: &v1::Event, zone: &str) {
         let told = told(event.happening.as_ref());
         "revision" t!("column-event-revision") => Cell::Number(event.revision);
@@ -30,14 +31,14 @@ sheet! {
     }
 }
 
-/// What happened, and how it stands since, as words.
+/// Returns the labels of an event's kind and resulting status.
 #[must_use]
 pub fn happened(event: &v1::Event) -> [Cell; 2] {
     let Told { kind, status, .. } = told(event.happening.as_ref());
     [kind, status]
 }
 
-/// What is told of a happening, whatever kind it is.
+/// The table cells common to all kinds of event.
 #[derive(Default)]
 pub(super) struct Told {
     pub kind: Cell,
@@ -85,7 +86,7 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
             status: words::commitment_status(change.status),
             place: Cell::text(&change.place),
             person: bookings::person(&change.person),
-            // No event has both.
+            // No event has both fields set.
             reason: Cell::text(format!("{}{}", change.reason, change.transferred_to)),
             ..Told::default()
         },
@@ -114,7 +115,7 @@ pub(super) fn told(happening: Option<&Happening>) -> Told {
     }
 }
 
-/// What a change about a person, or about what permits what, is called: by the list it is found in.
+/// Returns the resource name that a person or legal-basis event is about.
 fn subject(change: &v1::PersonChange) -> String {
     use v1::person_change::Kind;
     let number = change.number;
@@ -135,7 +136,7 @@ fn subject(change: &v1::PersonChange) -> String {
         }
         Kind::PolicyPut => format!("policies/{number}"),
         Kind::FeedTaken => format!("institutions/{}/parts/{number}", change.institution_code),
-        // The register's own people look on behalf of no institution.
+        // Registry staff access data without an institution.
         Kind::Disclosed if change.institution_code.is_empty() => String::new(),
         Kind::AffiliationChanged | Kind::Denied | Kind::Disclosed => {
             format!("institutions/{}", change.institution_code)

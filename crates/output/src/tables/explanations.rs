@@ -1,5 +1,4 @@
-//! Why a patient went where they did: the decisions taken about a referral, and what became of
-//! them.
+//! Tables that explain a referral's routing: its decisions and their results.
 
 use super::events::{EVENT, event};
 use super::places::{COST, EXCLUSION, cost, exclusion};
@@ -12,7 +11,7 @@ use wire::v1;
 use wire::v1::event::Happening;
 
 sheet! {
-    /// All that is known of a referral.
+    /// A referral's full history.
     pub EXPLANATION explanation(name: &str, story: &[v1::Event]) {
         "name" t!("column-explanation-name") => Cell::text(name);
         "events" t!("column-explanation-events") =>
@@ -22,7 +21,7 @@ sheet! {
     }
 }
 
-/// The step by which something was decided; none for any other event.
+/// Returns the referral change if the event is a routing decision.
 pub fn decided(told: &v1::Event) -> Option<&v1::ReferralChange> {
     match &told.happening {
         Some(Happening::Referral(change)) if change.decision.is_some() => Some(change),
@@ -31,7 +30,7 @@ pub fn decided(told: &v1::Event) -> Option<&v1::ReferralChange> {
 }
 
 sheet! {
-    /// What was decided, and whether its costs come out the same.
+    /// A routing decision, and whether its recomputed costs match.
     pub DECISION decision(told: &v1::Event) {
         let change = decided(told).cloned().unwrap_or_default();
         let why = change.decision.clone().unwrap_or_default();
@@ -53,7 +52,7 @@ sheet! {
     }
 }
 
-/// A candidate's cost part by part, as it was computed again.
+/// Returns a candidate's recomputed cost breakdown.
 #[must_use]
 pub fn parts(row: &v1::DecisionRow) -> Row<COST> {
     let (place, again) = (row.service.clone(), row.cost);

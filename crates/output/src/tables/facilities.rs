@@ -1,4 +1,4 @@
-//! Facilities, their services and beds.
+//! Tables for facilities, their services and beds.
 
 use super::{times, words};
 use crate::formats::{Cell, Row};
@@ -33,7 +33,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service by its name and kind.
+    /// A service's name and kind.
     NAMED named(name: &str, kind: Option<&v1::ServiceKind>) {
         "service" t!("column-named-service") => Cell::text(name);
         "kind" t!("column-named-kind") => words::kind(kind);
@@ -41,8 +41,8 @@ sheet! {
 }
 
 sheet! {
-    /// Whether a service takes commitments. Its row may stand beside its facility's, which has a
-    /// status too.
+    /// Whether a service is open. Its key differs from the facility's `status`, because both can
+    /// appear in one row.
     STATUS status(service: &v1::Service) {
         "service_status" t!("column-status-service-status") =>
             words::service_status(service.status);
@@ -50,7 +50,7 @@ sheet! {
 }
 
 sheet! {
-    /// Whom a service takes in.
+    /// A service's intake rules.
     INTAKE intake(service: &v1::Service) {
         let intake = service.intake.unwrap_or_default();
         let said = |is_said: bool, cell: Cell| if is_said { cell } else { Cell::Nothing };
@@ -63,7 +63,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service's beds, seen at this moment; a visit has none.
+    /// A service's bed counts at `now`; empty for a service without beds.
     COUNTS counts(beds: Option<&v1::Capacity>, now: Moment) {
         let whole = |of: fn(&v1::Capacity) -> u32| {
             beds.map_or(Cell::Nothing, |beds| Cell::Whole(of(beds).into()))
@@ -83,7 +83,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service of a facility, and whom it takes in.
+    /// A service and its intake rules.
     pub SERVICE service(service: &v1::Service) = {
         NAMED named(&service.name, service.kind.as_ref());
         STATUS status(service);
@@ -92,7 +92,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service's beds, seen at this moment.
+    /// A service's bed capacity at `now`.
     pub CAPACITY capacity(capacity: &v1::Capacity, now: Moment) = {
         NAMED named(&capacity.name, capacity.kind.as_ref());
         COUNTS counts(Some(capacity), now);
@@ -100,7 +100,7 @@ sheet! {
 }
 
 sheet! {
-    /// A service with its beds and whom it takes in, for programs.
+    /// A service with its beds and intake rules, for machine-readable output.
     pub OFFER offer(service: &v1::Service, beds: Option<&v1::Capacity>, now: Moment) = {
         NAMED named(&service.name, service.kind.as_ref());
         STATUS status(service);
@@ -118,7 +118,7 @@ sheet! {
 }
 
 sheet! {
-    /// The services of a facility, within its record.
+    /// A facility's services, nested in its record.
     SERVICES services(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) {
         "services" t!("column-services-services") =>
             Cell::Records(OFFER.with(offers(facility, beds, now)));
@@ -126,14 +126,14 @@ sheet! {
 }
 
 sheet! {
-    /// A facility beside one of its services, if it has any.
+    /// A facility joined with one of its services, if it has any.
     pub WITH_OFFER with_offer(own: &v1::Facility, service: Option<Row<OFFER>>) = {
         FACILITY facility(own);
         OFFER service;
     }
 }
 
-/// Every service of a facility with its beds, seen at this moment.
+/// Returns a row for every service of a facility, with its beds at `now`.
 #[must_use]
 pub fn offers(facility: &v1::Facility, beds: &[v1::Capacity], now: Moment) -> Vec<Row<OFFER>> {
     let counted = |name: &str| beds.iter().find(|beds| beds.name == name);

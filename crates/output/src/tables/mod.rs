@@ -1,4 +1,4 @@
-//! What each message looks like as records: the columns, and a row per message.
+//! Table definitions for API messages: the columns, and one row per message.
 
 mod audit;
 mod bookings;
@@ -55,7 +55,7 @@ pub use words::{area as bed_area, attributes, basis_kind, kind, level, referral_
 use i18n::Texts;
 use wire::v1::{ErrorReason, Outcome};
 
-/// Why one item of a batch was refused, and what to do; none where it was carried out.
+/// Returns the description and hint for a rejected batch item, or `None` if it succeeded.
 #[must_use]
 pub fn refusal(outcome: &Outcome) -> Option<Texts<String>> {
     let reason = Some(outcome.reason()).filter(|reason| *reason != ErrorReason::Unspecified)?;

@@ -1,4 +1,4 @@
-//! People, what institutions say of them, and their credentials.
+//! Tables for people, their affiliations and their credentials.
 
 use super::{bookings, words};
 use crate::formats::Cell;
@@ -7,7 +7,7 @@ use i18n::t;
 use wire::v1;
 
 sheet! {
-    /// Somebody in the register: by number, never by name.
+    /// A registered person, identified by ID and never by name.
     pub PERSON person(person: &v1::Person) {
         let affiliations = person.affiliations.iter().map(affiliation);
         let merged = person.merged_from.iter().map(|number| bookings::person(number)).collect();
@@ -36,7 +36,7 @@ sheet! {
 }
 
 words::words! {
-    /// As what somebody acts for another.
+    /// Returns the label of a kind of representation.
     representation_kind(v1::RepresentationKind) {
         Unspecified: "unspecified", t!("word-representation-kind-unspecified");
         Parent: "parent", t!("word-representation-kind-parent");
@@ -46,7 +46,7 @@ words::words! {
 }
 
 sheet! {
-    /// That one acts for another.
+    /// One person's representation of another.
     REPRESENTATION representation(known: &v1::Representation) {
         "representative" t!("column-representation-representative") =>
             bookings::person(&known.representative);
@@ -56,7 +56,7 @@ sheet! {
     }
 }
 
-/// A person's random number; it means nothing outside.
+/// Formats a person ID, which is random and meaningless outside cupo.
 #[must_use]
 pub fn person_number(bytes: &[u8]) -> Cell {
     bookings::person(bytes)
@@ -74,7 +74,7 @@ sheet! {
 }
 
 sheet! {
-    /// Where a feed stands.
+    /// The status of an affiliation feed.
     pub FEED feed(feed: &v1::Feed) {
         "institution_code" t!("column-feed-institution-code") => Cell::text(&feed.institution_code);
         "sequence" t!("column-feed-sequence") => Cell::Number(feed.sequence);
@@ -84,7 +84,7 @@ sheet! {
 }
 
 sheet! {
-    /// Whether somebody may be seen.
+    /// A person's eligibility for care.
     pub VERIFIED_PERSON verified_person(answer: &v1::VerifyResponse) {
         let reason = match answer.reason() {
             v1::ErrorReason::Unspecified => "",
@@ -120,7 +120,7 @@ sheet! {
 }
 
 sheet! {
-    /// A credential as it is now.
+    /// A credential's current state.
     pub CREDENTIAL credential(answer: &v1::ChangeCredentialResponse) {
         let held = answer.credential.clone().unwrap_or_default();
         "number" t!("column-credential-number") => bookings::person(&answer.number);
@@ -131,17 +131,17 @@ sheet! {
     }
 }
 
-/// A word, or nothing where nothing is said.
+/// Returns an enum value's label, or an empty cell if it is unspecified.
 fn said(number: i32, word: fn(i32) -> Cell) -> Cell {
     if number == 0 { Cell::Nothing } else { word(number) }
 }
 
-/// Several texts, or nothing.
+/// Returns a list of texts, or an empty cell if there are none.
 pub(super) fn texts(texts: &[String]) -> Cell {
     list(texts.iter().map(Cell::text).collect())
 }
 
-/// Several cells, or nothing.
+/// Returns a list cell, or an empty cell if there are no items.
 pub(super) fn list(cells: Vec<Cell>) -> Cell {
     if cells.is_empty() { Cell::Nothing } else { Cell::List(cells) }
 }

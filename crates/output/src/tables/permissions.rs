@@ -1,4 +1,4 @@
-//! Permissions, requests for them, judicial orders and justifications.
+//! Tables for consents, consent requests, judicial orders and justifications.
 
 use super::people::{list, texts};
 use super::{bookings, times, words};
@@ -8,7 +8,7 @@ use i18n::t;
 use wire::v1;
 
 sheet! {
-    /// A permission.
+    /// A consent.
     pub CONSENT consent(consent: &v1::Consent) {
         let given = consent.given.unwrap_or_default();
         let [purposes, places, from, until] = scope(consent.scope.as_ref());
@@ -35,7 +35,7 @@ sheet! {
 }
 
 sheet! {
-    /// A disputed consent, as an auditor reads it.
+    /// A disputed consent, for auditors.
     pub CONSENT_DISPUTE consent_dispute(consent: &v1::Consent) {
         let witness = consent.given.and_then(|given| given.witness);
         "id" t!("column-consent-dispute-id") => Cell::Number(consent.id);
@@ -56,7 +56,7 @@ sheet! {
 }
 
 sheet! {
-    /// A request for a permission.
+    /// A consent request.
     pub CONSENT_REQUEST consent_request(asked: &v1::ConsentRequest) {
         "id" t!("column-consent-request-id") => Cell::Number(asked.id);
         "purposes" t!("column-consent-request-purposes") => purposes(&asked.purposes);
@@ -91,7 +91,7 @@ sheet! {
 }
 
 sheet! {
-    /// What must still be justified.
+    /// A pending justification.
     pub JUSTIFICATION justification(owed: &v1::Justification) {
         "id" t!("column-justification-id") => Cell::Number(owed.id);
         "person" t!("column-justification-person") => bookings::person(&owed.person);
@@ -114,12 +114,12 @@ fn scope(scope: Option<&v1::Scope>) -> [Cell; 4] {
     ]
 }
 
-/// What something is for.
+/// Returns the labels of a list of purposes.
 pub(super) fn purposes(purposes: &[i32]) -> Cell {
     list(purposes.iter().map(|purpose| words::purpose(*purpose)).collect())
 }
 
-/// Who did something, as `--author` takes it: `desk:17`.
+/// Formats an author as `--author` accepts it: `desk:17`.
 pub(super) fn author(author: Option<&v1::Author>) -> Cell {
     author.map_or(Cell::Nothing, |author| Cell::Text(wire::convert::request::author_text(author)))
 }

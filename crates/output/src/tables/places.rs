@@ -1,4 +1,4 @@
-//! What a search found, and what it left out.
+//! Tables for search results and exclusions.
 
 use super::referrals::records;
 use super::schedules::{given, quota};
@@ -12,7 +12,7 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// A cost part by part, in minutes of travel.
+    /// A cost breakdown, in minutes of travel time.
     pub COST cost(found: &v1::Candidate) {
         let cost = found.cost.unwrap_or_default();
         "place" t!("column-cost-place") => Cell::text(&found.place);
@@ -34,7 +34,7 @@ pub(super) fn minutes(seconds: u32) -> Cell {
 }
 
 sheet! {
-    /// What would change the answer: a remedy and the place it would give.
+    /// A search relaxation and the place that it would find.
     pub REMEDY remedy(what: Cell, place: &v1::Candidate) {
         "remedy" t!("column-remedy-remedy") => what;
         "place" t!("column-remedy-place") => Cell::text(&place.place);
@@ -50,7 +50,7 @@ fn distance(metres: Option<u32>) -> Cell {
     metres.map_or(Cell::Nothing, |metres| Cell::Distance { metres: metres.into() })
 }
 
-/// The remedies that there are.
+/// Returns a row for each search relaxation that finds a place.
 #[must_use]
 pub fn remedies(found: &v1::Remedies) -> Vec<Row<REMEDY>> {
     let all = [
@@ -68,7 +68,7 @@ pub fn remedies(found: &v1::Remedies) -> Vec<Row<REMEDY>> {
 }
 
 sheet! {
-    /// A place, seen at this moment.
+    /// A search result, with its report age at `now`.
     pub PLACE place(found: &v1::Candidate, now: Moment) {
         let slot = found.start_time.is_some();
         "place" t!("column-place-place") => Cell::text(&found.place);
@@ -97,7 +97,7 @@ sheet! {
 }
 
 sheet! {
-    /// Services that were left out for one reason.
+    /// The services excluded for one reason.
     pub EXCLUSION exclusion(left: &v1::Exclusion) {
         "excluded" t!("column-exclusion-excluded") => Cell::Whole(left.count.into());
         "why" t!("column-exclusion-why") => words::exclusion_reason(left.reason);

@@ -1,4 +1,4 @@
-//! The names of the closed lists of referrals and triage.
+//! Labels for the enums of referrals and triage.
 
 use super::words::words;
 use crate::formats::Cell;
@@ -6,7 +6,7 @@ use i18n::t;
 use wire::v1;
 
 words! {
-    /// What happens to a referral.
+    /// Returns the label of a referral event.
     referral_change(v1::referral_change::Kind) {
         Unspecified: "referral", t!("word-referral-change-referral");
         Requested: "referral_requested", t!("word-referral-change-referral-requested");
@@ -25,7 +25,7 @@ words! {
         Closed: "referral_closed", t!("word-referral-change-referral-closed");
     }
 
-    /// Where a referral stands.
+    /// Returns the label of a referral stage.
     referral_stage(v1::ReferralStage) {
         Unspecified: "unspecified", t!("word-referral-stage-unspecified");
         Requested: "requested", t!("word-referral-stage-requested");
@@ -41,7 +41,7 @@ words! {
         Closed: "closed", t!("word-referral-stage-closed");
     }
 
-    /// Whose turn it is.
+    /// Returns the label of the party that must act next on a referral.
     referral_owner(v1::ReferralOwner) {
         Unspecified: "nobody", t!("word-referral-owner-nobody");
         Sender: "sender", t!("word-referral-owner-sender");
@@ -51,7 +51,7 @@ words! {
         Origin: "origin", t!("word-referral-owner-origin");
     }
 
-    /// Why a referral was closed.
+    /// Returns the label of a referral's close reason.
     close_reason(v1::CloseReason) {
         Unspecified: "unspecified", t!("word-close-reason-unspecified");
         Returned: "returned", t!("word-close-reason-returned");
@@ -65,7 +65,7 @@ words! {
         NoShow: "no-show", t!("word-close-reason-no-show");
     }
 
-    /// How a place is offered.
+    /// Returns the label of an offer kind.
     offer_kind(v1::OfferKind) {
         Unspecified: "unspecified", t!("word-offer-kind-unspecified");
         Held: "held", t!("word-offer-kind-held");
@@ -73,7 +73,7 @@ words! {
         Notified: "notified", t!("word-offer-kind-notified");
     }
 
-    /// What became of an offer.
+    /// Returns the label of an offer's answer or status.
     offer_answer(v1::OfferAnswer) {
         Unspecified: "unspecified", t!("word-offer-answer-unspecified");
         Open: "open", t!("word-offer-answer-open");
@@ -86,7 +86,7 @@ words! {
         Declined: "declined", t!("word-offer-answer-declined");
     }
 
-    /// Why an offer was refused.
+    /// Returns the label of a reason for declining an offer.
     offer_refusal(v1::OfferRefusal) {
         Unspecified: "unspecified", t!("word-offer-refusal-unspecified");
         NoBed: "no-bed", t!("word-offer-refusal-no-bed");
@@ -100,7 +100,7 @@ words! {
         Other: "other", t!("word-offer-refusal-other");
     }
 
-    /// Whether a decision's costs come out the same when they are computed again.
+    /// Returns the label of the result of recomputing a decision's costs.
     decision_check(v1::DecisionCheck) {
         Unspecified: "unspecified", t!("word-decision-check-unspecified");
         Holds: "holds", t!("word-decision-check-holds");
@@ -108,14 +108,14 @@ words! {
         PolicyUnknown: "policy-unknown", t!("word-decision-check-policy-unknown");
     }
 
-    /// A patient's sex, or the one that a service takes in.
+    /// Returns the label of a patient's sex, or of the sex that a service admits.
     sex(v1::Sex) {
         Unspecified: "unspecified", t!("word-sex-unspecified");
         Female: "female", t!("word-sex-female");
         Male: "male", t!("word-sex-male");
     }
 
-    /// How urgent care is.
+    /// Returns the label of a triage level.
     triage(v1::Triage) {
         Unspecified: "unspecified", t!("word-triage-unspecified");
         Red: "red", t!("word-triage-red");

@@ -1,4 +1,4 @@
-//! Referrals, their offers, and why they were made.
+//! Tables for referrals, their offers and routing decisions.
 
 use super::places::{EXCLUSION, REMEDY, exclusion, minutes, remedies};
 use super::{bookings, times, words};
@@ -11,7 +11,7 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// A referral, with what rules say in this language.
+    /// A referral, with triage rule texts in `language`.
     pub REFERRAL referral(found: &v1::Referral, language: Language) {
         let time = |time: &Option<Timestamp>| times::moment(time.as_ref(), &found.time_zone);
         let why = found.decision.clone().unwrap_or_default();
@@ -54,12 +54,12 @@ sheet! {
     }
 }
 
-/// The way within which was searched; nothing where it was the whole nation.
+/// Returns the search radius in minutes, or an empty cell for the whole country.
 pub(super) fn within(why: &v1::Decision) -> Cell {
     why.within_seconds.map_or(Cell::Nothing, minutes)
 }
 
-/// What is needed, in the words of the services that have it.
+/// Describes a need with the labels of the matching service kind.
 fn needed(need: Option<&v1::Need>) -> Cell {
     use v1::need::Kind as Needed;
     use v1::service_kind::Kind;
@@ -84,7 +84,7 @@ fn needed(need: Option<&v1::Need>) -> Cell {
     told
 }
 
-/// A word, or nothing where none is said.
+/// Returns an enum value's label, or an empty cell if it is unspecified.
 fn said(number: i32, word: fn(i32) -> Cell) -> Cell {
     if number == 0 { Cell::Nothing } else { word(number) }
 }
@@ -95,7 +95,7 @@ pub(super) fn records<T>(sheet: &Sheet<T>, rows: impl IntoIterator<Item = Row<T>
 }
 
 sheet! {
-    /// How a referral stands after a change, with what rules say in this language.
+    /// A referral's state after a change, with triage rule texts in `language`.
     pub REFERRAL_CHANGE referral_change(
         answer: &v1::ReferralChangeResponse,
         instead: Option<&v1::Remedies>,
@@ -119,7 +119,7 @@ sheet! {
 }
 
 sheet! {
-    /// What the triage rules suggest, in this language.
+    /// A triage suggestion, with rule texts in `language`.
     pub SUGGESTED suggested(answer: &v1::SuggestTriageResponse, language: Language) {
         let suggestion = answer.suggestion.as_ref();
         "suggestion" t!("column-suggested-suggestion") => level(suggestion);
@@ -139,7 +139,7 @@ fn rules_version(suggestion: Option<&v1::Suggestion>) -> Cell {
 }
 
 sheet! {
-    /// A triage rule that spoke; by its number alone where the server has other rules.
+    /// A triage rule that matched. Only its number is shown if the server has a different rule set.
     pub TRIAGE_RULE triage_rule(number: u32, rule: Option<&v1::TriageRule>, language: Language) {
         let told = |of: fn(&v1::TriageRule) -> Cell| rule.map_or(Cell::Nothing, of);
         "number" t!("column-triage-rule-number") => Cell::Number(number.into());
@@ -153,7 +153,7 @@ sheet! {
     }
 }
 
-/// The rules that spoke, in this language.
+/// Returns a row for each matching rule, in `language`.
 #[must_use]
 pub fn triage_rules(
     suggestion: Option<&v1::Suggestion>,
@@ -181,7 +181,7 @@ sheet! {
 }
 
 sheet! {
-    /// What a facility has to answer.
+    /// An offer that a facility must answer.
     pub ASKED_OFFER asked_offer(asked: &v1::AskedOffer) {
         let offer = asked.offer.clone().unwrap_or_default();
         "referral" t!("column-asked-offer-referral") => Cell::text(&asked.referral);
@@ -197,7 +197,7 @@ sheet! {
 }
 
 sheet! {
-    /// A candidate and what its cost was made of.
+    /// A candidate and the inputs to its cost.
     pub DECISION_ROW decision_row(row: &v1::DecisionRow) {
         "service" t!("column-decision-row-service") => Cell::text(&row.service);
         "cost_minutes" t!("column-decision-row-cost-minutes") => minutes(row.total_seconds);

@@ -1,4 +1,4 @@
-//! A clinic's hours, what a change of them does, its waiting list, and series of visits.
+//! Tables for schedules, schedule changes, waiting lists and series of visits.
 
 use super::words::words;
 use super::{bookings, slots, times};
@@ -10,7 +10,7 @@ use wire::names::code;
 use wire::v1;
 
 words! {
-    /// How slots change.
+    /// Returns the label of an agenda event.
     agenda_change(v1::agenda_change::Kind) {
         Unspecified: "agenda", t!("word-agenda-change-agenda");
         Published: "agenda_published", t!("word-agenda-change-agenda-published");
@@ -27,7 +27,7 @@ words! {
         SeriesBooked: "series_booked", t!("word-agenda-change-series-booked");
     }
 
-    /// Why a visit of a series was left out.
+    /// Returns the label of the reason why a visit of a series was skipped.
     visit_problem(v1::VisitProblem) {
         Unspecified: "unspecified", t!("word-visit-problem-unspecified");
         Past: "past", t!("word-visit-problem-past");
@@ -42,7 +42,7 @@ words! {
         TooManyVisits: "too_many_visits", t!("word-visit-problem-too-many-visits");
     }
 
-    /// For whom a slot is kept.
+    /// Returns the label of a slot's quota.
     quota(v1::Quota) {
         Unspecified: "anybody", t!("word-quota-anybody");
         WalkIn: "walk_in", t!("word-quota-walk-in");
@@ -52,7 +52,7 @@ words! {
         FollowUp: "follow_up", t!("word-quota-follow-up");
     }
 
-    /// How a teleconsultation is held.
+    /// Returns the label of a teleconsultation's modality.
     modality(v1::Modality) {
         Unspecified: "unspecified", t!("word-modality-unspecified");
         Video: "video", t!("word-modality-video");
@@ -61,13 +61,14 @@ words! {
     }
 }
 
-/// The word of a number, or nothing where none is given.
+/// Returns an enum value's label, or an empty cell if it is unspecified.
 pub(super) fn given(word: fn(i32) -> Cell, number: i32) -> Cell {
     if number == 0 { Cell::Nothing } else { word(number) }
 }
 
-/// The side by whose clocks the patient of a teleconsultation lives: the specialist's comes first,
-/// and the next is their own unit, unless they go to the specialist.
+/// Returns the slot that determines the patient's time zone in a teleconsultation. The specialist's
+/// slot is first and the patient's own unit second; for an in-person visit, the specialist's
+/// applies.
 #[must_use]
 pub fn patients_side<'a>(
     of: &v1::Commitment,
@@ -76,21 +77,21 @@ pub fn patients_side<'a>(
     it.sides.get(1).filter(|_| of.modality() != v1::Modality::InPerson).or(it.sides.first())
 }
 
-/// When a visit begins for its patient: a teleconsultation with its specialist's slot, although a
-/// room may be kept from earlier on.
+/// Returns when a visit starts for the patient. A teleconsultation starts with the specialist's
+/// slot, even if a room is reserved from earlier.
 #[must_use]
 pub fn visit_start(of: &v1::Commitment, it: &v1::Teleconsultation) -> Option<Timestamp> {
     it.sides.first().map_or(of.slot_start_time, |specialist| specialist.start_time)
 }
 
-/// The number by which its patient knows a teleconsultation.
+/// Returns the booking ID by which the patient knows a teleconsultation: the lowest of its group.
 #[must_use]
 pub fn first_number(it: &v1::Teleconsultation) -> Option<u64> {
     it.bookings.iter().filter_map(|name| code(name).parse().ok()).min()
 }
 
 sheet! {
-    /// How a teleconsultation is joined, and when it is by the clocks of each side.
+    /// A teleconsultation's connection details and each participant's local start time.
     pub CONNECTION connection(of: &v1::Commitment, it: &v1::Teleconsultation) {
         let start = |side: &v1::Slot| times::time(side.start_time.as_ref(), &side.time_zone);
         "modality" t!("column-connection-modality") => given(modality, of.modality);
@@ -108,7 +109,7 @@ sheet! {
 }
 
 sheet! {
-    /// How many came to a service, and the overbooking that follows from it.
+    /// A service's attendance and the resulting overbooking.
     pub ATTENDANCE attendance(of: &v1::Schedule) {
         "service" t!("column-attendance-service") => Cell::text(code(&of.service));
         "fulfilled" t!("column-attendance-fulfilled") => Cell::Whole(of.fulfilled.into());
@@ -121,7 +122,7 @@ sheet! {
 }
 
 sheet! {
-    /// A shift, in the columns in which it is published.
+    /// A shift, with the same columns as the file that publishes it.
     pub SHIFT shift(of: &v1::Schedule, shift: &v1::Shift) {
         let kept = shift.quotas.unwrap_or_default();
         "service" t!("column-shift-service") => Cell::text(code(&of.service));
@@ -150,11 +151,11 @@ sheet! {
     }
 }
 
-/// The source of a time that was closed by hand.
+/// The source shown for a time that was closed manually.
 pub const BLOCKED_BY: &str = "cupo schedule close";
 
 sheet! {
-    /// A closure, an extra session or an official holiday.
+    /// A closure, an extra session or a public holiday.
     pub EXCEPTION exception(of: &v1::Schedule, one: &v1::ScheduleException, source: &str) {
         "service" t!("column-exception-service") => Cell::text(code(&of.service));
         "kind" t!("column-exception-kind") => match (source, one.slot_minutes) {
@@ -175,7 +176,7 @@ sheet! {
 }
 
 sheet! {
-    /// An institution's day of rest, in the columns in which it is published.
+    /// An institution's holiday, with the same columns as the file that publishes it.
     pub HOLIDAY holiday(one: &v1::Holiday) {
         "date" t!("column-holiday-date") => Cell::text(&one.date);
         "name" t!("column-holiday-name") => Cell::text(&one.display_name);
@@ -184,7 +185,7 @@ sheet! {
 }
 
 sheet! {
-    /// What a change of hours did.
+    /// The effect of a schedule change.
     pub CHANGE change(answer: &v1::ScheduleResponse) {
         let hours = answer.schedule.clone().unwrap_or_default();
         let affected = answer.affected.iter().filter_map(|one| one.booking.as_ref());
@@ -202,7 +203,7 @@ sheet! {
 }
 
 sheet! {
-    /// An appointment whose patient must be told.
+    /// An appointment whose patient must be notified.
     pub AFFECTED affected(one: &v1::AffectedBooking) {
         let booking = one.booking.clone().unwrap_or_default();
         "name" t!("column-affected-name") => Cell::text(&booking.name);
@@ -217,7 +218,7 @@ sheet! {
 }
 
 sheet! {
-    /// Somebody on a waiting list, and the place that is held for them.
+    /// A waiting-list entry and the place held for it.
     pub WAITER waiter(one: &v1::Waiter) {
         let offer = one.offer.clone().unwrap_or_default();
         "position" t!("column-waiter-position") => Cell::Whole(one.position.into());
@@ -275,7 +276,7 @@ sheet! {
     }
 }
 
-/// The exceptions of a service and the holidays that it keeps, by their first day.
+/// Returns a service's exceptions and the holidays that it observes, sorted by first date.
 #[must_use]
 pub fn exceptions(of: &v1::Schedule) -> Vec<Row<EXCEPTION>> {
     let rests = of.shifts.iter().any(|shift| !shift.on_holidays);
@@ -303,7 +304,7 @@ fn ending(minute: u32) -> Cell {
     clock(if minute == 0 { calendar::DAY_MINUTES.into() } else { minute })
 }
 
-/// A number, unless it is the usual one.
+/// Returns a number cell, or an empty cell if it has the default value.
 fn beyond(usual: u32, number: u32) -> Cell {
     if number == usual { Cell::Nothing } else { Cell::Whole(number.into()) }
 }

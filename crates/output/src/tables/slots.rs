@@ -1,4 +1,4 @@
-//! When somebody can come: the next days with room, and the slots of one.
+//! Tables for availability: days with free slots, and the slots of one day.
 
 use super::schedules::{given, practitioner, quota};
 use super::{times, words};
@@ -8,7 +8,7 @@ use i18n::t;
 use wire::v1;
 
 sheet! {
-    /// A day with room.
+    /// A day with free slots.
     pub FREE_DAY free_day(day: &v1::FreeDay) {
         "date" t!("column-free-day-date") => Cell::text(&day.date);
         "weekday" t!("column-free-day-weekday") => weekday(times::weekday(&day.date));
@@ -20,14 +20,14 @@ sheet! {
 }
 
 sheet! {
-    /// Where there is a day with room.
+    /// The facility that has a day with free slots.
     CLINIC clinic(found: &v1::Candidate) {
         "display_name" t!("column-clinic-display-name") => Cell::text(&found.facility_display_name);
     }
 }
 
 sheet! {
-    /// A day with room at a place that was found.
+    /// A day with free slots at a place found by a search.
     pub CLINIC_DAY clinic_day(found: &v1::Candidate, day: &v1::FreeDay) = {
         CLINIC clinic(found);
         FREE_DAY free_day(day);
@@ -48,7 +48,7 @@ sheet! {
     }
 }
 
-/// A day of the week.
+/// Returns the label of a weekday.
 #[must_use]
 pub fn weekday(number: i32) -> Cell {
     let (code, names) = match v1::Weekday::try_from(number).unwrap_or_default() {

@@ -1,4 +1,4 @@
-//! Rows fit their columns, times stand in the facility's zone, and words are translated.
+//! Tests of table columns, time zones and translated labels.
 
 use super::*;
 use crate::formats::{Cell, Column};
@@ -33,7 +33,7 @@ fn no_two_columns_of_a_table_have_one_key() {
     }
 }
 
-/// `cupo facility get -o json` and `csv`: each number stands under its own name.
+/// In `cupo facility get -o json` and `csv`, each number appears under its own key.
 #[test]
 fn the_beds_of_a_service_are_told_by_their_names() {
     let ward = v1::Service {
@@ -74,7 +74,7 @@ fn what_a_place_costs_is_told_in_minutes_wherever_it_is_told() {
     assert_eq!(decision_row(&decided)[1], minutes);
 }
 
-/// An evening in Tijuana, which is the next day in UTC and in Mexico City.
+/// An evening in Tijuana that is already the next day in UTC and in Mexico City.
 const EVENING: Timestamp = Timestamp { seconds: 1_809_671_400, nanos: 0 };
 
 #[test]

@@ -1,6 +1,6 @@
-//! Times as the clocks of the facility show them that they belong to.
+//! Time cells in the local time of the facility concerned.
 //!
-//! There is no way to show people UTC: a column says whose clocks, or that there is [`NO_PLACE`].
+//! Tables never show UTC to people: each column passes a time zone, or [`NO_PLACE`].
 
 use crate::formats::Cell;
 use calendar::{LocalDate, Zone, rfc3339};
@@ -9,10 +9,10 @@ use i18n::t;
 use ledger::model::Moment;
 use prost_types::Timestamp;
 
-/// The zone of what belongs to no facility: people read Mexico City's clocks.
+/// The zone argument for times that belong to no facility, which are shown in Mexico City time.
 pub const NO_PLACE: &str = "";
 
-/// A time at a facility in this zone. Programs get it with the zone's distance from UTC.
+/// Returns a time at a facility in `zone`. Machine-readable output has the zone's UTC offset.
 #[must_use]
 pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
     match moment(time, zone) {
@@ -23,7 +23,8 @@ pub fn time(time: Option<&Timestamp>, zone: &str) -> Cell {
     }
 }
 
-/// A time in this zone, beside those of other places. Programs get it in UTC, and can compare it.
+/// Returns a time in `zone`, for a table that spans facilities. Machine-readable output is in UTC,
+/// so that times can be compared.
 #[must_use]
 pub fn moment(time: Option<&Timestamp>, zone: &str) -> Cell {
     let Some(moment) = read(time) else { return Cell::Nothing };
@@ -36,19 +37,19 @@ fn read(time: Option<&Timestamp>) -> Option<Moment> {
     wire::time::moment("", time?).ok()
 }
 
-/// How long ago a moment was, seen from another.
+/// Returns the age of a timestamp at `now`.
 #[must_use]
 pub fn age(time: Option<&Timestamp>, now: Moment) -> Cell {
     read(time).map_or(Cell::Nothing, |moment| Cell::Age { seconds: now.seconds_since(moment) })
 }
 
-/// The number of the weekday of a day written `YYYY-MM-DD`, from 1 for Monday; 0 for no day.
+/// Returns the weekday of a `YYYY-MM-DD` date, from 1 for Monday, or 0 if the date is invalid.
 #[must_use]
 pub fn weekday(day: &str) -> i32 {
     LocalDate::parse(day).map_or(0, |day| day.weekday() as i32 + 1)
 }
 
-/// The present, by this machine's clock.
+/// Returns the current time from the system clock.
 #[must_use]
 pub fn now() -> Moment {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
@@ -56,7 +57,7 @@ pub fn now() -> Moment {
     Moment::from_micros(u64::try_from(micros).unwrap_or(u64::MAX))
 }
 
-/// Whose clocks a zone has: `hora de Tijuana`.
+/// Returns a time zone's display name, such as `hora de Tijuana`.
 #[must_use]
 pub fn clocks(zone: &str) -> Texts<String> {
     let accents = [

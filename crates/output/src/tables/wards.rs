@@ -1,4 +1,4 @@
-//! What wards counted, in the columns in which it is counted again.
+//! The table of ward bed counts, whose columns can be read back as a report.
 
 use super::{times, words};
 use crate::formats::Cell;
@@ -8,8 +8,8 @@ use wire::names::code;
 use wire::v1;
 
 sheet! {
-    /// The last count of a ward; its time in the facility's zone. `cupo ward report` reads the
-    /// columns up to `available` again.
+    /// A ward's last count, with its time in the facility's zone. `cupo ward report` accepts the
+    /// columns up to `available` as input.
     pub WARD ward(beds: &v1::Capacity, zone: &str) {
         let count = |of: fn(&v1::BedCount) -> u32| {
             beds.beds.as_ref().map_or(Cell::Nothing, |counted| Cell::Whole(of(counted).into()))

@@ -1,4 +1,4 @@
-//! The names of closed lists; codes are the public messages' in lower case, without their prefix.
+//! Labels for enum values. Most codes are the protobuf names in lower case, without their prefix.
 
 use crate::formats::Cell;
 use i18n::t;
@@ -9,7 +9,8 @@ pub use super::referral_words::{
     referral_owner, referral_stage, sex, triage,
 };
 
-/// Makes a function from a list's number to its word; a number of a newer server has none.
+/// Defines functions that map an enum's number to its label. An unknown number from a newer server
+/// is shown as a number.
 macro_rules! words {
     ($($(#[$doc:meta])* $function:ident($list:ty) {
         $($value:ident: $code:literal, $name:expr;)*
@@ -30,7 +31,7 @@ macro_rules! words {
 pub(super) use words;
 
 words! {
-    /// Where a commitment stands.
+    /// Returns the label of a commitment's status.
     commitment_status(v1::CommitmentStatus) {
         Unspecified: "unspecified", t!("word-commitment-status-unspecified");
         Held: "held", t!("word-commitment-status-held");
@@ -46,7 +47,7 @@ words! {
         Withdrawn: "withdrawn", t!("word-commitment-status-withdrawn");
     }
 
-    /// Whether a facility takes part.
+    /// Returns the label of a facility's status.
     facility_status(v1::FacilityStatus) {
         Unspecified: "unspecified", t!("word-facility-status-unspecified");
         Open: "open", t!("word-facility-status-open");
@@ -54,14 +55,14 @@ words! {
         Merged: "merged", t!("word-facility-status-merged");
     }
 
-    /// Whether a service takes commitments.
+    /// Returns the label of a service's status.
     service_status(v1::ServiceStatus) {
         Unspecified: "unspecified", t!("word-service-status-unspecified");
         Open: "open", t!("word-service-status-open");
         Closed: "closed", t!("word-service-status-closed");
     }
 
-    /// The level of care.
+    /// Returns the label of a level of care.
     level(v1::CareLevel) {
         Unspecified: "unspecified", t!("word-level-unspecified");
         First: "first", t!("word-level-first");
@@ -69,7 +70,7 @@ words! {
         Third: "third", t!("word-level-third");
     }
 
-    /// How a facility's word has aged.
+    /// Returns the label of a report's freshness.
     freshness(v1::Freshness) {
         Unspecified: "unspecified", t!("word-freshness-unspecified");
         Fresh: "fresh", t!("word-freshness-fresh");
@@ -77,14 +78,14 @@ words! {
         Silent: "silent", t!("word-freshness-silent");
     }
 
-    /// Who vouches for a number of beds.
+    /// Returns the label of a bed registration status.
     registration(v1::RegistrationStatus) {
         Unspecified: "unspecified", t!("word-registration-unspecified");
         Proposed: "proposed", t!("word-registration-proposed");
         Confirmed: "confirmed", t!("word-registration-confirmed");
     }
 
-    /// Why a service was left out of a search.
+    /// Returns the label of the reason why a service was excluded from a search.
     exclusion_reason(v1::ExclusionReason) {
         Unspecified: "unspecified", t!("word-exclusion-reason-unspecified");
         Closed: "closed", t!("word-exclusion-reason-closed");
@@ -105,7 +106,7 @@ words! {
         NotPermitted: "not_permitted", t!("word-exclusion-reason-not-permitted");
     }
 
-    /// What a node does.
+    /// Returns the label of a node's raft role.
     role(v1::NodeRole) {
         Unspecified: "unspecified", t!("word-role-unspecified");
         Leader: "leader", t!("word-role-leader");
@@ -115,7 +116,7 @@ words! {
         Stopping: "stopping", t!("word-role-stopping");
     }
 
-    /// The area of a bed.
+    /// Returns the label of a bed area.
     area(v1::BedArea) {
         Unspecified: "unspecified", t!("word-area-unspecified");
         General: "general", t!("word-area-general");
@@ -131,7 +132,7 @@ words! {
         Psychiatric: "psychiatric", t!("word-area-psychiatric");
     }
 
-    /// A medical specialty.
+    /// Returns the label of a medical specialty.
     specialty(v1::Specialty) {
         Unspecified: "unspecified", t!("word-specialty-unspecified");
         GeneralPractice: "general-practice", t!("word-specialty-general-practice");
@@ -193,7 +194,7 @@ words! {
         Audiology: "audiology", t!("word-specialty-audiology");
     }
 
-    /// How the catalogue changes.
+    /// Returns the label of a catalogue event.
     catalogue_change(v1::catalogue_change::Kind) {
         Unspecified: "catalogue", t!("word-catalogue-change-catalogue");
         InstitutionPut: "institution_put", t!("word-catalogue-change-institution-put");
@@ -208,7 +209,7 @@ words! {
             t!("word-catalogue-change-envelope-key-published");
     }
 
-    /// How beds change.
+    /// Returns the label of a capacity event.
     capacity_change(v1::capacity_change::Kind) {
         Unspecified: "capacity", t!("word-capacity-change-capacity");
         Proposed: "beds_proposed", t!("word-capacity-change-beds-proposed");
@@ -218,7 +219,7 @@ words! {
         Returned: "returned", t!("word-capacity-change-returned");
     }
 
-    /// How a commitment changes.
+    /// Returns the label of a commitment event.
     commitment_change(v1::commitment_change::Kind) {
         Unspecified: "commitment", t!("word-commitment-change-commitment");
         Granted: "granted", t!("word-commitment-change-granted");
@@ -236,7 +237,7 @@ words! {
         Offered: "offered", t!("word-commitment-change-offered");
     }
 
-    /// How somebody stands in the register.
+    /// Returns the label of a person's registration status.
     standing(v1::Standing) {
         Unspecified: "unspecified", t!("word-standing-unspecified");
         Registered: "registered", t!("word-standing-registered");
@@ -247,14 +248,14 @@ words! {
         Erased: "erased", t!("word-standing-erased");
     }
 
-    /// Whether an institution answers for somebody.
+    /// Returns the label of a coverage status.
     coverage(v1::Coverage) {
         Unspecified: "unspecified", t!("word-coverage-unspecified");
         Active: "active", t!("word-coverage-active");
         Suspended: "suspended", t!("word-coverage-suspended");
     }
 
-    /// Whether a credential is good.
+    /// Returns the label of a credential's status.
     credential_status(v1::CredentialStatus) {
         Unspecified: "none", t!("word-credential-status-none");
         Active: "active", t!("word-credential-status-active");
@@ -262,7 +263,7 @@ words! {
         Revoked: "revoked", t!("word-credential-status-revoked");
     }
 
-    /// What something is done for.
+    /// Returns the label of a purpose of use.
     purpose(v1::Purpose) {
         Unspecified: "unspecified", t!("word-purpose-unspecified");
         Availability: "availability", t!("word-purpose-availability");
@@ -272,7 +273,7 @@ words! {
         Prescription: "prescription", t!("word-purpose-prescription");
     }
 
-    /// How somebody says what they want.
+    /// Returns the label of a consent channel.
     channel(v1::Channel) {
         Unspecified: "unspecified", t!("word-channel-unspecified");
         App: "app", t!("word-channel-app");
@@ -282,7 +283,7 @@ words! {
         Paper: "paper", t!("word-channel-paper");
     }
 
-    /// What shows that a person gave a consent.
+    /// Returns the label of a consent's evidence.
     evidence(v1::Evidence) {
         Unspecified: "unspecified", t!("word-evidence-unspecified");
         Account: "account", t!("word-evidence-account");
@@ -290,7 +291,7 @@ words! {
         StaffStatement: "staff-statement", t!("word-evidence-staff-statement");
     }
 
-    /// By what right something is done across institutions.
+    /// Returns the label of a kind of legal basis.
     basis_kind(v1::BasisKind) {
         Unspecified: "unspecified", t!("word-basis-kind-unspecified");
         Consent: "consent", t!("word-basis-kind-consent");
@@ -300,7 +301,7 @@ words! {
         Kept: "kept", t!("word-basis-kind-kept");
     }
 
-    /// What happens to people, and to what permits what.
+    /// Returns the label of a person or legal-basis event.
     person_change(v1::person_change::Kind) {
         Unspecified: "person", t!("word-person-change-person");
         PersonRegistered: "person_registered", t!("word-person-change-person-registered");
@@ -348,7 +349,7 @@ words! {
     }
 }
 
-/// What a service is: a list of words, the kind first.
+/// Describes a service as a list of labels, with its kind first.
 #[must_use]
 pub fn kind(kind: Option<&v1::ServiceKind>) -> Cell {
     use v1::service_kind::Kind;
@@ -376,7 +377,7 @@ fn bed_words(bed: &v1::BedType) -> Vec<Cell> {
     words
 }
 
-/// For whom a bed is fit, and what it has.
+/// Returns the labels of a bed's age group and equipment.
 #[must_use]
 pub fn attributes(bed: &v1::BedType) -> Vec<Cell> {
     let word = |code, names| Cell::Word { code, names };

@@ -12,8 +12,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use store::disk::RealDisk;
 
-/// Starts so many clusters in a directory of their own (below `CUPO_BENCH_DIR`, where that is set),
-/// hands over the replicas of each, the one that leads first, and stops them.
+/// Starts `CLUSTERS` clusters in a temporary directory (under `CUPO_BENCH_DIR` if set), passes
+/// their replicas to `measure` with each leader first, and then stops them.
 pub fn run<const CLUSTERS: usize, F: Future<Output = ()>>(
     measure: impl FnOnce([Vec<Replica>; CLUSTERS]) -> F,
 ) {
@@ -41,7 +41,7 @@ pub fn run<const CLUSTERS: usize, F: Future<Output = ()>>(
     });
 }
 
-/// Puts the one that leads first, once one does.
+/// Waits for a leader and moves it to the front.
 async fn lead(replicas: &mut [Replica]) {
     loop {
         if let Some(at) = replicas.iter().position(|r| r.status().role == Role::Leader) {

@@ -12,7 +12,7 @@ use std::num::NonZeroU8;
 /// A fingerprint of each identity key, by version.
 pub type Fingerprints = BTreeMap<u32, u64>;
 
-/// How well a set of keys fits the people in a ledger.
+/// The result of checking a set of keys against the people in a ledger.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyFit {
     /// A version in use whose key differs from the recorded one. The scan stops there.
@@ -52,7 +52,7 @@ pub fn compare(view: &View, recorded: &Fingerprints, given: &Fingerprints) -> Ke
     fit
 }
 
-/// Whether a token, made with the key of this version, belongs to a registered person.
+/// Returns whether a token, made with the key of this version, belongs to a registered person.
 #[must_use]
 pub fn is_registered(view: &View, version: u8, token: [u8; 16]) -> bool {
     let link = NonZeroU8::new(version).map(|version| Link { version, token });
@@ -68,7 +68,7 @@ mod tests {
     use ledger::{Act, Outcome};
     use std::num::NonZeroU128;
 
-    /// A ledger with one person for each list of key versions.
+    /// Returns a ledger with one person for each list of key versions.
     fn people(versions: &[&[u8]]) -> View {
         let mut nation = Nation::new(1);
         for (number, versions) in (1..).zip(versions) {

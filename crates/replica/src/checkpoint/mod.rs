@@ -1,13 +1,14 @@
-//! A ledger as chunks of records, and back.
+//! Serialises a ledger into chunks of records, and restores it.
 //!
-//! Enter at [`write()`] and [`Restoration`]. A checkpoint is written from a clone of the ledger, on
-//! any thread, one chunk in memory at a time; whoever takes the chunks sets the pace.
+//! Start at [`write()`] and [`Restoration`]. A checkpoint is written from a clone of the ledger, on
+//! any thread, with one chunk in memory at a time. The consumer of the chunks sets the pace.
 //!
-//! Invariants: chunks are cut where the records' own numbers say so, so that a region that did not
-//! change gives the same bytes in the next checkpoint and is not stored again; a restored ledger
-//! has the digest of the one that was written, or is refused.
+//! Invariants: chunk boundaries depend on record IDs, so an unchanged region gives the same bytes
+//! in the next checkpoint and is not stored again. A restored ledger has the digest of the one that
+//! was written, or it is rejected.
 //!
-//! Absent: files, hashes and manifests (`store` has them), and what is derived from other records.
+//! Not covered here: files, hashes and manifests (see `store`). State derived from other records is
+//! not written.
 
 pub mod identity_keys;
 mod people;
@@ -22,33 +23,33 @@ use ledger::model::{
 };
 use ledger::{Ledger, Meta, RestoreError, Restorer};
 
-/// Facilities of a chunk: about 200 bytes each.
+/// Facilities per chunk, about 200 bytes each.
 const FACILITIES_PER_CHUNK: u64 = 1_024;
-/// Services of a chunk: about 80 bytes each with a ward. Reports change wards all over the country
-/// between two checkpoints, so smaller chunks would spare nothing.
+/// Services per chunk, about 80 bytes each with a ward. Reports change wards all over the country
+/// between two checkpoints, so smaller chunks would save nothing.
 const SERVICES_PER_CHUNK: u64 = 2_048;
-/// Agendas of a chunk: about 40 bytes each.
+/// Agendas per chunk, about 40 bytes each.
 const AGENDAS_PER_CHUNK: u64 = 4_096;
-/// Commitments of a chunk: about 70 bytes each.
+/// Commitments per chunk, about 70 bytes each.
 const COMMITMENTS_PER_CHUNK: u64 = 2_048;
-/// Ended commitments of a chunk: about 12 bytes each.
+/// Ended commitments per chunk, about 12 bytes each.
 const ENDED_PER_CHUNK: u64 = 16_384;
-/// Receipts of unique requests of a chunk, on average: about 50 bytes each.
+/// The average number of cached responses to unique requests per chunk, about 50 bytes each.
 const UNIQUES_PER_CHUNK: u128 = 4_096;
-/// Bulk streams of a chunk, on average: about 35 bytes each.
+/// The average number of bulk streams per chunk, about 35 bytes each.
 const STREAMS_PER_CHUNK: u128 = 4_096;
-/// Referrals of a chunk: about 500 bytes each with its offers and its decision.
+/// Referrals per chunk, about 500 bytes each with offers and decision.
 const REFERRALS_PER_CHUNK: u64 = 512;
-/// Receipts of a stream that stand together: about 35 bytes each.
+/// A stream's cached responses per record (a run), about 35 bytes each.
 const RECEIPTS_PER_RUN: u64 = 1_024;
-/// Runs of receipts of a chunk, on average.
+/// The average number of such runs per chunk.
 const RUNS_PER_CHUNK: u128 = 8;
 
-/// Gives a ledger's records to `add`, in chunks with names that tell the table and the first
-/// record; and gives back the bytes of the numbers that belong to no record.
+/// Passes a ledger's records to `add` in chunks, each named after its table and first record.
+/// Returns the encoded metadata: the counters that belong to no record.
 ///
 /// # Errors
-/// The first that `add` gives.
+/// The first error that `add` returns.
 pub fn write<E>(
     ledger: &Ledger,
     add: impl FnMut(&str, &[u8]) -> Result<(), E>,
@@ -64,10 +65,10 @@ pub fn write<E>(
     Ok(encode_meta(&ledger.meta()))
 }
 
-/// The numbers in a checkpoint's meta bytes: where it stands.
+/// Decodes a checkpoint's metadata, which includes its revision.
 ///
 /// # Errors
-/// When they are no such numbers, or when only a newer version understands them.
+/// Fails if the bytes are invalid or were written by a newer version.
 pub fn meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
     decode_meta(bytes)
 }
@@ -111,7 +112,8 @@ fn write_commitments<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     Ok(())
 }
 
-/// Requests have random ids, in no dense order: a region begins with each id that is a multiple.
+/// Request IDs are random and sparse, so a region starts at each ID that is a multiple of the
+/// average chunk size.
 fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     cutter: &mut Cutter<F>,
@@ -136,7 +138,8 @@ fn write_requests<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
         let mut receipts = content.receipts.iter_from(0).peekable();
         while let Some((first, _)) = receipts.peek() {
             let run = first / RECEIPTS_PER_RUN;
-            // Ids of streams end in random bits, so this is a throw of dice that stays as it fell.
+            // Stream IDs end in random bits, so this value is pseudo-random but stable between
+            // checkpoints.
             let throw = stream.wrapping_add(run.into());
             if throw.is_multiple_of(RUNS_PER_CHUNK) {
                 region = throw;
@@ -167,7 +170,7 @@ fn write_referrals<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
 /// Collects records into chunks.
 struct Cutter<F> {
     chunk: ChunkWriter,
-    /// The name of the chunk being collected; empty while it has no record.
+    /// The name of the current chunk. Empty until it has a record.
     name: String,
     /// The table and the region of the last record.
     region: (&'static str, u128),
@@ -233,7 +236,7 @@ const fn table_of(record: &Record) -> &'static str {
     }
 }
 
-/// A record's table and its number there, as text that sorts as the number does.
+/// Returns a record's table and ID, as text that sorts in ID order.
 fn name_of(record: &Record) -> String {
     let table = table_of(record);
     let dense = |number: u64| format!("{table}-{number:020}");
@@ -275,44 +278,44 @@ fn name_of(record: &Record) -> String {
     }
 }
 
-/// Why a checkpoint's bytes made no ledger.
+/// The reason why a ledger could not be restored from a checkpoint.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RestorationError {
-    /// The bytes are not what a checkpoint has.
+    /// The bytes cannot be decoded.
     #[error("the checkpoint cannot be read: {0}")]
     Unreadable(#[from] DecodeError),
-    /// The records do not make the ledger that was written.
+    /// The records do not reproduce the ledger that was written.
     #[error("the checkpoint's records do not fit together: {0}; take an older or a peer's one")]
     Unfit(#[from] RestoreError),
 }
 
-/// A ledger being restored: takes the chunks in the order in which they were written.
+/// Restores a ledger from chunks, which must be added in the order in which they were written.
 #[derive(Debug)]
 pub struct Restoration {
     restorer: Restorer,
 }
 
 impl Restoration {
-    /// Begins with a checkpoint's meta bytes.
+    /// Starts a restoration from a checkpoint's metadata.
     ///
     /// # Errors
-    /// When they are none, or when only a newer version understands them.
+    /// Fails if the bytes are invalid or were written by a newer version.
     pub fn begin(meta: &[u8]) -> Result<Self, RestorationError> {
         Ok(Self { restorer: Restorer::new(&decode_meta(meta)?) })
     }
 
-    /// Takes the next chunk.
+    /// Adds the next chunk.
     ///
     /// # Errors
-    /// When it is no chunk, or its records do not belong here.
+    /// Fails if the chunk is invalid, or its records are out of place.
     pub fn take(&mut self, chunk: &[u8]) -> Result<(), RestorationError> {
         read_chunk(chunk, |record| self.place(record))
     }
 
-    /// The ledger.
+    /// Returns the restored ledger.
     ///
     /// # Errors
-    /// When it is not the one that was written.
+    /// Fails if it differs from the one that was written.
     pub fn finish(self) -> Result<Ledger, RestorationError> {
         Ok(Ledger::restored(self.restorer)?)
     }

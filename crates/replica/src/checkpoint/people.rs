@@ -1,27 +1,27 @@
-//! People and what permits what, as chunks.
+//! Writes people and their legal-basis records as chunks.
 
 use super::Cutter;
 use crate::codec::Record;
 use ledger::Ledger;
 use ledger::model::{CommitmentId, ConsentId, ConsentRequestId, JustificationId, OrderId};
 
-/// People of a chunk, on average: about 60 bytes each. A nation's few million that change between
-/// two checkpoints lie everywhere, so smaller chunks would spare little and be many.
+/// The average number of people per chunk, about 60 bytes each. The few million who change between
+/// two checkpoints are spread evenly, so smaller chunks would be more numerous and save little.
 const PEOPLE_PER_CHUNK: u32 = 1 << 12;
-/// Void credentials of a chunk at most: about 25 bytes each, a day's in one region.
+/// Revoked credentials are grouped by expiry, this many days per chunk. Each takes about 25 bytes.
 const VOIDED_DAYS_PER_CHUNK: u16 = 8;
-/// Versions of the policy of a chunk: a few kilobytes each, and none ever changes.
+/// Policy versions per chunk. Each takes a few kilobytes and never changes.
 const POLICIES_PER_CHUNK: u32 = 32;
-/// Consents of a chunk: about 60 bytes each.
+/// Consents per chunk, about 60 bytes each.
 const CONSENTS_PER_CHUNK: u64 = 4_096;
-/// Judicial orders of a chunk: about 150 bytes each.
+/// Judicial orders per chunk, about 150 bytes each.
 const ORDERS_PER_CHUNK: u64 = 1_024;
-/// Consent requests and justifications of a chunk: about 60 bytes each, and short-lived.
+/// Consent requests or justifications per chunk. They take about 60 bytes each and are short-lived.
 const WAITING_PER_CHUNK: u64 = 4_096;
-/// Envelopes of a chunk: several kilobytes each.
+/// Envelopes per chunk, several kilobytes each.
 const ENVELOPES_PER_CHUNK: u64 = 64;
 
-/// Gives all of them to the cutter, table by table.
+/// Writes all these records, table by table.
 pub(super) fn write<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     cutter: &mut Cutter<F>,
@@ -34,8 +34,8 @@ fn write_register<E, F: FnMut(&str, &[u8]) -> Result<(), E>>(
     ledger: &Ledger,
     cutter: &mut Cutter<F>,
 ) -> Result<(), E> {
-    // People have random numbers, in no dense order: the first bits say the region, as many of them
-    // as make regions of the wanted size.
+    // Person IDs are random and sparse, so the region is their leading bits, as many as give
+    // regions of the target size.
     let regions = (ledger.people_count() / u64::from(PEOPLE_PER_CHUNK)).max(1).ilog2();
     for (number, person) in ledger.people_from(0) {
         let region = number.key().checked_shr(u128::BITS - regions).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What can be asked, by its numbers.
+//! The field numbers of operations.
 
 use super::error::DecodeError;
 use super::message::{choice_messages, choices, messages};
@@ -18,7 +18,7 @@ use ledger::operations::{
 };
 use prost::encoding::WireType;
 
-/// The ledger's own table numbers its acts.
+/// Operation numbers come from the ledger's own table.
 macro_rules! acts {
     ($($(#[$_about:meta])* $number:literal $name:ident: $_roles:ident, $_level:ident;)*) => {
         choices! { Act { 1 Tick {}, $($number $name(act)),* } }
@@ -109,7 +109,7 @@ choices! {
 
 choice_messages!(CredentialChange, Answer);
 
-/// The seconds of a hold; a booking at once is the field's absence.
+/// Encodes a hold's duration in seconds. An absent field means an immediate booking.
 impl Value for Terms {
     const WIRE: WireType = WireType::Varint;
 

@@ -1,4 +1,4 @@
-//! Commands and entries of the log.
+//! Encodes and decodes commands and log entries.
 
 use super::error::DecodeError;
 use super::field::{many, maybe, one, put_value};
@@ -13,13 +13,13 @@ use ledger::{Act, Command};
 use prost::encoding::WireType;
 use std::ops::RangeInclusive;
 
-/// Field numbers kept for acts, beside that of the tick.
+/// The field numbers reserved for operations, other than the tick.
 const ACTS: RangeInclusive<u32> = 10..=255;
 
-/// What one command takes on average: enough for a booking without growing.
+/// The typical size of a command, enough for a booking without reallocating.
 const COMMAND_BYTES_USUAL: usize = 96;
 
-/// A command's bytes, to be forwarded or put into an entry as they are.
+/// Encodes a command. The bytes are forwarded and put into an entry unchanged.
 #[must_use]
 pub fn encode_command(command: &Command) -> Bytes {
     let mut out = Vec::with_capacity(COMMAND_BYTES_USUAL);
@@ -27,7 +27,7 @@ pub fn encode_command(command: &Command) -> Bytes {
     out.into()
 }
 
-/// The bytes of several commands, each as of [`encode_command`], in one piece of memory.
+/// Encodes each command like [`encode_command`], sharing one allocation.
 #[must_use]
 pub fn encode_commands(commands: &[Command]) -> Vec<Bytes> {
     let mut out = Vec::with_capacity(COMMAND_BYTES_USUAL * commands.len());
@@ -46,18 +46,18 @@ pub fn encode_commands(commands: &[Command]) -> Vec<Bytes> {
     parts.collect()
 }
 
-/// The command in these bytes.
+/// Decodes a command.
 ///
 /// # Errors
-/// When they are no command, or one that only a newer version understands.
+/// Fails if the bytes are invalid or were written by a newer version.
 pub fn decode_command(bytes: &[u8]) -> Result<Command, DecodeError> {
     Command::read_fields(bytes).map_err(|error| error.within("command"))
 }
 
-/// An entry's bytes, from its commands.
+/// Encodes a log entry from its commands.
 ///
 /// # Panics
-/// When there is no command, or more than an entry has.
+/// Panics if there are no commands, or too many for one entry.
 #[must_use]
 pub fn encode_entry(moment: Moment, commands: &[Command]) -> Bytes {
     assert_count(commands.len());
@@ -69,11 +69,11 @@ pub fn encode_entry(moment: Moment, commands: &[Command]) -> Bytes {
     out.into()
 }
 
-/// An entry's bytes, from commands that are encoded already: the same bytes as of
-/// [`encode_entry`], and nothing of the commands is looked at.
+/// Builds a log entry from encoded commands, without inspecting them. The result equals that of
+/// [`encode_entry`].
 ///
 /// # Panics
-/// When there is no command, or more than an entry has.
+/// Panics if there are no commands, or too many for one entry.
 #[must_use]
 pub fn assemble_entry(moment: Moment, commands: &[Bytes]) -> Bytes {
     assert_count(commands.len());
@@ -87,11 +87,11 @@ pub fn assemble_entry(moment: Moment, commands: &[Bytes]) -> Bytes {
     out.into()
 }
 
-/// The moment and the commands in an entry's bytes.
+/// Decodes a log entry into its timestamp and commands.
 ///
 /// # Errors
-/// When they are no entry, have no command or more than an entry has, or when only a newer version
-/// understands them.
+/// Fails if the bytes are invalid, have no commands or too many, or were written by a newer
+/// version.
 pub fn decode_entry(bytes: &[u8]) -> Result<(Moment, Vec<Command>), DecodeError> {
     DecodeError::bounded("bytes", bytes.len(), ENTRY_BYTES_MAX)
         .and_then(|()| read_entry(bytes))
@@ -129,7 +129,7 @@ fn assert_count(commands: usize) {
     assert!(commands <= COMMANDS_PER_ENTRY_MAX, "an entry has a bounded number of commands");
 }
 
-/// One command of a bulk stream, as a message of its own.
+/// The position of a command in a bulk stream.
 pub(super) struct StreamPosition {
     stream: u128,
     sequence: u64,
@@ -156,7 +156,7 @@ impl Message for Command {
     }
 
     fn read_fields(mut input: Input<'_>) -> Result<Self, DecodeError> {
-        // The first format is left out of commands; a greater one is refused as it is read.
+        // Commands omit format 1. A higher format is rejected as soon as it is read.
         let mut format = None::<Format>;
         let (mut act, mut unique, mut stream) = (None, None, None::<StreamPosition>);
         let (mut not_after, mut author, mut policy) = (None, None, None);

@@ -1,15 +1,15 @@
-//! Why bytes were not understood, and where.
+//! Decoding errors and their locations.
 
 use prost::DecodeError as WireError;
 use std::fmt;
 
-/// The way to a field, from the top message inward, such as `commands.act.hold.legs`.
+/// The path from the top-level message to a field, such as `commands.act.hold.legs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FieldPath(Vec<&'static str>);
 
 impl fmt::Display for FieldPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Names were put down on the way out, innermost first.
+        // Names were pushed while the error propagated, so the innermost is first.
         for (place, name) in self.0.iter().rev().enumerate() {
             if place > 0 {
                 f.write_str(".")?;
@@ -20,52 +20,52 @@ impl fmt::Display for FieldPath {
     }
 }
 
-/// Why bytes were not understood.
+/// The reason why bytes could not be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// They were written by a newer version that means something this one does not know.
+    /// The bytes were written by a newer version, and use something that this one does not support.
     #[error(
         "{field} {number} was written by a newer version of cupo than this one; \
          upgrade this node"
     )]
     Newer {
-        /// Where: a format, or a choice among several.
+        /// The format or oneof that has the unknown number.
         field: FieldPath,
-        /// The number that is not known.
+        /// The unknown number.
         number: u64,
     },
-    /// They are no protobuf message, or one of another type.
+    /// The bytes are not valid protobuf, or are a message of another type.
     #[error("{field} is cut short or is no such field; the bytes are damaged")]
     Malformed {
-        /// Where.
+        /// The malformed field.
         field: FieldPath,
     },
-    /// A field that every such message has is not there.
+    /// A required field is missing.
     #[error("{field} is missing; the bytes are damaged or are another message")]
     Missing {
-        /// Which.
+        /// The missing field.
         field: FieldPath,
     },
-    /// A number or text does not fit its word.
+    /// A number or text is not valid for its type.
     #[error("{field} holds a value outside its bounds; the bytes are damaged")]
     OutOfBounds {
-        /// Which.
+        /// The field with the invalid value.
         field: FieldPath,
     },
-    /// There is more than is read at once.
+    /// A size or count exceeds its limit.
     #[error("{field} has {size}; at most {size_max} are allowed")]
     TooLarge {
-        /// Of what.
+        /// The field that is too large.
         field: FieldPath,
-        /// How much there is.
+        /// The actual size or count.
         size: usize,
-        /// How much is allowed.
+        /// The maximum size or count.
         size_max: usize,
     },
 }
 
 impl DecodeError {
-    /// The same error, seen from the message around it.
+    /// Prepends `name` to the error's field path.
     #[must_use]
     pub(super) fn within(mut self, name: &'static str) -> Self {
         match &mut self {
@@ -94,7 +94,7 @@ impl DecodeError {
         Self::Newer { field: FieldPath::default(), number }
     }
 
-    /// `Ok` while there is no more than is allowed.
+    /// Fails if `size` exceeds `size_max`.
     pub(super) fn bounded(what: &'static str, size: usize, size_max: usize) -> Result<(), Self> {
         if size <= size_max {
             return Ok(());

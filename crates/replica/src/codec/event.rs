@@ -1,4 +1,4 @@
-//! What happened, by its numbers.
+//! Encodes and decodes events.
 
 use super::error::DecodeError;
 use super::field::{added, maybe, one};
@@ -11,18 +11,18 @@ use ledger::model::{Moment, Revision};
 use ledger::{Event, Happening};
 use prost::encoding::WireType;
 
-/// What one event takes on average.
+/// The typical size of an encoded event.
 const EVENT_BYTES_USUAL: usize = 80;
 
-/// The first event's revision and moment, from which the others are counted: those of one entry
-/// share the moment, and their revisions are close.
+/// The first event's revision and timestamp. The others are stored as offsets, because the events
+/// of one entry share a timestamp and have close revisions.
 #[derive(Clone, Copy)]
 struct Base {
     revision: u64,
     moment: u64,
 }
 
-/// The bytes of events, in order: equal events give equal bytes on every node.
+/// Encodes events in order. Equal events give equal bytes on every node.
 #[must_use]
 pub fn encode_events(events: &[Event]) -> Bytes {
     let base = Base {
@@ -40,10 +40,10 @@ pub fn encode_events(events: &[Event]) -> Bytes {
     out.into()
 }
 
-/// The events in these bytes.
+/// Decodes events.
 ///
 /// # Errors
-/// When they are no events, or some that only a newer version understands.
+/// Fails if the bytes are invalid or were written by a newer version.
 pub fn decode_events(bytes: &[u8]) -> Result<Vec<Event>, DecodeError> {
     DecodeError::bounded("bytes", bytes.len(), EVENTS_BYTES_MAX)
         .and_then(|()| read_events(bytes))
@@ -76,7 +76,7 @@ fn read_events(mut input: Input<'_>) -> Result<Vec<Event>, DecodeError> {
 
 fn write_event(event: &Event, base: Base, out: &mut Vec<u8>) {
     event.happening.put(out);
-    // The differences wrap, so that any events in any order come back as they were.
+    // The offsets wrap, so that events in any order round-trip.
     one::put(10, &event.revision.0.wrapping_sub(base.revision), out);
     one::put(11, &event.moment.micros().wrapping_sub(base.moment), out);
     maybe::put(12, &event.facility, out);

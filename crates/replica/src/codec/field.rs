@@ -1,5 +1,4 @@
-//! How a field stands in its message: always there, perhaps there, any number of times, or as the
-//! fields of another word among the message's own.
+//! Field modes: required, optional, repeated, or another type's fields inlined into the message.
 
 use super::error::DecodeError;
 use super::value::Value;
@@ -7,20 +6,20 @@ use super::wire::{Input, expect, read_delimited, write_delimited, write_key};
 use prost::encoding::WireType;
 use std::collections::BTreeSet;
 
-/// Writes a field, be its value zero or not.
+/// Writes a field, even if its value is zero.
 #[inline]
 pub(super) fn put_value<V: Value>(number: u32, value: &V, out: &mut Vec<u8>) {
     write_key(number, V::WIRE, out);
     value.write(out);
 }
 
-/// Where the reading of a field begins: nothing of it has been found.
+/// Returns the initial decoding state of a field.
 #[inline]
 pub(super) fn start<F: Default>(_: Input<'_>) -> F {
     F::default()
 }
 
-/// A field that every message has; a zero is left out.
+/// A singular field. A zero value is omitted.
 pub(super) mod one {
     pub(in crate::codec) use super::start;
     use super::{DecodeError, Input, Value, WireType, expect, put_value};
@@ -49,7 +48,7 @@ pub(super) mod one {
     }
 }
 
-/// A field that a message may have; a zero is not left out.
+/// An optional field. A zero value is written.
 pub(super) mod maybe {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, put_value};
@@ -67,7 +66,7 @@ pub(super) mod maybe {
     }
 }
 
-/// A field that came to its message later: it lies on the wire as one that a message may have.
+/// A field added in a later version. It is encoded like an optional field.
 pub(super) mod added {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, Value, maybe};
@@ -84,7 +83,7 @@ pub(super) mod added {
     }
 }
 
-/// A field that a message has any number of times; numbers are packed.
+/// A repeated field. Numbers are packed.
 pub(super) mod many {
     pub(in crate::codec) use super::start;
     use super::{
@@ -129,7 +128,7 @@ pub(super) mod many {
     }
 }
 
-/// A number that uses all its 64 bits, in eight bytes; a zero is left out.
+/// A 64-bit number encoded in eight bytes. A zero value is omitted.
 pub(super) mod fixed {
     pub(in crate::codec) use super::one::{merge, start};
     use super::{DecodeError, one};
@@ -146,13 +145,14 @@ pub(super) mod fixed {
     }
 }
 
-/// A message whose fields lie among those of the message around it. Its number is its first one's.
+/// A message whose fields are inlined into the enclosing message. Its number is that of its first
+/// field.
 pub(super) mod inline {
     use super::{DecodeError, Input, WireType};
     use crate::codec::message::Message;
     use crate::codec::wire::skip;
 
-    /// All fields, to be read once more for this one.
+    /// Keeps the whole enclosing message, which is read again for the inlined fields.
     pub(in crate::codec) fn start(whole: Input<'_>) -> Input<'_> {
         whole
     }
@@ -174,7 +174,7 @@ pub(super) mod inline {
     }
 }
 
-/// One of several, each with its own number among the message's fields.
+/// A oneof, whose variants have their own numbers among the message's fields.
 pub(super) mod choice {
     pub(in crate::codec) use super::inline::{merge, start};
     use super::{DecodeError, Input};
@@ -200,15 +200,15 @@ pub(super) mod choice {
     }
 }
 
-/// What a repeated field is kept in.
+/// A container for a repeated field.
 pub(super) trait Collection: Default {
-    /// What it holds.
+    /// The element type.
     type Item: Value;
 
-    /// What it holds, in order.
+    /// Returns the elements in order.
     fn items(&self) -> impl Iterator<Item = &Self::Item>;
 
-    /// Takes one more.
+    /// Adds an element.
     fn add(&mut self, item: Self::Item);
 }
 

@@ -1,33 +1,34 @@
-//! Every bound of the codec, with its reason.
+//! The codec's limits, each with its rationale.
 
-/// Bytes of one entry of the log. It is held in memory whole on every node, several times over
-/// while it is replicated, and read in one piece by a follower that is behind.
+/// The maximum size of a log entry. Every node holds it in memory whole, several times over during
+/// replication, and a lagging follower reads it in one piece.
 pub const ENTRY_BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// Bytes of one command: a facility with all its services and codes is well below it, and a hold
-/// of all legs and candidates takes a tenth.
+/// The maximum size of a command. A facility with all its services and codes is well below it, and
+/// a hold with the maximum items and candidates takes a tenth.
 pub const COMMAND_BYTES_MAX: usize = 1024 * 1024;
 
-/// Bytes of the answers to one entry's commands; a refusal that names commitments is the largest.
+/// The maximum size of the results of one entry's commands. The largest result is a rejection that
+/// lists commitments.
 pub const ANSWERS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
-/// Bytes of events that are read at once: as much as the journal keeps in one batch.
+/// The maximum size of the events decoded at once, which is that of one journal batch.
 pub const EVENTS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
-/// Bytes after which a chunk of a checkpoint is cut even inside a region.
+/// The size at which a checkpoint chunk is closed, even within a region.
 pub const CHUNK_BYTES_TARGET: usize = 512 * 1024;
 
-/// Bytes of one chunk that are read. The largest single record, a ward whose every commitment
-/// awaits its return, has a fifth of a megabyte.
+/// The maximum size of a chunk when decoding. The largest single record, a ward whose commitments
+/// all await their return, takes a fifth of a megabyte.
 pub const CHUNK_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 const _: () = {
     assert!(COMMAND_BYTES_MAX < ENTRY_BYTES_MAX);
-    // Raft's own words stand beside an entry in the log's record.
+    // A log record also holds raft's metadata for the entry.
     assert!(2 * ENTRY_BYTES_MAX as u64 <= store::limits::RECORD_BYTES_MAX);
     assert!(EVENTS_BYTES_MAX as u64 <= store::limits::RECORD_BYTES_MAX);
     assert!(CHUNK_BYTES_MAX as u64 <= store::limits::CHUNK_BYTES_MAX);
-    // The last record goes in before the cut.
+    // A chunk may exceed the target by its last record.
     assert!(2 * CHUNK_BYTES_TARGET < CHUNK_BYTES_MAX);
     assert!(ledger::limits::LIVE_PER_WARD_MAX * 10 < CHUNK_BYTES_TARGET);
 };

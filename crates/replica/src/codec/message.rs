@@ -1,25 +1,26 @@
-//! Messages as tables of numbered fields, and choices as tables of numbered variants.
+//! Macros that define messages as tables of numbered fields, and oneofs as tables of numbered
+//! variants.
 
 use super::error::DecodeError;
 use super::wire::Input;
 use prost::encoding::WireType;
 
-/// Several numbered fields.
+/// A protobuf message: a set of numbered fields.
 pub(super) trait Message: Sized {
     /// Writes the fields in the order of their numbers.
     fn write_fields(&self, out: &mut Vec<u8>);
 
-    /// Reads fields in any order, passing over unknown ones.
+    /// Reads fields in any order, skipping unknown ones.
     fn read_fields(input: Input<'_>) -> Result<Self, DecodeError>;
 }
 
-/// One of several, each a field with its own number.
+/// A protobuf oneof: each variant is a field with its own number.
 pub(super) trait Choice: Sized {
-    /// Writes the one it is, as a field.
+    /// Writes the variant as a field.
     fn put(&self, out: &mut Vec<u8>);
 
-    /// Reads the one with this number; nothing when no such number is known, and then nothing is
-    /// read.
+    /// Reads the variant with this number. Returns `None`, without consuming input, if the number
+    /// is unknown.
     fn read(
         number: u32,
         wire: WireType,
@@ -50,7 +51,7 @@ macro_rules! read_fields {
 }
 pub(super) use read_fields;
 
-/// Messages: `Type { number mode field, …; derived fields }`.
+/// Defines messages: `Type { number mode field, …; derived fields }`.
 macro_rules! messages {
     ($($type:path {
         $($number:literal $mode:ident $field:ident),* $(; $($derived:ident),*)?
@@ -93,7 +94,7 @@ macro_rules! messages {
 }
 pub(super) use messages;
 
-/// A message may be the value of a field.
+/// Lets a message be used as the value of a field.
 macro_rules! nested {
     ($type:ty) => {
         impl crate::codec::value::Value for $type {
@@ -136,7 +137,7 @@ macro_rules! nested {
 }
 pub(super) use nested;
 
-/// Choices: `Type { number Variant(value), number Variant { number mode field, … }, … }`.
+/// Defines oneofs: `Type { number Variant(value), number Variant { number mode field, … }, … }`.
 macro_rules! choices {
     ($($type:path { $($number:literal $variant:ident
         $(($value:ident))?
@@ -240,7 +241,7 @@ macro_rules! choices {
 }
 pub(super) use choices;
 
-/// Messages that hold nothing but one choice.
+/// Defines messages that consist of a single oneof.
 macro_rules! choice_messages {
     ($($type:path),*) => {$(
         impl crate::codec::message::Message for $type {

@@ -1,17 +1,16 @@
-//! The bytes of the log, the journal, answers between nodes and checkpoints, and back.
+//! Encodes and decodes log entries, journal events, responses between nodes, and checkpoints.
 //!
-//! Enter at [`encode_command`], [`assemble_entry`] and [`decode_entry`]. The bytes are protobuf
-//! messages, but the ledger's words are written and read field by field, from tables (`act`,
-//! `outcome`, `event`, `record`): a command is decoded on every node, and a detour through
-//! generated messages would cost it twice its allocations. The same tables write the published
-//! messages,
-//! `proto/cupo/internal/v1/stored.proto`, by which the tests read whatever they draw.
+//! Start at [`encode_command`], [`assemble_entry`] and [`decode_entry`]. The format is protobuf,
+//! but the ledger's types are written and read field by field, from tables (`act`, `outcome`,
+//! `event`, `record`). Every node decodes every command, and going through generated messages would
+//! double the allocations. The same tables generate the published schema,
+//! `proto/cupo/internal/v1/stored.proto`, against which the tests check random values.
 //!
-//! Invariants: whatever is encoded decodes to an equal value; equal values have equal bytes;
-//! decoding any bytes gives a value or a [`DecodeError`] and allocates no more than a constant
-//! times their length.
+//! Invariants: every encoded value decodes to an equal value. Equal values have equal bytes.
+//! Decoding any bytes gives a value or a [`DecodeError`], and allocates at most a constant multiple
+//! of their length.
 //!
-//! Absent: checksums (`store` has them), compression, and judgement of what a command asks for.
+//! Not covered here: checksums (see `store`), compression, and validation of commands.
 
 mod act;
 mod command;
@@ -41,5 +40,6 @@ pub use event::{decode_events, encode_events};
 pub use outcome::{decode_applied, encode_applied};
 pub(crate) use record::{ChunkWriter, Record, StreamReceipt, decode_meta, encode_meta, read_chunk};
 
-/// The format of every top message that this version writes, and the newest it reads.
+/// The format version that this binary writes in every top-level message, and the newest that it
+/// reads.
 pub const FORMAT: u32 = 1;

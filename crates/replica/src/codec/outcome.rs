@@ -1,4 +1,4 @@
-//! What became of commands, by its numbers.
+//! Encodes and decodes the results of commands.
 
 use super::error::DecodeError;
 use super::field::{many, one, put_value};
@@ -11,13 +11,13 @@ use ledger::limits::{COMMANDS_PER_ENTRY_MAX, LEGS_MAX};
 use ledger::{Applied, Bound, Done, Granted, Outcome, Refusal};
 use prost::encoding::WireType;
 
-/// What one answer takes on average.
+/// The typical size of an encoded result.
 const APPLIED_BYTES_USUAL: usize = 24;
 
-/// The field of a refusal among the outcomes.
+/// The field number of a rejection among the outcomes.
 const REFUSED: u32 = 15;
 
-/// The bytes of what became of commands, in their order.
+/// Encodes the results of commands, in order.
 #[must_use]
 pub fn encode_applied(applied: &[Applied]) -> Bytes {
     let mut out = Vec::with_capacity(8 + APPLIED_BYTES_USUAL * applied.len());
@@ -28,11 +28,11 @@ pub fn encode_applied(applied: &[Applied]) -> Bytes {
     out.into()
 }
 
-/// What became of commands, from its bytes.
+/// Decodes the results of commands.
 ///
 /// # Errors
-/// When they are no answers, more than one entry has, or when only a newer version understands
-/// them.
+/// Fails if the bytes are invalid, have more results than one entry can, or were written by a newer
+/// version.
 pub fn decode_applied(bytes: &[u8]) -> Result<Vec<Applied>, DecodeError> {
     DecodeError::bounded("bytes", bytes.len(), ANSWERS_BYTES_MAX)
         .and_then(|()| read_answers(bytes))
@@ -76,13 +76,13 @@ choices! {
         12 Withdrawn { 1 one kept, 2 one released, 3 one undecided },
         13 Order(order),
         14 Policy(version),
-        // 15 is a refusal's.
+        // 15 is used for a rejection.
         16 Referral { 1 one referral, 2 one stage, 3 one round, 4 maybe commitment },
         17 Series { 1 one first, 2 one booked },
     }
 }
 
-/// The ledger's own list numbers its refusals and their fields.
+/// The numbers of rejections and their fields come from the ledger's own table.
 macro_rules! refusals {
     (pub enum Refusal { $($(#[$_about:meta])* $number:literal $name:ident
         $({ $($(#[$_which:meta])* $key:literal $mode:ident $field:ident: $_type:ty,)* })?,
@@ -121,7 +121,7 @@ impl Message for Outcome {
 
 nested!(Outcome);
 
-/// Bounds by their numbers, both ways, so that one without a number does not compile.
+/// Maps limits to numbers in both directions, so that a limit without a number does not compile.
 macro_rules! bounds {
     ($($number:literal $name:ident),*) => {
         listed! {
@@ -149,8 +149,8 @@ bounds! {
     51 Schedule, 52 Waiters, 53 WaitingTime, 54 Visits
 }
 
-/// Which candidates were taken, a byte each without the zeros at the end: mostly the first of one
-/// leg was, and then nothing is written.
+/// Encodes the index of the chosen candidate for each item, one byte each, without trailing zeros.
+/// Usually there is one item and its first candidate is chosen, so nothing is written.
 impl Value for [u8; LEGS_MAX] {
     const WIRE: WireType = WireType::LengthDelimited;
 

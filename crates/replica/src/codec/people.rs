@@ -1,4 +1,4 @@
-//! People and what permits what, by its numbers.
+//! The field numbers of people and their legal-basis records.
 
 use super::message::messages;
 use super::value::numbered;

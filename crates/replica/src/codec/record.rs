@@ -1,4 +1,4 @@
-//! The records of a checkpoint, by their numbers.
+//! Encodes and decodes the records of a checkpoint.
 
 use super::error::DecodeError;
 use super::field::one;
@@ -16,7 +16,7 @@ use ledger::model::{
 use ledger::{Feed, Journal, Meta, Receipt};
 use std::ops::RangeInclusive;
 
-/// Field numbers kept for tables; more than there are.
+/// The field numbers reserved for tables, including future ones.
 const TABLES: RangeInclusive<u32> = 2..=255;
 
 /// One record of a checkpoint.
@@ -45,7 +45,7 @@ pub(crate) enum Record {
     Calendar { owner: CalendarOwner, calendar: Calendar },
 }
 
-/// What one command of a stream answered.
+/// The cached response to one command of a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StreamReceipt {
     pub sequence: u64,
@@ -82,35 +82,34 @@ choices! {
 pub(crate) struct ChunkWriter(Vec<u8>);
 
 impl ChunkWriter {
-    /// A chunk without records.
+    /// Creates an empty chunk.
     pub(crate) fn new() -> Self {
         let mut out = Vec::new();
         one::put(1, &Format, &mut out);
         Self(out)
     }
 
-    /// Takes one more record.
+    /// Appends a record.
     pub(crate) fn add(&mut self, record: &Record) {
         record.put(&mut self.0);
     }
 
-    /// Bytes written so far.
+    /// Returns the bytes written so far.
     pub(crate) fn bytes(&self) -> &[u8] {
         &self.0
     }
 
-    /// Begins the next chunk in the same memory.
+    /// Starts the next chunk, reusing the buffer.
     pub(crate) fn restart(&mut self) {
         self.0.clear();
         one::put(1, &Format, &mut self.0);
     }
 }
 
-/// Reads a chunk, handing over each record as it comes.
+/// Decodes a chunk, passing each record to `take`.
 ///
 /// # Errors
-/// When the bytes are no chunk or one that only a newer version understands, and whatever `take`
-/// gives.
+/// Fails if the bytes are invalid or were written by a newer version, or if `take` fails.
 pub(crate) fn read_chunk<E: From<DecodeError>>(
     bytes: &[u8],
     mut take: impl FnMut(Record) -> Result<(), E>,
@@ -144,23 +143,24 @@ fn next_record(
     Ok(None)
 }
 
-/// The bytes of a checkpoint's numbers.
+/// Encodes a checkpoint's metadata.
 pub(crate) fn encode_meta(meta: &Meta) -> Vec<u8> {
     let mut out = Vec::with_capacity(128);
     meta.write_fields(&mut out);
     out
 }
 
-/// A checkpoint's numbers from their bytes.
+/// Decodes a checkpoint's metadata.
 ///
 /// # Errors
-/// When they are no such numbers, or when only a newer version understands them.
+/// Fails if the bytes are invalid or were written by a newer version.
 pub(crate) fn decode_meta(bytes: &[u8]) -> Result<Meta, DecodeError> {
     Meta::read_fields(bytes).map_err(|error| error.within("checkpoint"))
 }
 
 messages! {
-    // The level comes first: a program that does not know it reads no further, and says so.
+    // The feature level comes first, so that a binary that does not support it stops reading and
+    // reports that.
     Meta {
         1 one level, 2 one moment, 3 one revision, 4 one incarnation, 5 inline journal,
         7 one catalogue_revision, 8 one next_agenda, 9 one next_commitment, 10 one next_ended,
@@ -212,7 +212,7 @@ messages! {
     }
 }
 
-/// A service under its name, in its facility's record.
+/// A service's code and ID, in its facility's record.
 pub(super) struct FacilityService {
     code: ServiceCode,
     service: ServiceId,

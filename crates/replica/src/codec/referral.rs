@@ -1,4 +1,4 @@
-//! Referrals, their offers and why they were made, by their numbers.
+//! The field numbers of referrals, offers and routing decisions.
 
 use super::error::DecodeError;
 use super::message::{Message, choice_messages, choices, messages, nested};
@@ -143,10 +143,10 @@ listed! {
     };
 }
 
-/// A refused offer's answer is this and its reason's number.
+/// A declined offer's answer is encoded as this plus the reason's number.
 const REFUSED: u8 = 10;
 
-/// A closed referral's stage is this and its reason's number.
+/// A closed referral's stage is encoded as this plus the reason's number.
 const CLOSED: u8 = 20;
 
 impl Value for Advice {
@@ -171,17 +171,17 @@ impl Value for Advice {
     }
 }
 
-/// Seconds by level, under their colours.
+/// A duration in seconds for each triage level.
 pub(super) struct Levels {
-    /// Now.
+    /// Level red: immediate.
     red: u32,
-    /// Within minutes.
+    /// Level orange: within minutes.
     orange: u32,
-    /// Urgent.
+    /// Level yellow: urgent.
     yellow: u32,
-    /// Less urgent.
+    /// Level green: less urgent.
     green: u32,
-    /// Not urgent.
+    /// Level blue: not urgent.
     blue: u32,
 }
 

@@ -1,4 +1,4 @@
-//! The hours of clinics and what happens there, by their numbers.
+//! The field numbers of schedules, waiting lists and their events.
 
 use super::message::{choice_messages, choices, messages};
 use super::value::numbered;

@@ -1,4 +1,4 @@
-//! Calendars and reads of lists, by their numbers.
+//! The field numbers of calendars and audited list reads.
 
 use super::message::{choice_messages, choices, messages};
 use ledger::Shown;

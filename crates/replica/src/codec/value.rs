@@ -1,4 +1,4 @@
-//! How single values lie on the wire: numbers, moments, ids, text.
+//! The wire encoding of single values: numbers, timestamps, IDs and text.
 
 use super::FORMAT;
 use super::error::DecodeError;
@@ -17,25 +17,25 @@ use std::num::{NonZeroU8, NonZeroU128};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// What a field holds.
+/// A type that can be the value of a field.
 pub(super) trait Value: Sized {
-    /// How it lies on the wire.
+    /// The protobuf wire type.
     const WIRE: WireType;
 
-    /// Whether a field that every message has leaves it out.
+    /// Returns whether the value is zero, in which case a singular field omits it.
     fn is_zero(&self) -> bool;
 
-    /// Writes it, with its length where it has one, without its field number.
+    /// Writes the value, with its length prefix if it has one, but without the field key.
     fn write(&self, out: &mut Vec<u8>);
 
-    /// Reads what [`Value::write`] wrote.
+    /// Reads a value written by [`Value::write`].
     fn read(input: &mut Input<'_>) -> Result<Self, DecodeError>;
 
-    /// What it means that a field is not there which every message has.
+    /// Returns the value of an absent singular field, or an error if it is required.
     fn absent() -> Result<Self, DecodeError>;
 }
 
-/// Numbers that fit 64 bits, written as varints.
+/// Implements `Value` for numbers of up to 64 bits, encoded as varints.
 macro_rules! numbers {
     ($($type:ty: $number:ident => $to:expr, $from:expr;)*) => {$(
         impl Value for $type {
@@ -81,7 +81,7 @@ numbers! {
     u16: n => u64::from(n), u16::try_from(n).ok();
     u8: n => u64::from(n), u8::try_from(n).ok();
     bool: n => u64::from(n), (n <= 1).then_some(n == 1);
-    // Zigzag: small numbers are short on both sides of zero.
+    // Zigzag encoding keeps small negative numbers short.
     i32: n => u64::from(((n << 1) ^ (n >> 31)).cast_unsigned()),
         u32::try_from(n).ok().map(|n| (n >> 1).cast_signed() ^ -(n & 1).cast_signed());
     FacilityId: n => u64::from(n.0), u32::try_from(n).ok().map(FacilityId);
@@ -104,8 +104,8 @@ numbers! {
     Specialty: n => u64::from(n.0), u16::try_from(n).ok().map(Specialty);
 }
 
-/// Words that are one of a list, written as their numbers. A number that is not on the list comes
-/// from a newer version.
+/// Implements `Value` for enums, encoded as numbers. An unknown number means that a newer version
+/// wrote it.
 macro_rules! listed {
     ($($type:ty: $word:ident => $to:expr, $number:ident => $from:expr;)*) => {$(
         impl crate::codec::value::Value for $type {
@@ -151,7 +151,7 @@ macro_rules! listed {
 }
 pub(super) use listed;
 
-/// Words of the ledger's own lists, under the numbers that they have there.
+/// Implements `Value` for ledger enums, using their own discriminants.
 macro_rules! numbered {
     ($($type:ty),* $(,)?) => {
         crate::codec::value::listed! {
@@ -161,7 +161,7 @@ macro_rules! numbered {
 }
 pub(super) use numbered;
 
-/// Numbers that use all their bits, in eight bytes.
+/// Implements `Value` for numbers that use all 64 bits, encoded in eight bytes.
 macro_rules! fixed {
     ($($type:ty: $to:expr, $from:expr;)*) => {$(
         impl Value for $type {
@@ -197,7 +197,7 @@ macro_rules! fixed {
     )*};
 }
 
-/// A plain number that is written in eight bytes.
+/// A plain number encoded in eight bytes.
 #[derive(Clone, Copy)]
 pub(super) struct Fixed(pub u64);
 
@@ -209,8 +209,8 @@ fixed! {
         |bits: u64| Fingerprint(bits.to_be_bytes());
 }
 
-/// The format of a top message. It comes first, and one that is not known is refused as it is
-/// read, so that nothing after it is misread.
+/// The format version of a top-level message. It comes first, and an unknown one is rejected
+/// immediately, so that nothing after it is misread.
 #[derive(Clone, Copy)]
 pub(super) struct Format;
 
@@ -238,8 +238,8 @@ impl Value for Format {
     }
 }
 
-/// A feature level. One that is not known is refused as it is read: whatever belongs to it would be
-/// misread.
+/// Encodes a feature level. An unknown one is rejected immediately, because data of that level
+/// would be misread.
 impl Value for FeatureLevel {
     const WIRE: WireType = WireType::Varint;
 
@@ -265,7 +265,7 @@ impl Value for FeatureLevel {
     }
 }
 
-/// Words that are bytes, of which there is always one.
+/// Implements `Value` for required byte strings.
 macro_rules! bytes {
     ($($type:ty: $word:ident => $to:expr, $bytes:ident => $from:expr;)*) => {$(
         impl Value for $type {
@@ -304,7 +304,7 @@ macro_rules! bytes {
 }
 
 bytes! {
-    // Most significant first, as UUIDs are printed.
+    // Big-endian, as UUIDs are printed.
     u128: word => &word.to_be_bytes(), bytes => bytes.try_into().ok().map(Self::from_be_bytes);
     PersonId: person => &person.0.get().to_be_bytes(),
         bytes => bytes.try_into().ok().map(u128::from_be_bytes)
@@ -314,7 +314,7 @@ bytes! {
     Sealed: sealed => sealed.bytes(), bytes => Self::new(bytes);
 }
 
-/// What is kept apart in memory is not on the wire.
+/// An `Arc` is transparent on the wire.
 impl<V: Value> Value for Arc<V> {
     const WIRE: WireType = V::WIRE;
 
@@ -335,7 +335,7 @@ impl<V: Value> Value for Arc<V> {
     }
 }
 
-/// Words that are text.
+/// Implements `Value` for text types.
 macro_rules! texts {
     ($($(@$constant:ident)? $type:ty: $as:expr, $from:expr;)*) => {$(
         impl$(<const $constant: usize>)? Value for $type {

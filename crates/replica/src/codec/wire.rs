@@ -1,14 +1,14 @@
-//! The wire format of protobuf, as far as cupo's messages use it.
+//! The subset of the protobuf wire format that cupo's messages use.
 
 use super::error::DecodeError;
 use prost::encoding::{
     DecodeContext, WireType, decode_key, decode_varint, encode_key, encode_varint, skip_field,
 };
 
-/// What has not been read yet.
+/// The unread input.
 pub(super) type Input<'a> = &'a [u8];
 
-/// The number and wire type of the next field; nothing at the end.
+/// Reads the number and wire type of the next field. Returns `None` at the end.
 pub(super) fn next_key(input: &mut Input<'_>) -> Result<Option<(u32, WireType)>, DecodeError> {
     if input.is_empty() {
         return Ok(None);
@@ -16,7 +16,7 @@ pub(super) fn next_key(input: &mut Input<'_>) -> Result<Option<(u32, WireType)>,
     Ok(Some(decode_key(input)?))
 }
 
-/// Passes over a field that this version does not know.
+/// Skips a field that this version does not know.
 pub(super) fn skip(number: u32, wire: WireType, input: &mut Input<'_>) -> Result<(), DecodeError> {
     Ok(skip_field(wire, number, input, DecodeContext::default())?)
 }
@@ -31,7 +31,7 @@ pub(super) fn read_fixed(input: &mut Input<'_>) -> Result<u64, DecodeError> {
     Ok(u64::from_le_bytes(*word))
 }
 
-/// The content of a field that says its own length.
+/// Reads the content of a length-delimited field.
 pub(super) fn read_delimited<'a>(input: &mut Input<'a>) -> Result<Input<'a>, DecodeError> {
     let length = usize::try_from(decode_varint(input)?).map_err(|_| DecodeError::malformed())?;
     let (content, rest) = input.split_at_checked(length).ok_or_else(DecodeError::malformed)?;
@@ -39,7 +39,7 @@ pub(super) fn read_delimited<'a>(input: &mut Input<'a>) -> Result<Input<'a>, Dec
     Ok(content)
 }
 
-/// `Ok` when a field lies on the wire as its message says.
+/// Fails if a field has an unexpected wire type.
 pub(super) fn expect(found: WireType, expected: WireType) -> Result<(), DecodeError> {
     if found == expected { Ok(()) } else { Err(DecodeError::malformed()) }
 }
@@ -61,8 +61,9 @@ pub(super) fn write_bytes(bytes: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(bytes);
 }
 
-/// Writes content behind its length. Room for a length below 128 is left first: nearly every
-/// message fits it, and the few that do not are moved, which beats counting all of them twice.
+/// Writes content with a length prefix. One byte is reserved for the length first, which fits
+/// nearly every message. Longer ones are moved, which is cheaper than computing every size in
+/// advance.
 pub(super) fn write_delimited(out: &mut Vec<u8>, content: impl FnOnce(&mut Vec<u8>)) {
     let at = out.len();
     out.push(0);

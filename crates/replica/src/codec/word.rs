@@ -1,4 +1,4 @@
-//! The words that log, journal and checkpoints share, by their numbers.
+//! The field numbers of the types shared by the log, the journal and checkpoints.
 
 use super::error::DecodeError;
 use super::message::{choice_messages, choices, messages};
@@ -24,7 +24,7 @@ messages! {
         7 added telephone, 8 added address
     }
     Position { 1 one latitude_e6, 2 one longitude_e6 }
-    // 1 to 9 are kept for kinds.
+    // 1 to 9 are reserved for service kinds.
     ServiceProfile { 1 choice kind }
     Alias { 1 one clues, 2 one since }
     BedType { 1 one area, 2 one age, 3 one isolation, 4 one ventilator, 5 one censable }
@@ -48,7 +48,7 @@ choice_messages!(Registered);
 numbered!(Role, BasisKind, Level, AgeGroup, BedArea, Ending);
 
 listed! {
-    // Statuses count from 1 on the wire, where 0 is "never written".
+    // Statuses are numbered from 1 on the wire, because 0 means unset.
     FacilityStatus: status => status as u8 + 1,
         number => number.checked_sub(1).and_then(Self::from_number);
     ServiceStatus: status => match status {
@@ -72,14 +72,14 @@ listed! {
     };
 }
 
-/// An ended commitment's status is this and its ending's number.
+/// An ended commitment's status is encoded as this plus the ending's number.
 const ENDED: u8 = 10;
 
-/// The lowest bits of a place's number say what it is.
+/// The number of low bits that encode a place's kind.
 const PLACE_BITS: u32 = 2;
 const PLACE_BED: u64 = 0;
 const PLACE_SLOT: u64 = 1;
-/// The bits of a slot's index.
+/// The number of bits for a slot's index.
 const INDEX_BITS: u32 = 16;
 
 impl Value for Place {
@@ -106,7 +106,7 @@ impl Value for Place {
         match number & ((1 << PLACE_BITS) - 1) {
             PLACE_BED => u32::try_from(which).ok().map(|service| Self::Bed(ServiceId(service))),
             PLACE_SLOT => u32::try_from(which >> INDEX_BITS).ok().map(|agenda| {
-                // What is cut off went into the agenda's number.
+                // The truncated high bits are the agenda's ID.
                 Self::Slot(SlotId { agenda: AgendaId(agenda), index: which as u16 })
             }),
             kind => return Err(DecodeError::newer(kind)),
@@ -119,7 +119,7 @@ impl Value for Place {
     }
 }
 
-/// Nearly every commitment is granted alone, and then nothing is written.
+/// Nearly every commitment is granted on its own, in which case nothing is written.
 impl Value for Joint {
     const WIRE: WireType = WireType::Varint;
 
@@ -128,7 +128,7 @@ impl Value for Joint {
     }
 
     fn write(&self, out: &mut Vec<u8>) {
-        // Counting the others wraps, so that any two bytes come back as they were.
+        // The count wraps, so that any two bytes round-trip.
         let others = self.count.wrapping_sub(1);
         write_varint(u64::from(u16::from_be_bytes([self.index, others])), out);
     }

@@ -1,4 +1,4 @@
-//! What other nodes ask of this one.
+//! Handles RPCs from other nodes.
 
 use crate::error::{PeerError, ProposeError};
 use crate::handle::inner::Inner;
@@ -24,14 +24,15 @@ use openraft::raft::AppendEntriesResponse;
 use prost::Message;
 
 impl Inner {
-    /// Answers a peer's call.
+    /// Handles a peer's call and returns the encoded response.
     pub(crate) async fn answer(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
         if body.len() > PEER_BODY_BYTES_MAX {
             let reason = format!("{} bytes, {PEER_BODY_BYTES_MAX} are possible", body.len());
             return Err(PeerError::Malformed { reason });
         }
         if call == PeerCall::Hello {
-            // Who is asked says who it is even to strangers, so that they learn why they are.
+            // Respond to a handshake even from another cluster, so that the caller can report the
+            // mismatch.
             return Ok(encode(&self.hello()));
         }
         let (heading, body) = unwrap(&self.settings.pact, body)?;
@@ -50,7 +51,7 @@ impl Inner {
             PeerCall::Journal => {
                 let ask: AskJournalWord = read(body)?;
                 let page = self.incoming.page(ask.after);
-                // A node that cannot tell what happened must not lead those who need it.
+                // A node that cannot read its journal must not lead followers that need it.
                 if let Some(fatal) = page.as_ref().err().and_then(Fatal::of_reading) {
                     (self.core.fatal)(fatal);
                 }
@@ -89,15 +90,16 @@ impl Inner {
         metrics.current_term > 0 || metrics.last_log_index.is_some()
     }
 
-    /// Guard G5: agreement is only spoken of with the data that the caller's membership records.
-    /// A node that lost its disk would vote twice in a term, and forget what it had acknowledged.
+    /// Guard G5: consensus calls are accepted only if this node's store ID is the one in the
+    /// caller's membership. Otherwise a node that lost its disk could vote twice in a term, and
+    /// forget entries that it had acknowledged.
     fn check_store(&self, call: PeerCall, heading: Heading) -> Result<(), PeerError> {
         if !call.is_of_agreement() || heading.store == self.settings.store {
             return Ok(());
         }
         tracing::error!(from = %heading.from, ?call, "a call was for other data of this node");
-        // Data that have begun may be called by a node that has not heard yet that they took the
-        // place of others; new ones are known to nobody, so the others of this id are lost.
+        // If this store is initialised, the caller may not know yet that it replaced an older one.
+        // An empty store is unknown to every peer, so this node must have lost its data.
         if !self.has_begun() {
             (self.core.fatal)(Fatal::Lost { node: self.settings.node });
         }
@@ -111,7 +113,7 @@ impl Inner {
 
     async fn append(&self, word: AppendWord) -> Result<AppendedWord, PeerError> {
         let request = word.request().ok_or_else(|| malformed("a part is missing"))?;
-        // Heartbeats go on: a node without room is not a dead one.
+        // Heartbeats are still accepted, because a node with a full disk is not dead.
         if !request.entries.is_empty() && self.core.gate.is_out_of_space() {
             return Err(unavailable("the disk is full"));
         }

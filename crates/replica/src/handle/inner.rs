@@ -1,4 +1,4 @@
-//! What all handles of a replica share, and what is done with several of its parts at once.
+//! The state shared by all handles of a replica, and operations that span several components.
 
 use crate::core::Core;
 use crate::error::ProposeError;
@@ -25,7 +25,7 @@ use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// What the handles share.
+/// The state shared by a replica's handles.
 pub(crate) struct Inner {
     pub settings: Settings,
     pub core: Core,
@@ -46,7 +46,7 @@ pub(crate) struct Inner {
 }
 
 impl Inner {
-    /// Hands encoded commands to the proposer and waits for their outcomes.
+    /// Submits encoded commands to the proposer and waits for their outcomes.
     pub async fn submit(
         &self,
         commands: Vec<Bytes>,
@@ -76,8 +76,8 @@ impl Inner {
     }
 
     fn admit(&self, forwarded: bool) -> Result<(), ProposeError> {
-        // What others forward to a leader without room goes back to them while it hands over, and
-        // from there to the next.
+        // While a leader with a full disk transfers leadership, forwarded commands are returned to
+        // their senders, which retry on the next leader.
         let passes = forwarded && self.core.gate.is_handing_over();
         if self.core.gate.is_stopping() {
             Err(ProposeError::Stopping)
@@ -105,7 +105,7 @@ impl Inner {
         self.core.gate.idle().await;
     }
 
-    /// Ends what runs, and syncs.
+    /// Stops all tasks, and syncs the log and the journal.
     pub async fn end(&self) {
         self.stopping.send_replace(true);
         if self.core.raft.shutdown().await.is_err() {
@@ -139,7 +139,7 @@ impl Inner {
         Status {
             node: self.settings.node,
             role,
-            // Whoever has heard no majority lately leads nobody.
+            // A leader that has not heard from a quorum recently is not reported as the leader.
             leader: metrics
                 .current_leader
                 .filter(|_| self.has_leader())

@@ -1,4 +1,4 @@
-//! A replica: the handle through which everything of this crate is asked.
+//! The replica handle: the public API of this crate.
 
 pub(crate) mod answer;
 pub(crate) mod inner;
@@ -37,37 +37,38 @@ use ledger::{Applied, Command, Outcome, View};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// A node's replica of the state. Cheap to clone; all clones are the same replica.
+/// A node's replica of the state. It is cheap to clone, and all clones share the same replica.
 #[derive(Clone)]
 pub struct Replica {
     inner: Arc<Inner>,
 }
 
-/// How long a stop may take in all.
+/// The timeout for draining pending commands at shutdown.
 const STOP: Duration = Duration::from_secs(8);
-/// How long a checkpoint that was asked for may take.
+/// The timeout for a requested checkpoint.
 const CHECKPOINT: Duration = Duration::from_secs(300);
-/// How long a copy waits for the history, without which the tree over a restored journal would
-/// begin anew.
+/// How long a backup waits for the history index. Without it, the tree over a restored journal
+/// would start from empty.
 const HISTORY: Duration = Duration::from_secs(5);
-/// How often it looks.
+/// The polling interval while waiting for the history index.
 const HISTORY_LOOK: Duration = Duration::from_millis(100);
 
 impl Replica {
-    /// Starts a replica from what is on its disk.
+    /// Starts a replica from the data on its disk.
     ///
     /// # Errors
-    /// When that cannot be used.
+    /// Fails if that data cannot be used.
     pub async fn start(settings: Settings, parts: Parts) -> Result<Self, StartError> {
         let inner = start::start(settings, parts).await?;
         Ok(Self { inner: Arc::new(inner) })
     }
 
-    /// Proposes commands, on whichever node, and waits for their outcomes, in their order. The
-    /// commands of one call stay together and in order.
+    /// Proposes commands on any node, and waits for their outcomes, which are returned in order.
+    /// The commands of one call stay together and in order.
     ///
     /// # Errors
-    /// When their outcomes cannot be told; the error says whether they may have been carried out.
+    /// Fails if the outcomes are not available. The error tells whether the commands may have been
+    /// applied.
     pub async fn propose(
         &self,
         commands: Vec<Command>,
@@ -88,7 +89,8 @@ impl Replica {
         self.inner.submit(commands, identified, false, until).await
     }
 
-    /// Whether a level is in force, though this node may not have seen it raised yet.
+    /// Checks that the cluster has reached a feature level, using a linearizable read because this
+    /// node may not have seen the change yet.
     async fn check_level(&self, level: FeatureLevel, until: Instant) -> Result<(), ProposeError> {
         match self.read(Consistency::Linearizable, until).await {
             Ok(view) if view.level() >= level => Ok(()),
@@ -97,16 +99,17 @@ impl Replica {
         }
     }
 
-    /// What each member's program knows of feature levels: all are asked.
+    /// Queries every member for the feature level that it supports.
     pub async fn member_levels(&self) -> Vec<MemberLevel> {
         levels::ask(&self.inner.core).await
     }
 
-    /// Puts the highest feature level in force that a member knows, once all of them know it. The
-    /// level that is in force then.
+    /// Raises the cluster to the highest feature level that any member supports, if all do. Returns
+    /// the resulting level.
     ///
     /// # Errors
-    /// Who does not know it, or why it was not raised. It may be asked again.
+    /// Lists the members that do not support it, or gives the reason why the change failed. The
+    /// call can be retried.
     pub async fn raise_level(
         &self,
         author: Option<Author>,
@@ -120,30 +123,30 @@ impl Replica {
         }
     }
 
-    /// The newest view published here, possibly behind.
+    /// Returns this node's newest view, which may be stale.
     #[must_use]
     pub fn view(&self) -> Arc<View> {
         self.inner.core.published.view()
     }
 
-    /// Looks something up in the newest state here, possibly behind. What is applied waits
-    /// meanwhile: whoever needs more than a moment takes a view, and the ledger copies for them.
+    /// Reads this node's newest state, which may be stale. This blocks applying, so for anything
+    /// but a quick lookup take a view, which makes the ledger copy on write instead.
     pub fn look_up<T>(&self, what: impl FnOnce(&View) -> T) -> T {
         self.inner.core.published.tell(what)
     }
 
-    /// The view as it is asked for.
+    /// Returns a view with the requested consistency.
     ///
     /// # Errors
-    /// When there is none in time.
+    /// Fails if none is available before the deadline.
     pub async fn read(&self, want: Consistency, until: Instant) -> Result<Arc<View>, ReadError> {
         self.inner.reader.read(want, until).await
     }
 
-    /// Watches what happens after a revision.
+    /// Watches the events after a revision.
     ///
     /// # Errors
-    /// When that is no longer here or not here yet.
+    /// Fails if they are no longer retained, or this node has not reached the revision.
     pub fn watch(&self, after: Revision) -> Result<Watch, WatchError> {
         if self.inner.core.gate.is_stopping() {
             return Err(WatchError::Stopping);
@@ -151,66 +154,67 @@ impl Replica {
         self.inner.tower.watch(after)
     }
 
-    /// Founds a cluster of these members, this node among them.
+    /// Bootstraps a cluster with these members, which must include this node.
     ///
     /// # Errors
-    /// When one of them cannot be in it, or it has begun already.
+    /// Fails if a member is not eligible, or the cluster is already initialised.
     pub async fn initialize(&self, members: Vec<Member>) -> Result<(), MembershipError> {
         self.inner.registrar.initialize(members).await
     }
 
-    /// Lets a node in: first it catches up, then it votes.
+    /// Adds a node. It first catches up as a learner, then becomes a voter.
     ///
     /// # Errors
-    /// When it is not who it should be, or the change did not end in time; it may be asked again.
+    /// Fails if the node's identity does not match, or the change times out. The call can be
+    /// retried.
     pub async fn join(&self, member: Member) -> Result<(), MembershipError> {
         self.inner.registrar.change(Change::Join(member)).await
     }
 
-    /// Lets a node in, in the place of one that is gone for good.
+    /// Adds a node to replace one that is permanently gone.
     ///
     /// # Errors
-    /// As [`Replica::join`].
+    /// Same as [`Replica::join`].
     pub async fn replace(&self, dead: NodeId, new: Member) -> Result<(), MembershipError> {
         self.inner.registrar.change(Change::Replace(dead, new)).await
     }
 
-    /// Lets a node go.
+    /// Removes a node.
     ///
     /// # Errors
-    /// When it is no member, or the change did not end in time; it may be asked again.
+    /// Fails if it is not a member, or the change times out. The call can be retried.
     pub async fn remove(&self, id: NodeId) -> Result<(), MembershipError> {
         self.inner.registrar.change(Change::Remove(id)).await
     }
 
-    /// Answers another node's call.
+    /// Handles a call from another node.
     ///
     /// # Errors
-    /// When it comes from another cluster, cannot be read, or cannot be answered now.
+    /// Fails if the call comes from another cluster, is malformed, or cannot be handled right now.
     pub async fn answer(&self, call: PeerCall, body: Bytes) -> Result<Bytes, PeerError> {
         self.inner.answer(call, body).await
     }
 
-    /// Up to where the history has taken in what happened; none while it is not open.
+    /// Returns the revision that the history index has reached, or `None` while it is not open.
     #[must_use]
     pub fn history_revision(&self) -> Option<Revision> {
         self.inner.history.revision().ok()
     }
 
-    /// A page of the history of bookings, as far as this node has taken it in; the page names the
-    /// revision.
+    /// Returns a page of booking history, up to the revision that this node has indexed. The page
+    /// includes that revision.
     ///
     /// # Errors
-    /// When it is not open, or the page's token is another query's.
+    /// Fails if the index is not open, or the page token belongs to another query.
     pub fn history(&self, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
         self.inner.history.query(query)
     }
 
-    /// Everything that names a person, newest first, a page at a time; `also` are the numbers of
-    /// those who were found to be them.
+    /// Returns a page of the events about a person, newest first. `also` lists the IDs of merged
+    /// duplicates.
     ///
     /// # Errors
-    /// As [`Replica::history`].
+    /// Same as [`Replica::history`].
     pub fn seen(
         &self,
         person: PersonId,
@@ -221,10 +225,10 @@ impl Replica {
         self.inner.history.seen(person, also, after, limit)
     }
 
-    /// The events of a trail up to revision `last`, newest first, a page at a time.
+    /// Returns a page of a trail's events up to revision `last`, newest first.
     ///
     /// # Errors
-    /// As [`Replica::history`].
+    /// Same as [`Replica::history`].
     pub fn trail(
         &self,
         trail: Trail,
@@ -235,10 +239,10 @@ impl Replica {
         self.inner.history.trail(trail, last, after, limit)
     }
 
-    /// What happened to a referral, oldest first, a page at a time.
+    /// Returns a page of a referral's events, oldest first.
     ///
     /// # Errors
-    /// As [`Replica::history`].
+    /// Same as [`Replica::history`].
     pub fn referral(
         &self,
         referral: ReferralId,
@@ -248,10 +252,10 @@ impl Replica {
         self.inner.history.referral(referral, after, limit)
     }
 
-    /// Reads the tree over the journal, as far as the history has taken it in.
+    /// Calls `read` with the journal's Merkle tree, as indexed so far.
     ///
     /// # Errors
-    /// As [`Replica::history`], or the reader's.
+    /// Same as [`Replica::history`], or the error that `read` returns.
     pub fn tree<T>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError>,
@@ -259,14 +263,14 @@ impl Replica {
         self.inner.history.tree(read)
     }
 
-    /// The first revision that the journal keeps.
+    /// Returns the first revision that the journal retains.
     #[must_use]
     pub fn first_kept(&self) -> Revision {
         Revision(self.inner.kept.journal.beginning().base.revision + 1)
     }
 
-    /// The journal's durable batches from the one that holds this revision on, up to where it ends
-    /// now; from the first one kept where that one is not.
+    /// Iterates over the journal's durable batches, from the one that contains this revision to the
+    /// current end. Starts at the first retained batch if that one was pruned.
     #[must_use]
     pub fn leaves(&self, from: Revision) -> Leaves {
         Leaves::new(&self.inner.kept.journal, from)
@@ -275,7 +279,7 @@ impl Replica {
     /// Takes a checkpoint and waits until it is durable.
     ///
     /// # Errors
-    /// When it is not complete in time.
+    /// Fails if it does not finish in time.
     pub async fn checkpoint_now(&self) -> Result<(), CheckpointError> {
         let wanted = self.inner.core.published.position().index;
         let mut covered = self.inner.covered.clone();
@@ -292,19 +296,19 @@ impl Replica {
         }
     }
 
-    /// The newest checkpoint of this node, to be given away; none before the first.
+    /// Returns this node's newest checkpoint for export, if there is one.
     ///
     /// # Errors
-    /// What it says of itself cannot be read.
+    /// Fails if its metadata cannot be decoded.
     pub fn newest_checkpoint(&self) -> Result<Option<CheckpointCopy>, String> {
         CheckpointCopy::newest(&self.inner.kept.checkpoints)
     }
 
-    /// The same, to be kept apart from any node: it says whose it is, and where the tree over the
-    /// journal stands, as soon as the history has come so far.
+    /// Returns the newest checkpoint as a standalone backup. It includes the cluster ID and, if the
+    /// history index reaches its revision in time, the state of the journal's tree.
     ///
     /// # Errors
-    /// As [`Replica::newest_checkpoint`].
+    /// Same as [`Replica::newest_checkpoint`].
     pub async fn checkpoint_to_keep(&self) -> Result<Option<CheckpointCopy>, String> {
         let Some(newest) = self.newest_checkpoint()? else { return Ok(None) };
         let until = Instant::now() + HISTORY;
@@ -317,20 +321,21 @@ impl Replica {
         newest.signed(core.pact.cluster, note, &core.identity_keys).map(Some)
     }
 
-    /// Looks whether what is here, in memory and on disk, is what was agreed and written. Reads
-    /// everything, on the thread that asks: minutes for the journal of years.
+    /// Checks the integrity of the state in memory and on disk. Reads everything on the calling
+    /// thread, which takes minutes for years of journal.
     #[must_use]
     pub fn look_through(&self) -> Soundness {
         self.inner.kept.look(&self.view())
     }
 
-    /// Gives leadership to another node, if this one leads. True when it does not lead any more.
+    /// Transfers leadership to another node, if this one leads. Returns true if it is no longer the
+    /// leader.
     pub async fn step_down(&self) -> bool {
         self.inner.handover.give().await
     }
 
-    /// Stops as planned: takes nothing more, lets another lead, has everything that waits here
-    /// carried out, and syncs.
+    /// Shuts down gracefully: stops accepting commands, transfers leadership, waits for pending
+    /// commands, and syncs.
     pub async fn stop(&self) {
         if self.inner.core.gate.begin_stopping() {
             if tokio::time::timeout(STOP, self.inner.wind_up()).await.is_err() {
@@ -340,27 +345,28 @@ impl Replica {
         }
     }
 
-    /// How this node sees itself and its cluster.
+    /// Returns this node's view of itself and its cluster.
     #[must_use]
     pub fn status(&self) -> Status {
         self.inner.status()
     }
 
-    /// The failures of background tasks on this node and its peers.
+    /// Returns the failures of background tasks on this node and its peers.
     #[must_use]
     pub fn failures(&self) -> &TaskFailures {
         self.inner.core.tasks.failures()
     }
 
-    /// The cluster's time: a clock of this machine that is far off misleads nobody who goes by it.
+    /// Returns a clock with the cluster's time, which is correct even if this machine's clock is
+    /// skewed.
     #[must_use]
     pub fn clock(&self) -> Arc<dyn Clock> {
         let (clocks, metrics) = (self.inner.core.clocks.clone(), self.inner.core.metrics.clone());
         Arc::new(AgreedClock { clocks, metrics })
     }
 
-    /// How long ago this node last heard that its picture is current, as [`Status::age`] says: that
-    /// alone, for those who ask at every call.
+    /// Returns the time since this node's view was last confirmed as current. This is
+    /// [`Status::age`] alone, for callers that check it on every request.
     #[must_use]
     pub fn age(&self) -> Option<Duration> {
         self.inner.core.published.age(Instant::now())

@@ -1,5 +1,5 @@
-//! Opening what lies on the disk: the newest checkpoint, the journal rewound to it, and the log,
-//! which agreement then applies from there on.
+//! Opens the data on disk: the newest checkpoint, the journal rewound to it, and the log, which
+//! raft then applies from there.
 
 use crate::checkpoint;
 use crate::codec::DecodeError;
@@ -21,7 +21,7 @@ use store::journal::{Beginning, Journal, JournalEnd, JournalOptions, JournalRead
 use store::log::{FoundLog, LogOptions, LogReader};
 use tokio::sync::mpsc;
 
-/// What lies on the disk, opened, and where the newest checkpoint's ledger stands.
+/// The opened stores, and the log position of the newest checkpoint.
 pub(crate) struct Opened {
     pub meta: Meta,
     pub log: mpsc::Sender<writer::Order>,
@@ -32,11 +32,12 @@ pub(crate) struct Opened {
     pub checkpoints: CheckpointReader,
 }
 
-/// Checkpoints are long work; few orders are ever open.
+/// The capacity of the checkpoint worker's queue. Its work is slow, and few requests are ever
+/// pending.
 const CHECKPOINT_QUEUE_MAX: usize = 64;
 
-/// Opens what lies on the disk, and starts those who write there. The newest checkpoint's ledger is
-/// for the one who goes on with it: another who held it would make every change copy.
+/// Opens the stores and starts their writers. The checkpoint's ledger is returned separately, so
+/// that it has one owner: a second reference would force a copy on every change.
 pub(crate) fn open(
     settings: &Settings,
     parts: &Parts,
@@ -67,8 +68,8 @@ pub(crate) fn open(
     Ok((ledger, opened))
 }
 
-/// Reads what a restart goes on from, before anything is changed: what a newer program wrote stays
-/// as it is.
+/// Checks that this version can read the data before anything is modified, so that a newer
+/// version's data stays untouched.
 fn understand(
     settings: &Settings,
     parts: &Parts,
@@ -88,7 +89,7 @@ fn understand(
                 crate::raft::level_check::check_one(meta.level, settings.level).map_err(newer)?
             }
             Err(error @ DecodeError::Newer { .. }) => return Err(newer(error.to_string())),
-            // Whoever restores it says what is wrong with it.
+            // Other errors are reported when the checkpoint is restored.
             Err(_) => {}
         }
         covered = about.meta().last_log_id.map_or(0, |last| last.index);
@@ -98,7 +99,7 @@ fn understand(
     Ok(log)
 }
 
-/// The newest checkpoint's ledger and place, or an empty one.
+/// Returns the newest checkpoint's ledger and log position, or an empty ledger.
 fn restore(
     settings: &Settings,
     checkpoints: &CheckpointReader,
@@ -113,11 +114,11 @@ fn restore(
     Ok((ledger, about.meta()))
 }
 
-/// Rewinds the journal to the checkpoint: applying the log writes the rest anew.
+/// Rewinds the journal to the checkpoint. Applying the log rewrites the rest.
 ///
-/// A journal that begins behind the checkpoint was being taken over from a node that keeps no older
-/// one, and then the power was cut. It begins again at the checkpoint, and what to note of what
-/// went before is learnt when it is taken over again.
+/// A journal can start after the checkpoint if power was lost while it was being fetched from a
+/// peer with a pruned journal. It is then reset to the checkpoint. The note on the earlier batches
+/// is received when the journal is fetched again.
 fn rewind(journal: &mut Journal, ledger: &Ledger) -> Result<(), StartError> {
     let base = JournalEnd { revision: ledger.revision().0, head: ledger.journal().head };
     if journal.beginning().base.revision > base.revision {

@@ -1,4 +1,4 @@
-//! Starting: everything is opened, made and set going here, and nowhere else.
+//! Replica startup. Every component is opened, created and started here.
 
 use crate::core::Core;
 use crate::error::StartError;
@@ -44,7 +44,7 @@ use tokio::sync::{mpsc, watch};
 /// Starts a replica.
 ///
 /// # Errors
-/// When what is on disk cannot be used, or the settings contradict themselves.
+/// Fails if the data on disk cannot be used, or the settings are inconsistent.
 pub(crate) async fn start(settings: Settings, parts: Parts) -> Result<Inner, StartError> {
     let tasks = supervisor(&settings, &parts);
     let (ledger, opened) = open(&settings, &parts, &tasks)?;
@@ -120,7 +120,7 @@ fn supervisor(settings: &Settings, parts: &Parts) -> Supervisor {
     Supervisor::new(TaskFailures::new(settings.node, parts.clock.clone()), parts.fatal.clone())
 }
 
-/// What the state machine works with.
+/// Creates the components that the state machine uses.
 fn surroundings(
     settings: &Settings,
     parts: &Parts,
@@ -146,7 +146,7 @@ fn surroundings(
     }
 }
 
-/// The last entry that this node holds, in its log or its newest checkpoint.
+/// Returns the last entry that this node holds, in its log or its newest checkpoint.
 fn held(opened: &Opened) -> u64 {
     let state = opened.log_reader.state();
     let purged = state.purge.map_or(0, |(index, _)| index);
@@ -154,7 +154,7 @@ fn held(opened: &Opened) -> u64 {
     state.last.unwrap_or(0).max(purged).max(covered)
 }
 
-/// Begins agreement: openraft applies what is committed in the log before this returns.
+/// Starts raft. openraft applies the log's committed entries before this returns.
 async fn agree(
     settings: &Settings,
     parts: &Parts,
@@ -189,7 +189,7 @@ async fn agree(
     let raft = Raft::new(node.0, config, network, log, machine).await;
     let raft = raft.map_err(|error| StartError::Agreement { reason: error.to_string() })?;
     known.set(raft.metrics()).expect("agreement begins once");
-    // Not before the others have said what they remember of this node.
+    // Elections stay disabled until the peers have reported their last known state of this node.
     raft.runtime_config().elect(false);
     Ok(Core {
         node,
@@ -209,7 +209,7 @@ async fn agree(
     })
 }
 
-/// Sets the history going.
+/// Starts the history indexer.
 fn remember(
     settings: &Settings,
     parts: Parts,

@@ -1,36 +1,36 @@
-//! Why the history gives no answer, or does not go on.
+//! Errors of history queries and indexing.
 
 use crate::codec::DecodeError;
 use store::StoreError;
 use store::index::IndexError;
 
-/// Why the history gives no answer, or does not go on.
+/// The reason why a history query or indexing step failed.
 #[derive(Debug, thiserror::Error)]
 pub enum HistoryError {
-    /// The index is not open yet, or is being thrown away.
+    /// The index is not open yet, or is being replaced.
     #[error("the history is not open yet; ask again in a moment")]
     NotReady,
-    /// A token does not belong to the query it came with.
+    /// A page token belongs to another query.
     #[error("the page token belongs to another query; begin again without one")]
     ForeignToken,
-    /// The history is not as far as a token's first page was: it is being filled again.
+    /// The index is behind the revision of a page token, because it is being rebuilt.
     #[error(
         "the history stands at revision {revision} and the page token at {wanted}; \
          ask again when it has caught up"
     )]
     Behind {
-        /// Where it stands.
+        /// The revision that the index has reached.
         revision: u64,
-        /// Where the token does.
+        /// The page token's revision.
         wanted: u64,
     },
-    /// What was asked for is older than what is kept.
+    /// The requested revisions have been pruned.
     #[error("the journal is kept from revision {first} on")]
     Removed {
-        /// The first revision that is kept.
+        /// The first retained revision.
         first: u64,
     },
-    /// The journal on this node begins later than the history must.
+    /// This node's journal starts after the next revision that the index needs.
     #[error(
         "the journal begins at revision {first} and the history stands at {revision}; \
          replace this node, so that it fetches all of it from a peer"
@@ -38,18 +38,18 @@ pub enum HistoryError {
     JournalBegins {
         /// The journal's first revision.
         first: u64,
-        /// Where the history stands.
+        /// The revision that the index has reached.
         revision: u64,
     },
-    /// Events in the journal or in the index are not understood.
+    /// Events in the journal or the index cannot be decoded.
     #[error("the events at revision {revision} cannot be read: {source}")]
     Unreadable {
-        /// Where.
+        /// The revision of the undecodable events.
         revision: u64,
-        /// Why.
+        /// The decoding error.
         source: DecodeError,
     },
-    /// The index did not do as asked.
+    /// An index operation failed.
     #[error(transparent)]
     Index(#[from] IndexError),
     /// The journal cannot be read.

@@ -1,4 +1,4 @@
-//! Follows the journal into the index.
+//! Indexes the journal incrementally.
 
 use super::error::HistoryError;
 use super::stump::Stump;
@@ -14,12 +14,13 @@ use store::StoreError;
 use store::index::{Change, Index, IndexError, Mark};
 use store::journal::{Batch, JournalReader, chain};
 
-/// How fast a history that is behind catches up, so that it starves nobody.
+/// The rate limit for an index that is catching up, so that it does not starve other work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pace {
-    /// Events of a second, on average.
+    /// The average number of events to index per second.
     pub events_per_second: u32,
-    /// Events and entries after which a step ends; an entry's events are never parted.
+    /// The number of events plus entries after which a step ends. An entry's events are never
+    /// split.
     pub events_per_step: usize,
 }
 
@@ -30,7 +31,7 @@ impl Default for Pace {
 }
 
 impl Pace {
-    /// How long to rest after a step of this many events.
+    /// Returns the time to sleep after a step of this many events.
     #[must_use]
     pub fn rest(&self, events: usize) -> Duration {
         let events = u32::try_from(events).unwrap_or(u32::MAX);
@@ -38,41 +39,41 @@ impl Pace {
     }
 }
 
-/// What a step did, and what is left to do.
+/// The result of one indexing step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// Events taken in.
+    /// The number of events indexed.
     pub events: usize,
-    /// The revision at which the history stands now.
+    /// The revision that the index has reached.
     pub revision: u64,
-    /// Revisions by which it is behind the journal's durable end.
+    /// The number of revisions by which the index lags the journal's durable end.
     pub behind: u64,
-    /// Whether the index was thrown away and is being filled again from the beginning.
+    /// Whether the index was discarded and is being rebuilt.
     pub renewed: bool,
 }
 
-/// Follows the journal into the index, step by step. Its driver rests between steps as [`Pace`]
-/// says, and waits for news when a step finds it no longer behind.
+/// Indexes the journal step by step. Its driver sleeps between steps as [`Pace`] specifies, and
+/// waits for new entries once it has caught up.
 pub struct Follower {
     pub(super) history: Arc<History>,
     pub(super) pace: Pace,
-    /// Empty between steps. Its memory is kept: so large a piece, given back after each step, would
-    /// be cleared by the system for the next one, which costs as much as the rest of a step.
+    /// A buffer that is empty between steps. It is reused, because having the OS zero such a large
+    /// allocation for each step would cost as much as the step itself.
     changes: Vec<Change>,
 }
 
 impl Follower {
-    /// A follower of this history; there is one of each.
+    /// Creates the follower of a history. Each history must have only one.
     #[must_use]
     pub const fn new(history: Arc<History>, pace: Pace) -> Self {
         Self { history, pace, changes: Vec::new() }
     }
 
-    /// Takes in some events, or makes the index ready to. An index that is unusable or does not
-    /// agree with the journal is thrown away here.
+    /// Indexes some events, or prepares the index for that. Discards an index that is unusable or
+    /// does not match the journal.
     ///
     /// # Errors
-    /// When the journal cannot be read or the index cannot be worked on; the next step tries again.
+    /// Fails if the journal cannot be read or an index operation fails. The next step retries.
     pub fn step(&mut self, journal: &JournalReader) -> Result<Step, HistoryError> {
         if self.history.suspect.load(Ordering::Relaxed) {
             tracing::warn!("the history's index could not be read and is thrown away");
@@ -86,8 +87,8 @@ impl Follower {
                 self.rebuild(journal)
             }
             Err(HistoryError::Index(error @ IndexError::Store(StoreError::Full { .. }))) => {
-                // sled writes nothing any more once a write has failed, whatever room there is
-                // later; and what it holds in memory may be ahead of what it has written.
+                // After a failed write, sled writes nothing more even if space is freed, and its
+                // memory may be ahead of its files.
                 self.history.close();
                 Err(error.into())
             }
@@ -95,17 +96,17 @@ impl Follower {
         }
     }
 
-    /// Throws the index away; the steps that follow fill it again from the journal's beginning.
+    /// Discards the index. The following steps rebuild it from the journal's start.
     ///
     /// # Errors
-    /// When no new index can be made.
+    /// Fails if a new index cannot be created.
     pub fn rebuild(&mut self, journal: &JournalReader) -> Result<Step, HistoryError> {
         self.history.replace(|room| Ok(room.renew()?))?;
         let behind = journal.end().revision;
         Ok(Step { events: 0, revision: 0, behind, renewed: true })
     }
 
-    /// One step; nothing when the index does not agree with the journal.
+    /// Performs one step. Returns `None` if the index does not match the journal.
     fn advance(&mut self, journal: &JournalReader) -> Result<Option<Step>, HistoryError> {
         if self.history.index().is_none() {
             self.history.replace(|room| Ok(room.open()?))?;
@@ -116,8 +117,8 @@ impl Follower {
         let mark = index.mark()?;
         let end = journal.end();
         let stump = Stump::read(index)?;
-        // What the journal lost has to be taken out of the index first; a note that is not known
-        // leaves nothing to begin anew with.
+        // The index must be pruned before the journal. If the journal's note cannot be decoded,
+        // there is no state to rebuild from.
         let begun = Stump::decode(&journal.beginning().note);
         if begun.as_ref().is_some_and(|begun| begun.mark.revision > stump.mark.revision) {
             return match begun.filter(|_| mark == Mark::GENESIS) {
@@ -128,7 +129,7 @@ impl Follower {
         let filled = trail::fill_in(index, journal, self.pace.events_per_step)?;
         let unfilled = mark.revision.saturating_sub(trail::complete(index)?);
         if end.revision <= mark.revision {
-            // After a restart the journal may still be on its way to where the index was.
+            // After a restart, the journal may still be catching up to the index's mark.
             let agrees = end.revision < mark.revision || end.head == mark.head;
             let step =
                 Step { events: filled, revision: mark.revision, behind: unfilled, renewed: false };
@@ -149,7 +150,7 @@ impl Follower {
         Ok(Some(Step { events, revision, behind, renewed: false }))
     }
 
-    /// Begins an empty index where the journal begins.
+    /// Initialises an empty index at the journal's start.
     fn begin(index: &dyn Index, stump: &Stump, end: u64) -> Result<Step, HistoryError> {
         index.apply_batch(&[stump.change(), Trunk::on(stump).change()], stump.mark)?;
         let revision = stump.mark.revision;
@@ -157,7 +158,7 @@ impl Follower {
         Ok(Step { events: 0, revision, behind, renewed: false })
     }
 
-    /// Reads on from the mark; nothing when the journal does not continue it.
+    /// Reads batches after the mark. Returns `None` if the journal does not continue from it.
     fn take(
         &mut self,
         journal: &JournalReader,
@@ -186,17 +187,19 @@ impl Follower {
     }
 }
 
-/// Whether a batch's head is the chain's next one after the mark: then the mark is on the chain.
+/// Returns whether a batch continues the hash chain from the mark, which shows that the mark is on
+/// the chain.
 fn continues(batch: &Batch, mark: Mark) -> bool {
     batch.first == mark.revision + 1
         && chain(&mark.head, batch.first, batch.last, &batch.payload) == batch.head
 }
 
-/// What a step has read.
+/// The index changes collected in one step.
 struct Taken {
     changes: Vec<Change>,
     events: usize,
-    /// Counted as work too: most reports that change nothing leave batches without events.
+    /// The number of batches read. They count as work too, because most reports change nothing and
+    /// give batches without events.
     batches: usize,
     mark: Mark,
     trunk: Trunk,
@@ -221,7 +224,7 @@ impl Taken {
     }
 }
 
-/// Events of a batch, with the place of each among those of its revision.
+/// Returns a batch's events, each with its index among the events of its revision.
 pub(super) fn placed(events: &[Event]) -> impl Iterator<Item = (&Event, u32)> {
     let (mut revision, mut place) = (Revision::ZERO, 0);
     events.iter().map(move |event| {
@@ -235,11 +238,11 @@ pub(super) fn value_of(event: &Event) -> Vec<u8> {
     encode_events(std::slice::from_ref(event)).to_vec()
 }
 
-/// The keys under which an event is found, and whether it lies there itself.
+/// Returns an event's index keys, each with whether the event is stored as its value.
 pub(super) fn keys(event: &Event, place: u32) -> impl Iterator<Item = (Vec<u8>, bool)> {
     let seen = event.happening.person().map(|who| (key::seen(who, event.revision, place), true));
-    // Whoever somebody was found to be is told as well, and so of the number under which the rest
-    // is found.
+    // A merge is also indexed under the surviving person, which leads to the ID that has the
+    // remaining events.
     let merged = match event.happening {
         Happening::PersonsMerged { into, .. } => Some(into),
         _ => None,

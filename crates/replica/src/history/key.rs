@@ -1,44 +1,44 @@
-//! The index's keys. Numbers are written most significant byte first, so that keys sort as they do.
+//! The keys of the history index. Numbers are big-endian, so that keys sort in numeric order.
 //!
-//! Events have values, under their commitment, their referral and the person they name; a person
-//! and a facility lead to commitments by keys alone. The tree over the journal has a value for each
-//! leaf.
+//! Events are stored as values under their commitment, their referral and the person they are
+//! about. The person and facility indexes point to commitments by key alone. The Merkle tree has
+//! one value per leaf.
 
 use super::Trail;
 use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, ReferralId, Revision};
 
-/// Events: commitment, revision, place among the events of the revision.
+/// Events of a commitment: commitment, revision, ordinal within the revision.
 const EVENT: u8 = b'c';
-/// Bookings of a person, newest first: person, revision counted down, commitment.
+/// Bookings of a person, newest first: person, inverted revision, commitment.
 const OF_PERSON: u8 = b'p';
-/// Bookings at a facility, in the order of time: facility, moment, commitment.
+/// Bookings at a facility, in time order: facility, timestamp, commitment.
 const OF_FACILITY: u8 = b'f';
 
-/// Events of a referral: referral, revision, place among the events of the revision.
+/// Events of a referral: referral, revision, ordinal within the revision.
 const OF_REFERRAL: u8 = b'r';
-/// What names a person, newest first: person, revision counted down, place among its events.
+/// Events about a person, newest first: person, inverted revision, ordinal within the revision.
 const SEEN: u8 = b's';
-/// Events of a trail, newest first: the trail, revision and place, both counted down.
+/// Events of a trail, newest first: trail, inverted revision, inverted ordinal.
 const TRAIL: u8 = b'a';
 /// The revision up to which trails are complete.
 const TRAILED: u8 = b'A';
-/// Batches of the journal, as leaves of its tree: their number.
+/// Leaves of the Merkle tree, one per journal batch: leaf number.
 const LEAF: u8 = b't';
-/// Where the tree stands.
+/// The tree's current state.
 const TREE: u8 = b'T';
-/// Where the tree begins.
+/// The tree's pruned prefix.
 const STUMP: u8 = b'S';
 
-/// Bytes of a commitment's number, with which keys that lead to one end.
+/// The size of the commitment ID at the end of a person or facility key.
 const COMMITMENT_BYTES: usize = 8;
 
-/// All events of a commitment.
+/// Returns the prefix of all events of a commitment.
 pub(super) fn events_of(commitment: CommitmentId) -> Vec<u8> {
     joined(&[&[EVENT], &commitment.0.to_be_bytes()])
 }
 
-/// One event. A commitment may have several at one revision: what fell due at an entry's moment
-/// happens with the entry's first command.
+/// Returns the key of one event. A commitment may have several at one revision, because timers that
+/// expire at an entry's timestamp fire with its first command.
 pub(super) fn event(commitment: CommitmentId, revision: Revision, place: u32) -> Vec<u8> {
     let mut key = events_of(commitment);
     key.extend(revision.0.to_be_bytes());
@@ -46,12 +46,12 @@ pub(super) fn event(commitment: CommitmentId, revision: Revision, place: u32) ->
     key
 }
 
-/// All bookings of a person.
+/// Returns the prefix of all bookings of a person.
 pub(super) fn of_person(person: PersonId) -> Vec<u8> {
     joined(&[&[OF_PERSON], &person.0.get().to_be_bytes()])
 }
 
-/// A person's booking, granted at this revision.
+/// Returns the key of a person's booking that was granted at this revision.
 pub(super) fn person(person: PersonId, granted: Revision, commitment: CommitmentId) -> Vec<u8> {
     let mut key = of_person(person);
     key.extend((!granted.0).to_be_bytes());
@@ -59,31 +59,32 @@ pub(super) fn person(person: PersonId, granted: Revision, commitment: Commitment
     key
 }
 
-/// All bookings at a facility.
+/// Returns the prefix of all bookings at a facility.
 pub(super) fn of_facility(facility: FacilityId) -> Vec<u8> {
     joined(&[&[OF_FACILITY], &facility.0.to_be_bytes()])
 }
 
-/// What every booking at a facility from this moment on is behind.
+/// Returns a key that sorts just before a facility's bookings at or after this time.
 pub(super) fn facility_from(facility: FacilityId, moment: Moment) -> Vec<u8> {
     let mut key = of_facility(facility);
     key.extend(moment.micros().to_be_bytes());
     key
 }
 
-/// A booking at a facility: a slot's when it begins, a bed's when it was granted.
+/// Returns the key of a booking at a facility. The time is a slot's start, or when a bed was
+/// granted.
 pub(super) fn facility(facility: FacilityId, moment: Moment, commitment: CommitmentId) -> Vec<u8> {
     let mut key = facility_from(facility, moment);
     key.extend(commitment.0.to_be_bytes());
     key
 }
 
-/// Everything that names a person.
+/// Returns the prefix of all events about a person.
 pub(super) fn seen_of(person: PersonId) -> Vec<u8> {
     joined(&[&[SEEN], &person.0.get().to_be_bytes()])
 }
 
-/// One event that names a person.
+/// Returns the key of one event about a person.
 pub(super) fn seen(person: PersonId, revision: Revision, place: u32) -> Vec<u8> {
     let mut key = seen_of(person);
     key.extend((!revision.0).to_be_bytes());
@@ -91,12 +92,12 @@ pub(super) fn seen(person: PersonId, revision: Revision, place: u32) -> Vec<u8> 
     key
 }
 
-/// All events of a referral.
+/// Returns the prefix of all events of a referral.
 pub(super) fn of_referral(referral: ReferralId) -> Vec<u8> {
     joined(&[&[OF_REFERRAL], &referral.0.to_be_bytes()])
 }
 
-/// One event of a referral.
+/// Returns the key of one event of a referral.
 pub(super) fn referral(referral: ReferralId, revision: Revision, place: u32) -> Vec<u8> {
     let mut key = of_referral(referral);
     key.extend(revision.0.to_be_bytes());
@@ -104,7 +105,7 @@ pub(super) fn referral(referral: ReferralId, revision: Revision, place: u32) -> 
     key
 }
 
-/// All events of a trail.
+/// Returns the prefix of all events of a trail.
 pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
     match trail {
         Trail::Author(who) => {
@@ -117,37 +118,37 @@ pub(super) fn of_trail(trail: Trail) -> Vec<u8> {
     }
 }
 
-/// What every event of a trail up to this revision is behind.
+/// Returns a key that sorts just before a trail's events up to this revision.
 pub(super) fn trail_through(trail: Trail, revision: Revision) -> Vec<u8> {
     joined(&[&of_trail(trail), &(!revision.0).to_be_bytes()])
 }
 
-/// One event of a trail.
+/// Returns the key of one event of a trail.
 pub(super) fn trail(trail: Trail, revision: Revision, place: u32) -> Vec<u8> {
     joined(&[&trail_through(trail, revision), &(!place).to_be_bytes()])
 }
 
-/// How far trails are complete.
+/// Returns the key that stores the revision up to which trails are complete.
 pub(super) fn trailed() -> Vec<u8> {
     vec![TRAILED]
 }
 
-/// A batch of the journal, counted from 0.
+/// Returns the key of a tree leaf, counting from 0.
 pub(super) fn leaf(number: u64) -> Vec<u8> {
     joined(&[&[LEAF], &number.to_be_bytes()])
 }
 
-/// Where the tree stands.
+/// Returns the key of the tree's current state.
 pub(super) fn tree() -> Vec<u8> {
     vec![TREE]
 }
 
-/// Where the tree begins.
+/// Returns the key of the tree's pruned prefix.
 pub(super) fn stump() -> Vec<u8> {
     vec![STUMP]
 }
 
-/// The commitment that a person's or a facility's key leads to; nothing for a key that is cut
+/// Returns the commitment ID at the end of a person or facility key, or `None` if the key is too
 /// short.
 pub(super) fn commitment(key: &[u8]) -> Option<CommitmentId> {
     let bytes: &[u8; COMMITMENT_BYTES] = key.last_chunk()?;

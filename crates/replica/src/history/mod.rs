@@ -1,18 +1,20 @@
-//! What became of bookings, by person, by facility and moment, and one by one, and of referrals: a
-//! read model that follows the journal into an index, at its own pace and behind the replica.
+//! A read model of the history of bookings (by person, by facility and time, or by ID) and of
+//! referrals. It indexes the journal asynchronously, at its own pace.
 //!
-//! Enter at [`History::query`], [`History::seen`], [`History::referral`], [`History::trail`],
+//! Start at [`History::query`], [`History::seen`], [`History::referral`], [`History::trail`],
 //! [`History::tree`], [`Follower::step`] and [`Follower::retire`].
 //!
-//! Invariants: every answer names the revision up to which it is complete; what the index says is
-//! what the journal says up to its mark, and an index that cannot show this (it does not open, is
-//! unexpectedly empty, or its mark is not on the journal's chain) is thrown away and filled again
-//! from where the journal begins; what the journal loses is taken out of the index before, so that
-//! the two always tell of the same; nothing here holds up the replica, and nothing is lost with the
-//! index.
+//! Invariants:
+//! - Every response gives the revision up to which it is complete.
+//! - The index matches the journal up to its mark. An index that cannot show this (it fails to
+//!   open, is unexpectedly empty, or its mark is not on the journal's chain) is discarded and
+//!   rebuilt from the journal's start.
+//! - Events are pruned from the index before they are pruned from the journal, so the two cover the
+//!   same range.
+//! - Nothing here blocks the replica, and losing the index loses no data.
 //!
-//! Absent: clocks and threads (whoever drives the follower has them), local days (a caller turns
-//! them into moments), and who may read what.
+//! Not covered here: clocks and threads (the follower's driver has them), local dates (callers
+//! convert them to timestamps), and authorisation.
 
 mod error;
 mod events;
@@ -39,27 +41,28 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{PoisonError, RwLock, RwLockReadGuard};
 use store::index::Index;
 
-/// The most entries of one page.
+/// The maximum number of entries in a page.
 pub const PAGE_ENTRIES_MAX: usize = 500;
 
-/// The most events that an entry of a page by person or facility brings along. A booking has five
-/// or six; one whose hold was kept longer again and again has more, and is asked for by itself.
+/// The maximum number of events per entry in a page by person or facility. A booking has five or
+/// six. One whose hold was extended many times has more, and must be queried by its ID.
 pub const ENTRY_EVENTS_MAX: usize = 64;
 
 const _: () = assert!(PAGE_ENTRIES_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 const _: () = assert!(ENTRY_EVENTS_MAX as u64 <= store::limits::INDEX_RANGE_MAX);
 
-/// The history as it is read, by any number of threads, while a [`Follower`] adds to it.
+/// The read side of the history. Any number of threads can query it while a [`Follower`] adds to
+/// it.
 pub struct History {
     room: Box<dyn IndexRoom>,
-    /// Nothing while there is none that can be used.
+    /// The index, or `None` while there is no usable one.
     index: RwLock<Option<Box<dyn Index>>>,
-    /// Whether a reader met something in the index that ought not to be there.
+    /// Whether a reader has found invalid data in the index.
     suspect: AtomicBool,
 }
 
 impl History {
-    /// A history in this room; it is open once its follower has taken the first step.
+    /// Creates a history on this storage. It can be queried after its follower's first step.
     #[must_use]
     pub fn new(room: Box<dyn IndexRoom>) -> Self {
         Self { room, index: RwLock::new(None), suspect: AtomicBool::new(false) }
@@ -69,12 +72,12 @@ impl History {
         self.index.read().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Closes the index: the next step opens it again, as it was left.
+    /// Closes the index. The next step reopens it.
     fn close(&self) {
         *self.index.write().unwrap_or_else(PoisonError::into_inner) = None;
     }
 
-    /// Puts another index in place, made once the former one is closed: two must never share a
+    /// Replaces the index. The old one is closed first, because two indexes must never share a
     /// directory.
     fn replace(
         &self,

@@ -1,4 +1,4 @@
-//! Reading the history, a page at a time.
+//! Paginated history queries.
 
 use super::error::HistoryError;
 use super::{ENTRY_EVENTS_MAX, History, PAGE_ENTRIES_MAX, key};
@@ -8,41 +8,40 @@ use ledger::model::{CommitmentId, FacilityId, Moment, PersonId, Revision};
 use std::sync::atomic::Ordering;
 use store::index::{Index, IndexError, Pair};
 
-/// What is asked of the history.
+/// A history query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryQuery {
-    /// Of whom or of what.
+    /// The subject of the query.
     pub by: By,
-    /// Of a person: the other numbers under which places were taken for them, before they were
-    /// found to be the same.
+    /// For a person: the IDs of merged duplicates, whose bookings are included.
     pub also: Vec<PersonId>,
-    /// Where the page before ended; nothing for the first one.
+    /// The previous page's token. `None` for the first page.
     pub after: Option<HistoryToken>,
-    /// How many entries at most; from 1 to [`PAGE_ENTRIES_MAX`], and brought within.
+    /// The maximum number of entries, clamped to the range from 1 to [`PAGE_ENTRIES_MAX`].
     pub limit: usize,
 }
 
-/// Of whom or of what.
+/// The subject of a history query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum By {
     /// A person's bookings, newest first.
     Person(PersonId),
-    /// The bookings at a facility, in the order of time: those in slots by when the slot begins,
-    /// those in beds by when they were granted.
+    /// The bookings at a facility, in time order: slots by their start, and beds by when they were
+    /// granted.
     Facility {
-        /// Which.
+        /// The facility to query.
         facility: FacilityId,
-        /// From this moment on …
+        /// The start of the time range, inclusive.
         from: Moment,
-        /// … and before this one.
+        /// The end of the time range, exclusive.
         until: Moment,
     },
     /// One commitment's events, oldest first.
     Commitment(CommitmentId),
 }
 
-/// Where a page ended. It pins the revision of the first page, so that what happens meanwhile does
-/// not shift or mix into the pages that follow; and it fits no other query.
+/// A page token. It pins the revision of the first page, so that later events do not shift or
+/// appear in the following pages. It is valid only for its own query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryToken {
     revision: Revision,
@@ -50,14 +49,14 @@ pub struct HistoryToken {
 }
 
 impl HistoryToken {
-    /// The token as bytes that mean nothing to whoever carries them.
+    /// Encodes the token as bytes that are opaque to the client.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         [&self.revision.0.to_be_bytes(), self.key.as_slice()].concat()
     }
 
-    /// The token in these bytes; nothing when they are too few. Whether it fits its query is seen
-    /// when that is asked.
+    /// Decodes a token, or returns `None` if the bytes are too short. Whether it matches its query
+    /// is checked when the query runs.
     #[must_use]
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (revision, key) = bytes.split_first_chunk()?;
@@ -68,37 +67,38 @@ impl HistoryToken {
 /// A page of history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryPage {
-    /// What was found; a page may have fewer entries than were asked for and still have a next one.
+    /// The entries found. A page may have fewer than the limit and still be followed by another.
     pub entries: Vec<HistoryEntry>,
-    /// Where the next page begins; nothing when there is none.
+    /// The token for the next page, if there is one.
     pub next: Option<HistoryToken>,
     /// The revision up to which the page is complete.
     pub revision: Revision,
 }
 
-/// A commitment and what happened to it.
+/// A commitment and its events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryEntry {
-    /// Which.
+    /// The commitment's ID.
     pub commitment: CommitmentId,
-    /// What happened, in order; by person and facility the first [`ENTRY_EVENTS_MAX`] of it.
+    /// The events, in order. Queries by person or facility return only the first
+    /// [`ENTRY_EVENTS_MAX`].
     pub events: Vec<Event>,
 }
 
 impl History {
-    /// A page of history, as far as the index has come.
+    /// Returns a page of history, up to the revision that the index has reached.
     ///
     /// # Errors
-    /// When there is no index at the moment, the token is another query's, or the index cannot be
-    /// read: then the follower's next step throws it away.
+    /// Fails if the index is not open, the token belongs to another query, or the index cannot be
+    /// read. In the last case, the follower's next step rebuilds it.
     pub fn query(&self, query: &HistoryQuery) -> Result<HistoryPage, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
         self.judge(read_page(index, query))
     }
 
-    /// The same answer; one that shows the index to be of no use is remembered: the follower
-    /// touches only what is new, and would never see it.
+    /// Returns the result unchanged, but flags the index for a rebuild if the error shows that it
+    /// is unusable. The follower touches only new data and would never notice.
     pub(super) fn judge<T>(&self, answer: Result<T, HistoryError>) -> Result<T, HistoryError> {
         if let Err(HistoryError::Unreadable { .. } | HistoryError::Index(_)) = &answer {
             self.suspect.store(true, Ordering::Relaxed);
@@ -106,10 +106,10 @@ impl History {
         answer
     }
 
-    /// The revision at which the history stands.
+    /// Returns the revision that the index has reached.
     ///
     /// # Errors
-    /// When there is no index at the moment, or it cannot be read.
+    /// Fails if the index is not open or cannot be read.
     pub fn revision(&self) -> Result<Revision, HistoryError> {
         let index = self.index();
         let index = index.as_deref().ok_or(HistoryError::NotReady)?;
@@ -132,7 +132,7 @@ fn read_page(index: &dyn Index, query: &HistoryQuery) -> Result<HistoryPage, His
     }
 }
 
-/// The part of the index that a page reads.
+/// The key range that a page reads.
 pub(super) struct Range {
     pub(super) prefix: Vec<u8>,
     pub(super) after: Option<Vec<u8>>,
@@ -152,7 +152,8 @@ impl Range {
         Self::behind(index, prefix, after, query.after.as_ref(), query.limit)
     }
 
-    /// What begins with `prefix`, behind `after` and behind what a token has shown.
+    /// Returns the range of keys with `prefix` that come after both `after` and the token's
+    /// position.
     pub(super) fn behind(
         index: &dyn Index,
         prefix: Vec<u8>,
@@ -178,8 +179,8 @@ impl Range {
         Ok(Self { prefix, after, limit, revision })
     }
 
-    /// What the page reads, as if all that begins with `also` began with its own prefix: whoever
-    /// was found to be the same has one history, in one order.
+    /// Reads the page, treating keys with a prefix in `also` as if they had this range's prefix.
+    /// Merged people thus have one history, in one order.
     pub(super) fn read(
         &self,
         index: &dyn Index,
@@ -199,13 +200,13 @@ impl Range {
             );
         }
         pairs.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
-        // What names both of them is told once.
+        // An event about both people is returned once.
         pairs.dedup_by(|(one, _), (other, _)| one == other);
         pairs.truncate(usize::try_from(self.limit).unwrap_or(usize::MAX));
         Ok(pairs)
     }
 
-    /// The key behind which the next page begins, when this page was filled.
+    /// Returns the token for the next page, if this page is full.
     pub(super) fn next(&self, read: usize, last: Option<&[u8]>) -> Option<HistoryToken> {
         let last = last.filter(|_| read as u64 == self.limit)?;
         Some(HistoryToken { revision: self.revision, key: last.to_vec() })
@@ -239,7 +240,7 @@ fn bookings_page(
         let Some(commitment) = key::commitment(key) else { continue };
         let found = index.range(&key::events_of(commitment), None, ENTRY_EVENTS_MAX as u64)?;
         let events = read_events(found, range.revision)?;
-        // One that was granted after the first page was read has no events yet.
+        // A commitment granted after the first page was read has no events at the pinned revision.
         if !events.is_empty() {
             entries.push(HistoryEntry { commitment, events });
         }
@@ -247,7 +248,7 @@ fn bookings_page(
     Ok(HistoryPage { entries, next, revision: range.revision })
 }
 
-/// The events up to a revision in the index's values.
+/// Decodes the events in index values, up to `revision`.
 pub(super) fn read_events(
     pairs: Vec<Pair>,
     revision: Revision,

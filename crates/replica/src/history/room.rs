@@ -1,34 +1,34 @@
-//! Where the history's index comes from.
+//! Storage backends for the history index.
 
 use std::path::PathBuf;
 use store::index::{Index, IndexError, Mark, MemoryIndex, SledIndex};
 
-/// Opens the history's index, and makes a new one when the old one is of no use.
+/// Opens the history index, and recreates it when it is unusable.
 pub trait IndexRoom: Send + Sync {
-    /// Opens the index as it was left.
+    /// Opens the existing index.
     ///
     /// # Errors
-    /// [`IndexError::Unusable`] when [`IndexRoom::renew`] is the remedy.
+    /// [`IndexError::Unusable`] if the caller must call [`IndexRoom::renew`].
     fn open(&self) -> Result<Box<dyn Index>, IndexError>;
 
-    /// Throws the index away and makes an empty one. The former one is closed.
+    /// Discards the index, which must be closed, and creates an empty one.
     ///
     /// # Errors
-    /// When the directory cannot be worked on.
+    /// Fails if a file operation fails.
     fn renew(&self) -> Result<Box<dyn Index>, IndexError>;
 }
 
-/// An index in a directory of its own.
+/// Stores the index in its own directory.
 #[derive(Clone, Debug)]
 pub struct DirectoryRoom {
-    /// The directory; its name with another ending is used while it is made or thrown away.
+    /// The directory. The same name with a suffix is used while the index is created or discarded.
     pub path: PathBuf,
 }
 
 impl IndexRoom for DirectoryRoom {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
-        // Whether its mark is on the journal's chain is judged by the follower, who may have to
-        // wait until the journal reaches it.
+        // The follower checks the mark against the journal's chain, because it may have to wait
+        // until the journal reaches it.
         let agrees = |_: &Mark| true;
         Ok(Box::new(SledIndex::open(&self.path, &agrees)?))
     }
@@ -38,7 +38,7 @@ impl IndexRoom for DirectoryRoom {
     }
 }
 
-/// An index in memory, gone with the process and filled again at the next start.
+/// Stores the index in memory. It is rebuilt at every start.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MemoryRoom;
 

@@ -1,5 +1,5 @@
-//! What is left of the tree where the journal's oldest batches have been removed: its peaks there,
-//! and where everything stood. The journal carries it as its note, and the index as a row.
+//! The summary of the Merkle tree's pruned prefix: its peaks and the journal's state at its end.
+//! The journal stores it as its note, and the index as a row.
 
 use super::{History, key};
 use audit::{Frontier, Hash};
@@ -7,29 +7,29 @@ use ledger::model::{Moment, Revision};
 use store::index::{Change, Index, IndexError, Mark};
 use store::journal::JournalEnd;
 
-/// Where the tree begins that is kept.
+/// The summary of the pruned part of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stump {
-    /// The last revision that is gone, and the head of the chain there.
+    /// The last pruned revision, and the chain head there.
     pub mark: Mark,
-    /// Events up to there.
+    /// The number of pruned events.
     pub events: u64,
-    /// The moment of the last of them.
+    /// The timestamp of the last pruned event.
     pub moment: Moment,
-    /// The tree over the batches up to there.
+    /// The frontier of the tree over the pruned batches.
     pub frontier: Frontier,
 }
 
 impl Stump {
     const FIXED_BYTES: usize = 8 * 4 + 32;
 
-    /// Of a journal of which nothing was removed.
+    /// Returns the prefix of a journal that has never been pruned.
     pub fn genesis() -> Self {
         let (frontier, moment) = (Frontier::default(), Moment::ZERO);
         Self { mark: Mark::GENESIS, events: 0, moment, frontier }
     }
 
-    /// That of an index.
+    /// Reads the prefix stored in an index.
     pub fn read(index: &dyn Index) -> Result<Self, IndexError> {
         let Some(value) = index.value(&key::stump())? else {
             return Ok(Self::genesis());
@@ -38,12 +38,12 @@ impl Stump {
         Self::decode(&value).ok_or_else(unusable)
     }
 
-    /// The first revision that is kept.
+    /// Returns the first retained revision.
     pub const fn first(&self) -> Revision {
         Revision(self.mark.revision + 1)
     }
 
-    /// A complete subtree that lies before it; nothing when it is none of the peaks.
+    /// Returns the root of a pruned subtree, if it is one of the peaks.
     pub fn node(&self, level: u32, index: u64) -> Option<Hash> {
         let size = self.frontier.size();
         let mut peaks = self.frontier.peaks().iter();
@@ -80,21 +80,21 @@ impl Stump {
         })
     }
 
-    /// The row that carries it.
+    /// Returns the index change that stores this prefix.
     pub fn change(&self) -> Change {
         Change::Put { key: key::stump(), value: self.encode() }
     }
 }
 
-/// The note of a journal that begins here, where nobody knows the tree over what went before: it
-/// begins anew.
+/// Returns the note for a journal that starts at `base` when the earlier tree is unknown. The tree
+/// starts again from empty.
 pub(crate) fn note_of_nothing(base: JournalEnd, events: u64, moment: Moment) -> Vec<u8> {
     let mark = Mark { revision: base.revision, head: base.head };
     Stump { mark, events, moment, frontier: Frontier::default() }.encode()
 }
 
 impl History {
-    /// The note of a journal that begins behind this revision, where the tree has come so far.
+    /// Returns the note for a journal that starts after `revision`, if an indexed batch ends there.
     pub(crate) fn note_behind(&self, revision: Revision) -> Option<Vec<u8>> {
         let note = self.tree(|tree| {
             let leaf = tree.leaf_of(revision)?.filter(|leaf| leaf.last == revision);

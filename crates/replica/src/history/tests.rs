@@ -1,5 +1,5 @@
-//! The history says what the journal says: page by page, behind it or caught up, and again after
-//! its index was lost, damaged or exchanged.
+//! Tests that the history matches the journal: across pages, while behind or caught up, and after
+//! its index was lost, corrupted or swapped.
 
 use super::{
     By, DirectoryRoom, Follower, History, HistoryEntry, HistoryError, HistoryPage, HistoryQuery,
@@ -27,7 +27,7 @@ use store::journal::{Journal, JournalOptions, JournalReader};
 
 pub(super) const PACE: Pace = Pace { events_per_second: 20_000, events_per_step: 200 };
 
-/// A nation whose events go to a journal, an entry at a time.
+/// A synthetic country whose events are written to a journal, one entry at a time.
 pub(super) struct World {
     pub(super) nation: Nation,
     journal: Journal,
@@ -41,7 +41,7 @@ impl World {
         world
     }
 
-    /// A world with bookings, some of them cancelled.
+    /// Returns a fixture with bookings, some of them cancelled.
     pub(super) fn busy() -> Self {
         let mut world = Self::new();
         for _ in 0..6 {
@@ -58,12 +58,12 @@ impl World {
         self.write();
     }
 
-    /// The journal loses what is before the end of this segment.
+    /// Prunes the journal through the segment that ends at `through`.
     pub(super) fn lose(&mut self, through: u64, note: Vec<u8>) {
         self.journal.remove_through(through, note).expect("a segment ends there");
     }
 
-    /// Two people who turn out to be one: who was given up, and who stays.
+    /// Registers two people and merges them. Returns the duplicate and the survivor.
     pub(super) fn merge(&mut self) -> [PersonId; 2] {
         let who = [1, 2].map(|number| PersonId(NonZeroU128::MIN.saturating_add(number)));
         let enter = |person| {
@@ -79,7 +79,7 @@ impl World {
         who
     }
 
-    /// Two people ask for a place, the first is told how urgent it is, and gives up.
+    /// Requests two referrals. The first is triaged and then withdrawn.
     pub(super) fn refer(&mut self) -> [ReferralId; 2] {
         let near = Some(Position { latitude_e6: 17_060_000, longitude_e6: -96_720_000 });
         let (area, age) = (BedArea::General, AgeGroup::Any);
@@ -117,7 +117,7 @@ impl World {
         ids
     }
 
-    /// Everything since the last time, as one entry.
+    /// Writes the events since the last call to the journal, as one entry.
     fn write(&mut self) {
         let events = std::mem::take(&mut self.nation.events);
         let (first, last) = (self.journal.end().revision + 1, self.nation.ledger.revision().0);
@@ -130,7 +130,7 @@ impl World {
         self.journal.reader()
     }
 
-    /// What the history ought to say, from the events alone.
+    /// Returns the commitment IDs that the history should list, computed from the events alone.
     fn expected(&self, keep: impl Fn(&Event) -> bool) -> BTreeSet<u64> {
         let granted = self.events.iter().filter(|event| keep(event));
         granted.filter_map(granted_in).map(|id| id.0).collect()
@@ -165,7 +165,7 @@ pub(super) fn open(room: impl IndexRoom + 'static) -> (Arc<History>, Follower) {
     (history.clone(), Follower::new(history, PACE))
 }
 
-/// Steps until the journal's end; gives every step taken.
+/// Steps until the index reaches the journal's end, and returns every step.
 #[track_caller]
 pub(super) fn catch_up(follower: &mut Follower, journal: &JournalReader) -> Vec<Step> {
     let mut steps = Vec::new();
@@ -183,7 +183,7 @@ fn query(by: By, limit: usize) -> HistoryQuery {
     HistoryQuery { by, also: Vec::new(), after: None, limit }
 }
 
-/// Reads all pages, with tokens going through bytes as they do outside.
+/// Reads all pages, passing tokens through their byte encoding as a client would.
 #[track_caller]
 fn all(history: &History, by: By, limit: usize) -> Vec<HistoryEntry> {
     let (mut entries, mut after) = (Vec::new(), None);
@@ -202,7 +202,7 @@ fn ids(entries: &[HistoryEntry]) -> Vec<u64> {
     entries.iter().map(|entry| entry.commitment.0).collect()
 }
 
-/// Every key and value, and the mark.
+/// Returns every key and value of the index, and its mark.
 fn contents(history: &History) -> (BTreeMap<Vec<u8>, Vec<u8>>, Mark) {
     let index = history.index();
     let index = index.as_deref().expect("it is open");
@@ -382,7 +382,7 @@ fn a_rebuilt_index_equals_the_one_that_followed_all_along() {
     assert_eq!(contents(&history), original);
 }
 
-/// An index that is opened in a state made for it, with an event that cannot be read.
+/// Storage whose index opens at a given mark, with one undecodable event.
 struct Prepared(Mark);
 
 const LEFT_OVER: [u8; 9] = *b"c\0\0\0\0\0\0\0\x09";
@@ -391,7 +391,7 @@ impl IndexRoom for Prepared {
     fn open(&self) -> Result<Box<dyn Index>, IndexError> {
         let index = MemoryRoom.open()?;
         let change = Change::Put { key: LEFT_OVER.to_vec(), value: vec![0x08, 2] };
-        // A tree without leaves, which is all that the follower asks of it.
+        // An empty tree, which is all that the follower needs.
         let tree = Change::Put { key: super::key::tree(), value: vec![0; 24] };
         index.apply_batch(&[change, tree], self.0)?;
         Ok(index)
@@ -402,7 +402,8 @@ impl IndexRoom for Prepared {
     }
 }
 
-/// An index whose disk is full for a while, and which then writes nothing until it is opened again.
+/// An index on a disk that is temporarily full. After a failed write, it writes nothing until it is
+/// reopened.
 #[derive(Clone, Default)]
 struct Narrow {
     kept: Arc<MemoryIndex>,
@@ -541,7 +542,7 @@ fn a_directory_that_is_lost_or_damaged_is_filled_again() {
     assert_eq!(contents(&history), contents(&expected));
     drop((history, follower));
 
-    // As it was left: nothing is read again.
+    // An intact index is reused without reindexing.
     let (history, mut follower) = open(room.clone());
     let steps = catch_up(&mut follower, &world.reader());
     assert_eq!((steps.len(), steps[0].events), (1, 0));

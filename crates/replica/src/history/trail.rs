@@ -1,7 +1,7 @@
-//! What an auditor follows: a member of staff, a facility, or permissions that were withdrawn.
+//! Audit trails: the events of a staff member, of a facility, or of revoked consents.
 //!
-//! An index that an older program wrote to has no trails for that time. It stays in use, and they
-//! are filled in beside the other work.
+//! An index written by an older version has no trails for that period. It stays in use while they
+//! are backfilled.
 
 use super::follower::{placed, value_of};
 use super::stump::Stump;
@@ -12,25 +12,25 @@ use ledger::{Event, Happening, Scheduled};
 use store::index::{Change, Index};
 use store::journal::JournalReader;
 
-/// A sequence of events that auditors or calendars follow. The auditors' trails omit reports of
-/// beds and slots that open: those are most of the journal, and concern no person.
+/// A sequence of events that auditors or calendars follow. The auditors' trails omit bed reports
+/// and slot releases, which are most of the journal and concern no person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Trail {
-    /// What a member of staff did or saw. What citizens do is found under the person.
+    /// The actions and reads of a staff member. Citizens' actions are indexed under the person.
     Author(Author),
-    /// What happened at a facility, and what its staff did or saw.
+    /// The events at a facility, and the actions and reads of its staff.
     Facility(FacilityId),
-    /// Permissions that were withdrawn.
+    /// Revoked consents.
     Withdrawals,
     /// An agenda's shapes, closures and reopenings. An index has this trail and the next only for
-    /// the events that a program with calendar sequence numbers added to it.
+    /// events indexed by a version that supports calendar sequence numbers.
     Agenda(AgendaId),
     /// The publications of a service's schedule.
     Schedule(ServiceId),
 }
 
 impl Trail {
-    /// Those that an event is in.
+    /// Returns the trails that an event belongs to.
     pub(super) fn of(event: &Event) -> impl Iterator<Item = Self> {
         let is_routine = matches!(
             event.happening,
@@ -60,10 +60,12 @@ impl Trail {
 }
 
 impl History {
-    /// The events of a trail up to revision `last`, newest first. Bounds as in [`History::seen`].
+    /// Returns a trail's events up to revision `last`, newest first. `limit` works as in
+    /// [`History::seen`].
     ///
     /// # Errors
-    /// As [`History::query`]; [`HistoryError::Behind`] while trails are filled in up to `last`.
+    /// Same as [`History::query`], and [`HistoryError::Behind`] until trails are backfilled up to
+    /// `last`.
     pub fn trail(
         &self,
         trail: Trail,
@@ -80,18 +82,18 @@ impl History {
     }
 }
 
-/// The revision up to which the trails of an index are complete.
+/// Returns the revision up to which an index's trails are complete.
 pub(super) fn complete(index: &dyn Index) -> Result<u64, HistoryError> {
     let noted = index.value(&key::trailed())?.and_then(|bytes| bytes.try_into().ok());
     Ok(noted.map_or(0, u64::from_be_bytes).max(Stump::read(index)?.mark.revision))
 }
 
-/// Notes that they are complete up to this revision.
+/// Returns the change that marks trails as complete up to `revision`.
 pub(super) fn note(revision: u64) -> Change {
     Change::Put { key: key::trailed(), value: revision.to_be_bytes().to_vec() }
 }
 
-/// Fills in about so many events that the index has without their trails; says how many it did.
+/// Backfills the trails of about `most` already indexed events. Returns the amount of work done.
 pub(super) fn fill_in(
     index: &dyn Index,
     journal: &JournalReader,

@@ -1,4 +1,4 @@
-//! The journal's batches, as they are, for those who read it outside.
+//! Raw journal batches, for readers outside this crate.
 
 use crate::codec::decode_events;
 use crate::history::HistoryError;
@@ -6,7 +6,7 @@ use ledger::Event;
 use ledger::model::Revision;
 use store::journal::{Batch, Batches, JournalReader};
 
-/// Batches in order.
+/// An iterator over journal batches, in order.
 pub struct Leaves {
     batches: Batches,
 }
@@ -33,34 +33,34 @@ impl Iterator for Leaves {
 }
 
 impl LeafBatch {
-    /// Its first revision.
+    /// Returns the batch's first revision.
     #[must_use]
     pub const fn first(&self) -> Revision {
         Revision(self.batch.first)
     }
 
-    /// Its last revision.
+    /// Returns the batch's last revision.
     #[must_use]
     pub const fn last(&self) -> Revision {
         Revision(self.batch.last)
     }
 
-    /// The head of the chain after it.
+    /// Returns the chain head after the batch.
     #[must_use]
     pub const fn head(&self) -> &[u8; 32] {
         &self.batch.head
     }
 
-    /// Its bytes, as they were chained.
+    /// Returns the batch's bytes, exactly as they were hashed.
     #[must_use]
     pub fn payload(&self) -> &[u8] {
         &self.batch.payload
     }
 
-    /// What happened in it.
+    /// Decodes the batch's events.
     ///
     /// # Errors
-    /// When a newer version wrote it.
+    /// Fails if a newer version wrote them.
     pub fn events(&self) -> Result<Vec<Event>, HistoryError> {
         let revision = self.batch.first;
         decode_events(&self.batch.payload)

@@ -1,5 +1,5 @@
-//! The journal's one writer. Applying never waits for it unless its queue is full; checkpoints
-//! wait until it is durable up to where they stand.
+//! The journal's single writer. Applying entries waits for it only if its queue is full.
+//! Checkpoints wait until the journal is durable up to their revision.
 
 pub(crate) mod leaves;
 
@@ -14,35 +14,35 @@ use store::StoreError;
 use store::journal::{Beginning, Head, Journal, chain};
 use tokio::sync::oneshot;
 
-/// What the journal's writer is asked to do.
+/// A request to the journal writer.
 pub(crate) enum Order {
-    /// Add the events of an entry.
+    /// Append the events of an entry.
     Append(Page),
-    /// Sync, and say so, with where the journal then ends.
+    /// Sync, and respond with the journal's end.
     Sync(oneshot::Sender<Result<(u64, Head), String>>),
-    /// Sync, though nobody waits for it.
+    /// Sync without responding.
     Tidy,
-    /// Remove the oldest segments through this revision, and note what is to be known of them.
+    /// Prune the oldest segments through this revision, and store the note that summarises them.
     Remove(u64, Vec<u8>),
-    /// Forget everything, and begin where another node's journal begins.
+    /// Discard the journal and restart it at another node's start.
     BeginAnew(Beginning),
 }
 
-/// The events of one entry, or some of them where very much happened.
+/// The events of one entry, or part of them if there are very many.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Page {
-    /// Its first revision.
+    /// The page's first revision.
     pub first: u64,
-    /// Its last revision.
+    /// The page's last revision.
     pub last: u64,
-    /// The events, encoded.
+    /// The encoded events.
     pub payload: Bytes,
 }
 
 impl Page {
-    /// The events of an entry as pages of at most so many bytes: one, but where very much happened
-    /// at once. They are parted between revisions, on every node alike; what happened at one
-    /// revision stays together.
+    /// Splits an entry's events into pages of at most `bytes_max` bytes; usually there is one.
+    /// Splits fall between revisions and are the same on every node. The events of one revision
+    /// always stay together.
     pub fn parted(
         first: u64,
         last: u64,
@@ -62,8 +62,8 @@ impl Page {
     }
 }
 
-/// Chains the events of an entry of so many commands, which was just applied, into the ledger's
-/// journal, whose next pages they are.
+/// Splits the events of the entry just applied, which had `commands` commands, into pages, and
+/// extends the ledger's hash chain with them.
 pub(crate) fn chained(
     ledger: &mut Ledger,
     commands: usize,
@@ -91,8 +91,8 @@ impl JournalWriter {
         Self { journal, fatal, failed: None }
     }
 
-    /// Adds a page. One that is there already is left as it is: a node that fetched the journal
-    /// from another computes the same pages again when it applies.
+    /// Appends a page, unless the journal already has it. A node that fetched the journal from a
+    /// peer computes the same pages again when it applies those entries.
     fn append(&mut self, page: &Page) -> Result<(), StoreError> {
         if page.last > self.journal.end().revision {
             self.journal.append(page.first, page.last, &page.payload)?;
@@ -100,7 +100,8 @@ impl JournalWriter {
         Ok(())
     }
 
-    /// Removes what is no longer kept. It can wait for room, and it may have been asked for twice.
+    /// Prunes expired segments. A full disk only postpones this, and duplicate requests are
+    /// ignored.
     fn remove(&mut self, through: u64, note: Vec<u8>) -> Result<(), StoreError> {
         match self.journal.remove_through(through, note) {
             Ok(()) => {
@@ -182,7 +183,7 @@ mod tests {
             policy: None,
             happening: Happening::Overdue { commitment: CommitmentId(at) },
         };
-        // Nothing happens at some revisions, and very much at one.
+        // Some revisions have no events, and one has very many.
         let at = [(5, 1), (5, 2), (7, 3), (8, 90), (9, 4), (12, 5)];
         let events = at.iter().flat_map(|(revision, many)| (0..*many).map(|at| (*revision, at)));
         let events: Vec<Event> = events.map(event).collect();

@@ -1,5 +1,5 @@
-//! The history's driver: takes it forward step by step, at its pace, beside everything else; and
-//! when it has caught up, lets go of what policy no longer has kept.
+//! Drives the history indexer in the background, step by step and rate-limited. Once it has caught
+//! up, prunes the events that the retention policy no longer requires.
 
 use crate::backup::CheckpointCopy;
 use crate::history::{Follower, HistoryError, Pace, Retention, Retired, Step};
@@ -15,31 +15,31 @@ use store::checkpoint::CheckpointReader;
 use store::journal::JournalReader;
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// Takes the history forward; sled works on the disk, so this has a thread of its own.
+/// The worker that updates the history index. It has its own thread, because sled does blocking
+/// I/O.
 pub(crate) struct Historian {
     follower: Follower,
     journal: JournalReader,
 }
 
-/// What the historian is asked to do.
+/// A request to the indexer.
 pub(crate) enum Order {
-    /// Take in some of the journal.
+    /// Index the next part of the journal.
     Step(oneshot::Sender<Result<Step, HistoryError>>),
-    /// Take out some of what need not be kept.
+    /// Prune part of the expired events.
     Retire(Retention, oneshot::Sender<Result<Retired, HistoryError>>),
 }
 
 /// The name of the job that indexes the journal.
 pub(crate) const TASK: &str = "history";
 
-/// How often the journal is looked at when the history has caught up with it.
+/// The polling interval once the index has caught up with the journal.
 const LOOK: Duration = Duration::from_millis(200);
-/// How much longer than it worked the driver rests while the history is behind. sled spends tens
-/// of microseconds on an event, ten times what deciding it costs: without a share of its own, a
-/// history that catches up would take the processor from the bookings it tells of. A sixteenth of
-/// a core is more than the nation's thousand events a second ask for.
+/// The ratio of sleep to work while the index is behind. sled takes tens of microseconds per event,
+/// ten times as long as applying it, so an unthrottled catch-up would take CPU from bookings. A
+/// sixteenth of a core is more than enough for the country's 1,000 events per second.
 const REST_PER_WORK: u32 = 15;
-/// How long the driver waits after a step that failed.
+/// The delay after a failed step.
 const PAUSE: Duration = Duration::from_secs(5);
 
 impl Historian {
@@ -51,7 +51,7 @@ impl Historian {
 impl Worker for Historian {
     type Order = Order;
 
-    /// Whoever asks for history is told how far it is known.
+    /// Queries do not wait for indexing. Each response states the revision that it covers.
     const PATIENT: bool = true;
 
     fn work(&mut self, orders: Vec<Order>, announcements: &mut Announcements) {
@@ -70,7 +70,7 @@ impl Worker for Historian {
     }
 }
 
-/// What the driver works with.
+/// The task that schedules indexing and pruning.
 pub(crate) struct Driver {
     pub historian: mpsc::Sender<Order>,
     pub journal: mpsc::Sender<journal::Order>,
@@ -80,11 +80,11 @@ pub(crate) struct Driver {
     pub failures: TaskFailures,
 }
 
-/// The node stops.
+/// The error returned when the node is stopping.
 struct Stopping;
 
 impl Driver {
-    /// Asks for steps until the node stops.
+    /// Requests steps until the node stops.
     pub async fn drive(self, mut stopping: watch::Receiver<bool>) {
         let mut retention_due = Instant::now();
         loop {
@@ -96,7 +96,7 @@ impl Driver {
         }
     }
 
-    /// One step, and how long to rest after it.
+    /// Performs one step and returns the time to sleep after it.
     async fn go(&self, retention_due: &mut Instant) -> Result<Duration, Stopping> {
         let started = Instant::now();
         let rest = |events: usize| self.pace.rest(events).max(started.elapsed() * REST_PER_WORK);
@@ -112,7 +112,7 @@ impl Driver {
             return Ok(LOOK);
         };
         match self.ask(|reply| Order::Retire(kept, reply)).await? {
-            // Some more of it is to go.
+            // More of the segment remains to be pruned.
             Some(Retired::Part(count)) => return Ok(rest(count)),
             Some(Retired::Segment { through, note }) => {
                 let order = journal::Order::Remove(through.0, note);
@@ -124,8 +124,8 @@ impl Driver {
         Ok(LOOK)
     }
 
-    /// What has to be kept; nothing while everything is. Time is the log's, so that no clock that
-    /// jumps can take a year away.
+    /// Returns what must be retained, or `None` if everything is. It uses the log's time, so that a
+    /// clock jump cannot delete data early.
     fn retention(&self) -> Option<Retention> {
         let view = self.published.view();
         let (_, policy) = view.policy()?;
@@ -134,7 +134,8 @@ impl Driver {
         Some(Retention { from, behind: newest.revision() })
     }
 
-    /// Sends an order and waits for its result. `None` means that it failed, which is recorded.
+    /// Sends a request and waits for its result. `None` means that it failed, and the failure has
+    /// been recorded.
     async fn ask<T>(
         &self,
         order: impl FnOnce(oneshot::Sender<Result<T, HistoryError>>) -> Order,

@@ -1,5 +1,5 @@
-//! Taking in a checkpoint from a leader: chunks, then the journal up to it, then its ledger; only
-//! when all of that is here does agreement hear of it.
+//! Receives a checkpoint from the leader: its chunks, its ledger, and the journal up to it. Raft is
+//! notified only when all of that is ready.
 
 use crate::journal::{self, Page};
 use crate::limits::{JOURNAL_PAGE_BYTES, PEER_BODY_BYTES_MAX};
@@ -18,12 +18,12 @@ use store::journal::{Beginning, JournalEnd, JournalReader};
 use store::limits::NOTE_BYTES_MAX;
 use tokio::sync::{mpsc, oneshot};
 
-/// Hashes named at a time.
+/// The maximum number of missing hashes per response.
 const HASHES_MAX: usize = 4_096;
-/// How long one page of the journal may take.
+/// The timeout for fetching one page of the journal.
 const STEP: Duration = Duration::from_secs(5);
 
-/// The checkpoint being taken in, if one is.
+/// The receiver of a checkpoint from the leader.
 #[derive(Clone)]
 pub(crate) struct Incoming {
     checkpoint_worker: mpsc::Sender<checkpoint_worker::Order>,
@@ -37,33 +37,33 @@ pub(crate) struct Incoming {
 enum State {
     #[default]
     Nothing,
-    /// The rest of what belongs to this manifest is being fetched and restored.
+    /// The ledger of this manifest is being restored, and its journal fetched.
     Preparing(Bytes),
-    /// All is here.
+    /// The checkpoint is ready to install.
     Ready(Bytes, Box<Ledger>),
-    /// It could not be had, and the leader has not been told so yet.
+    /// Preparation failed, and the leader has not been notified yet.
     Failed(Bytes, String),
 }
 
-/// A page of the journal is asked for.
+/// A request for a page of the journal.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AskJournalWord {
-    /// What follows this revision.
+    /// The revision after which the page starts.
     #[prost(uint64, tag = "1")]
     pub after: u64,
 }
 
-/// Batches of the journal in order.
+/// A page of journal batches, in order.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct JournalWord {
     #[prost(message, repeated, tag = "1")]
     pub batches: Vec<BatchWord>,
-    /// Where the journal begins, when that is behind what was asked for.
+    /// The journal's start, if it is after the requested revision.
     #[prost(message, optional, tag = "2")]
     pub beginning: Option<BeginningWord>,
 }
 
-/// Where a journal begins.
+/// The start of a journal.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct BeginningWord {
     /// The number of its first segment.
@@ -72,13 +72,13 @@ pub(crate) struct BeginningWord {
     /// The revision before its first batch.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
-    /// The head of the chain there.
+    /// The chain head at that revision.
     #[prost(bytes = "bytes", tag = "3")]
     pub head: Bytes,
     /// SHA-256 of the segment before the first one.
     #[prost(bytes = "bytes", tag = "4")]
     pub former_digest: Bytes,
-    /// What is noted of what went before.
+    /// The summary of the pruned batches.
     #[prost(bytes = "bytes", tag = "5")]
     pub note: Bytes,
 }
@@ -125,10 +125,10 @@ impl Incoming {
         Self { checkpoint_worker, journal, reader, peers, state: Arc::default() }
     }
 
-    /// Which chunks of the checkpoint of this manifest are still to be sent, some at a time.
+    /// Starts or resumes an install, and returns some of the manifest's missing chunks.
     ///
     /// # Errors
-    /// Why it cannot be taken in.
+    /// The reason why the checkpoint cannot be accepted.
     pub async fn offer(&self, manifest: Bytes) -> Result<Vec<Hash>, String> {
         if self.is_known(&manifest) {
             return Ok(Vec::new());
@@ -139,18 +139,19 @@ impl Incoming {
         Ok(missing)
     }
 
-    /// Takes in a chunk.
+    /// Stores a chunk.
     ///
     /// # Errors
-    /// Why it is not one of those that are missing.
+    /// Fails if it is not one of the missing chunks.
     pub async fn accept(&self, hash: Hash, bytes: Bytes) -> Result<(), String> {
         self.ask(|reply| checkpoint_worker::Order::Accept(hash, bytes, reply)).await
     }
 
-    /// The checkpoint's ledger once all is here; until then it is being prepared.
+    /// Returns the checkpoint's ledger if it is ready. Otherwise starts preparing it, unless that
+    /// is already in progress.
     ///
     /// # Errors
-    /// Why it could not be had: the leader begins anew with its offer.
+    /// The reason why preparation failed. The leader then starts again with its offer.
     pub fn prepared(&self, manifest: &Bytes, from: &Member) -> Result<Option<Box<Ledger>>, String> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         match std::mem::take(&mut *state) {
@@ -179,7 +180,7 @@ impl Incoming {
     async fn prepare(&self, manifest: Bytes, from: &Member) {
         let prepared = self.fetch(manifest.clone(), from).await;
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        // Another leader's checkpoint may have taken its place meanwhile.
+        // Another leader's checkpoint may have replaced this one meanwhile.
         if !matches!(&*state, State::Preparing(known) if *known == manifest) {
             return;
         }
@@ -192,7 +193,8 @@ impl Incoming {
         };
     }
 
-    /// Restores the ledger, then fetches the journal up to it: a node that may vote has it all.
+    /// Restores the ledger, then fetches the journal up to it, because a node that may vote must
+    /// have the whole journal.
     async fn fetch(&self, manifest: Bytes, from: &Member) -> Result<Box<Ledger>, String> {
         let ledger = self.ask(|reply| checkpoint_worker::Order::Restore(manifest, reply)).await?;
         let wanted = ledger.revision().0;
@@ -208,8 +210,8 @@ impl Incoming {
         }
     }
 
-    /// The journal after a revision. Where the leader no longer keeps that, this one begins where
-    /// the leader's does: the chain from there must lead to the checkpoint all the same.
+    /// Fetches the journal after a revision. If the leader has pruned that part, this journal is
+    /// reset to the leader's start. The chain from there must still lead to the checkpoint.
     async fn fetch_page(&self, after: u64, wanted: u64, from: &Member) -> Result<(), String> {
         let ask = AskJournalWord { after };
         let page: Result<JournalWord, _> =
@@ -243,10 +245,10 @@ impl Incoming {
         Ok(())
     }
 
-    /// A page of this node's journal, for another.
+    /// Reads a page of this node's journal for a peer.
     ///
     /// # Errors
-    /// Why it cannot be read.
+    /// Fails if the journal cannot be read.
     pub fn page(&self, after: u64) -> Result<JournalWord, StoreError> {
         let mut batches = Vec::new();
         let mut bytes = 0;

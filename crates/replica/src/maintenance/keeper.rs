@@ -1,5 +1,5 @@
-//! Housekeeping: checkpoints when the log has grown, syncs nobody waits for, free space, and an
-//! eye on agreement itself.
+//! Housekeeping: triggers checkpoints as the log grows, syncs the journal, checks free disk space,
+//! and monitors raft.
 
 use crate::core::Core;
 use crate::gate::Gate;
@@ -17,7 +17,7 @@ use std::sync::atomic::Ordering;
 use store::disk::Disk;
 use tokio::sync::{mpsc, watch};
 
-/// Keeps house.
+/// The housekeeping tasks of a node.
 pub(crate) struct Keeper {
     pub core: Core,
     pub growth: Arc<Growth>,
@@ -29,7 +29,7 @@ pub(crate) struct Keeper {
 }
 
 impl Keeper {
-    /// Starts all of it.
+    /// Starts all housekeeping tasks.
     pub fn start(self) {
         let Self { core, growth, policy, journal, disk, free_bytes_min, stopping } = self;
         let (raft, gate, tasks) = (core.raft, core.gate, core.tasks);
@@ -65,7 +65,7 @@ async fn take_checkpoints(raft: &Raft, growth: &Growth, policy: CheckpointPolicy
             continue;
         }
         tokio::time::sleep_until(earliest).await;
-        // openraft takes no second one while the first is under way.
+        // openraft ignores the trigger while a snapshot is in progress.
         if raft.trigger().snapshot().await.is_err() {
             return;
         }
@@ -76,7 +76,7 @@ async fn take_checkpoints(raft: &Raft, growth: &Growth, policy: CheckpointPolicy
 async fn sync_journal(journal: &mpsc::Sender<journal::Order>) {
     loop {
         tokio::time::sleep(JOURNAL_SYNC_INTERVAL).await;
-        // A full queue is synced next time; a closed one is found closed by everybody else.
+        // If the queue is full, sync next time. If it is closed, other senders report that.
         drop(journal.try_send(journal::Order::Tidy));
     }
 }
@@ -91,7 +91,7 @@ async fn look_at_space(disk: &dyn Disk, gate: &Gate, free_bytes_min: u64, failur
     }
 }
 
-/// Guard G4: when agreement has stopped by itself, the node must not live on as if it had not.
+/// Guard G4: if raft stops on its own, the node must stop too.
 async fn guard(
     mut metrics: watch::Receiver<Metrics>,
     stopping: watch::Receiver<bool>,

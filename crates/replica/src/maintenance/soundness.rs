@@ -1,4 +1,4 @@
-//! Whether what this node holds, in memory and on disk, is what was agreed and written.
+//! Integrity checks of a node's state in memory and on disk.
 
 use crate::checkpoint;
 use crate::raft::checkpoint_worker;
@@ -9,33 +9,34 @@ use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader};
 use store::journal::JournalReader;
 
-/// What is on this node's disk for years, to be read as a whole.
+/// Readers of this node's long-lived data on disk.
 #[derive(Clone)]
 pub(crate) struct Kept {
     pub checkpoints: CheckpointReader,
     pub journal: JournalReader,
 }
 
-/// What a look at everything has shown.
+/// The result of an integrity check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Soundness {
     /// The revision of the state in memory.
     pub revision: Revision,
-    /// Its digest as it is kept up.
+    /// The state's incrementally maintained digest.
     pub digest: Digest,
-    /// Its digest computed afresh from every record.
+    /// The digest recomputed from every record.
     pub recomputed: Digest,
-    /// Bytes of checkpoints that were read and are what was written.
+    /// The number of checkpoint bytes that were verified.
     pub checkpoint_bytes: u64,
-    /// The last revision of the journal that was read and is what was written; 0 without one.
+    /// The last journal revision that was verified, or 0 if there is no journal.
     pub journal_revision: Revision,
-    /// What on disk is not what was written, and where: this node has to be replaced.
+    /// The corruption found on disk and its location, if any. A node with corruption must be
+    /// replaced.
     pub damage: Option<String>,
 }
 
 impl Soundness {
-    /// Looks at the newest of some checkpoints that lie apart from any node: reads every byte, and
-    /// builds the state from them. None when there is no checkpoint.
+    /// Checks the newest checkpoint of a backup: reads every byte, and restores the state from it.
+    /// Returns `None` if there is no checkpoint.
     #[must_use]
     pub fn of_checkpoints(reader: &CheckpointReader) -> Option<Self> {
         let newest = reader.latest()?;
@@ -55,7 +56,7 @@ impl Soundness {
         Ok(())
     }
 
-    /// Whether all is as it was written.
+    /// Returns whether the check found no problem.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         self.digest == self.recomputed && self.damage.is_none()
@@ -63,8 +64,8 @@ impl Soundness {
 }
 
 impl Kept {
-    /// Looks at every record in memory, and at every byte of the checkpoints and the journal.
-    /// Blocks for as long as the disk takes.
+    /// Checks every record in memory, and every byte of the checkpoints and the journal. Blocks
+    /// while it reads the disk.
     pub fn look(&self, view: &View) -> Soundness {
         let mut found = Soundness {
             revision: view.revision(),
@@ -94,7 +95,7 @@ mod tests {
     use store::disk::{Disk, MemoryDisk};
     use store::journal::{Journal, JournalOptions};
 
-    /// What is carried elsewhere is the state, or is said not to be.
+    /// A backup either restores the state or is reported as corrupt.
     #[test]
     fn a_state_is_built_from_a_copy_of_it() {
         let disk = MemoryDisk::new(1);
@@ -117,7 +118,7 @@ mod tests {
         assert!(!damage.contains("node"), "a copy is no node's: {damage}");
     }
 
-    /// A turned bit is found wherever it is, and its file is named.
+    /// A flipped bit is detected in either store, and its file is named.
     #[test]
     fn what_is_not_what_was_written_is_named() {
         for file in ["checkpoints/00000001.pack", "journal/00000001.seg"] {

@@ -1,8 +1,9 @@
-//! A leader that goes has another take its place first, so that nothing is refused meanwhile.
+//! Leadership transfer: a leader that is stopping hands over first, so that no request is rejected
+//! meanwhile.
 //!
-//! openraft has no transfer of leadership, and followers grant no vote before their leader's lease
-//! has passed. So the leader falls silent when one follower has all of its log, and asks that one
-//! to stand for election as soon as the lease is over. Callers wait that long, and no longer.
+//! openraft has no leadership transfer, and followers grant no vote until their leader's lease has
+//! expired. So once a follower has the whole log, the leader stops sending heartbeats and asks that
+//! follower to campaign as soon as the lease expires. Callers wait only that long.
 
 use crate::core::Core;
 use crate::member::{Member, NodeId};
@@ -16,42 +17,44 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-/// Asks a follower to stand for election.
+/// A request for a follower to start an election.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ElectWord {
-    /// The term of the leader that goes.
+    /// The term of the outgoing leader.
     #[prost(uint64, tag = "1")]
     pub term: u64,
 }
 
-/// Gives leadership away, and takes it over.
+/// Both sides of a leadership transfer.
 #[derive(Clone)]
 pub(crate) struct Handover {
     pub core: Core,
     pub lease: Duration,
-    /// When a leader was last heard.
+    /// The time of the last message from a leader.
     pub heard: Arc<Mutex<Option<Instant>>>,
-    /// How often leadership was to be given away: the newest attempt alone says when that is over.
+    /// The number of transfers started. Only the newest attempt may clear the transfer state.
     pub attempts: Arc<AtomicU64>,
 }
 
-/// How long entries under way may take to arrive before leadership is given away.
+/// How long to wait for in-flight entries to replicate before a transfer.
 const SETTLE: Duration = Duration::from_secs(1);
-/// After the lease, others' leases may have a little left.
+/// An extra wait after the lease, because other followers' leases may expire slightly later.
 const MARGIN: Duration = Duration::from_millis(10);
-/// How often a node stands for election on request.
+/// The maximum number of elections that a node starts on request.
 const ATTEMPTS: u32 = 8;
-/// For how many leases after a leader's last word others may try first: time for two elections.
+/// The number of leases after a leader's last message during which other nodes may campaign first:
+/// enough for two elections.
 const PRECEDENCE: u32 = 4;
 
 impl Handover {
-    /// Gives leadership away. False when this node leads still, or nobody could take over.
+    /// Transfers leadership. Returns false if this node still leads, or no follower could take
+    /// over.
     pub async fn give(&self) -> bool {
         let voters = members::voters(&self.core.metrics.borrow());
         self.give_to(&voters).await
     }
 
-    /// Gives leadership away to one of these voters, as [`Handover::give`].
+    /// Like [`Handover::give`], but transfers to one of these voters.
     pub async fn give_to(&self, voters: &[NodeId]) -> bool {
         let term = self.core.metrics.borrow().current_term;
         if !self.core.leads() {
@@ -71,7 +74,7 @@ impl Handover {
         taken
     }
 
-    /// Waits until one of these followers has all of the log, and names it.
+    /// Waits until one of these followers has the whole log, and returns it.
     async fn settle(&self, voters: &[NodeId]) -> Option<Member> {
         let mut metrics = self.core.metrics.clone();
         let until = Instant::now() + SETTLE;
@@ -113,19 +116,19 @@ impl Handover {
         tokio::time::timeout(self.lease * 4, taken).await.is_ok()
     }
 
-    /// A leader of this term was heard just now.
+    /// Records that a message from the current leader has just arrived.
     pub fn heard_leader(&self) {
         *self.heard.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
     }
 
-    /// Whether a leader was heard so lately that it leads still, or that another may yet take its
-    /// place: who could lead only badly lets the others try first.
+    /// Returns whether a leader was in contact so recently that it still leads, or a successor may
+    /// yet be elected. A node that is a poor candidate lets the others campaign first.
     pub fn is_led(&self) -> bool {
         let heard = *self.heard.lock().unwrap_or_else(PoisonError::into_inner);
         heard.is_some_and(|at| at.elapsed() < self.lease * PRECEDENCE)
     }
 
-    /// Stands for election as soon as the lease of the leader that goes is over.
+    /// Starts an election as soon as the outgoing leader's lease expires.
     pub fn stand(&self, term: u64) {
         let this = self.clone();
         self.core.tasks.spawn("election", async move {

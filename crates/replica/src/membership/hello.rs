@@ -1,4 +1,4 @@
-//! Who a node is: asked before it is let in.
+//! The handshake that identifies a node before it joins the cluster.
 
 use crate::core::Core;
 use crate::error::MembershipError;
@@ -12,43 +12,43 @@ use prost::Message;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// A node asks who another is.
+/// A request for a node's identity.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AskHelloWord {}
 
-/// Who a node is.
+/// A node's identity, as sent in a handshake.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct HelloWord {
     #[prost(uint64, tag = "1")]
     pub node: u64,
-    /// Its cluster, 16 bytes.
+    /// The cluster ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub cluster: Bytes,
-    /// The fingerprint of its configuration, 32 bytes.
+    /// The fingerprint of the node's configuration, 32 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub fingerprint: Bytes,
-    /// Whether it has ever voted or holds any entry.
+    /// Whether the node has ever voted or holds any entry.
     #[prost(bool, tag = "4")]
     pub begun: bool,
-    /// Its data, 16 bytes: another number once they were lost.
+    /// The node's store ID, 16 bytes. It changes if the data is lost.
     #[prost(bytes = "bytes", tag = "5")]
     pub store: Bytes,
-    /// Where it is.
+    /// The node's jurisdiction.
     #[prost(string, tag = "6")]
     pub jurisdiction: String,
-    /// The highest feature level that it knows; the first release says nothing.
+    /// The highest feature level that the node supports. The first release leaves it unset.
     #[prost(uint32, tag = "7")]
     pub level: u32,
-    /// Fingerprints of its identity keys, by version; the first release says nothing.
+    /// The fingerprints of the node's identity keys, by version. The first release leaves it empty.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
 }
 
-/// How long a node may take to say who it is.
+/// The timeout of a handshake.
 const WAIT: Duration = Duration::from_secs(2);
 
 impl HelloWord {
-    /// What a node with these settings says.
+    /// Builds the handshake of a node with these settings.
     pub fn new(settings: &Settings, begun: bool) -> Self {
         let Settings { node, pact, store, residence, level, identity_keys, .. } = settings;
         Self {
@@ -63,18 +63,18 @@ impl HelloWord {
         }
     }
 
-    /// The highest feature level that its program knows.
+    /// Returns the highest feature level that the node supports.
     pub fn level(&self) -> FeatureLevel {
         heard(self.level)
     }
 
-    /// The number of its data.
+    /// Returns the node's store ID.
     pub fn store(&self) -> u128 {
         store_number(&self.store)
     }
 
-    /// Whether this is the member, of this cluster, with this configuration and where it may be,
-    /// and whether it knows the feature level in force.
+    /// Checks that the node is the expected member, with this cluster's ID, configuration and
+    /// identity keys, in an allowed jurisdiction, and that it supports the current feature level.
     fn check(
         &self,
         member: &Member,
@@ -109,22 +109,22 @@ impl HelloWord {
     }
 }
 
-/// A version of which two nodes have different identity keys.
+/// Returns a key version for which two nodes have different identity keys, if any.
 pub(crate) fn other_key(own: &BTreeMap<u32, u64>, theirs: &BTreeMap<u32, u64>) -> Option<u32> {
     let differs = |(version, key): &(&u32, &u64)| own.get(*version).is_some_and(|own| own != *key);
     theirs.iter().find(differs).map(|(version, _)| *version)
 }
 
-/// The feature level that a node says it knows: one of the first release says nothing.
+/// Converts a reported feature level. The first release reports none, which means the first level.
 pub(crate) fn heard(level: u32) -> FeatureLevel {
     let level = u16::try_from(level).unwrap_or(u16::MAX);
     FeatureLevel(level).max(FeatureLevel::FIRST)
 }
 
-/// Asks a member who it is.
+/// Performs a handshake with a member.
 ///
 /// # Errors
-/// When it is not who it should be.
+/// Fails if the member is unreachable or its identity does not match.
 pub(crate) async fn ask(core: &Core, member: &Member) -> Result<HelloWord, MembershipError> {
     let answer = core.peers.call(member, PeerCall::Hello, &AskHelloWord {}, WAIT).await;
     let answer: HelloWord = answer.map_err(|error| {
@@ -157,7 +157,7 @@ mod tests {
         for (node, theirs, place, level, expected) in rows {
             let mut settings = Settings::new(NodeId(node), theirs, 1, 6);
             settings.residence.here = place.parse().unwrap_or(Jurisdiction::MEXICO);
-            // The key of version 2 is at one node alone while keys rotate.
+            // During key rotation, only one node has key version 2.
             settings.identity_keys = [(1, u64::from(level == 3)), (2, 7)].into();
             let hello = HelloWord { level, ..HelloWord::new(&settings, false) };
             let own = [(1, 0)].into();

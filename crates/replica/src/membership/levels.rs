@@ -1,5 +1,5 @@
-//! Feature levels among the members: what each one's program knows, and raising the cluster's once
-//! all know the new one.
+//! Feature levels: finds the level that each member supports, and raises the cluster's once all
+//! support the new one.
 
 use crate::core::Core;
 use crate::error::{ProposeError, RaiseError};
@@ -11,7 +11,7 @@ use ledger::model::{Author, FeatureLevel};
 use ledger::operations::RaiseLevel;
 use ledger::{Act, Command};
 
-/// Asks every member, this node too.
+/// Queries the level of every member, including this node.
 pub(crate) async fn ask(core: &Core) -> Vec<MemberLevel> {
     let members = members::members(&core.metrics.borrow());
     let asked = members.into_iter().map(|member| async {
@@ -26,10 +26,10 @@ pub(crate) async fn ask(core: &Core) -> Vec<MemberLevel> {
     join_all(asked).await
 }
 
-/// The highest feature level that any of them knows, when all of them do.
+/// Returns the highest feature level that any member supports, if all of them do.
 ///
 /// # Errors
-/// Those that do not know it, or say nothing.
+/// Lists the members that do not support it or did not respond.
 pub(crate) fn common(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseError> {
     let known = members.iter().filter_map(|one| one.known.as_ref().ok());
     let level = known.max().copied().unwrap_or_default();
@@ -44,7 +44,7 @@ pub(crate) fn common(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseError
     }
 }
 
-/// The command that raises the level.
+/// Returns the command that raises the level.
 pub(crate) fn raise(to: FeatureLevel, author: Option<Author>) -> Command {
     Command { author, ..Command::natural(Act::RaiseLevel(RaiseLevel { to })) }
 }

@@ -1,4 +1,4 @@
-//! Changing who takes part. Every change can be asked again, and goes on where it is.
+//! Membership changes. Every change can be retried, and resumes where it stopped.
 
 pub(crate) mod handover;
 pub(crate) mod hello;
@@ -21,35 +21,35 @@ use prost::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// Changes the membership.
+/// Performs membership changes.
 #[derive(Clone)]
 pub(crate) struct Registrar {
     pub core: Core,
 }
 
-/// A change of the membership, as a leader is asked for it.
+/// A membership change, as requested from the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
-    /// Let a node in, or note where a member is now.
+    /// Add a node, or update a member's address.
     Join(Member),
-    /// Let a node in, in the place of one that is gone.
+    /// Add a node to replace one that is gone.
     Replace(NodeId, Member),
-    /// Let a node go.
+    /// Remove a node.
     Remove(NodeId),
 }
 
-/// How long a cluster may take to begin.
+/// The timeout for bootstrapping a cluster.
 const BEGIN: Duration = Duration::from_secs(10);
-/// How long a node that joins may take until it has caught up.
+/// The timeout for a joining node to catch up.
 const CATCH_UP: Duration = Duration::from_secs(600);
-/// How long a leader may take for a change that another node asked for.
+/// The timeout for a change that is forwarded to the leader.
 const CHANGE: Duration = Duration::from_secs(610);
 
 impl Registrar {
-    /// Founds a cluster of these members.
+    /// Bootstraps a cluster with these members.
     ///
     /// # Errors
-    /// When one of them cannot be in it, or it has begun already.
+    /// Fails if a member is not eligible, or the cluster is already initialised.
     pub async fn initialize(&self, members: Vec<Member>) -> Result<(), MembershipError> {
         check_members(&members, self.core.node)?;
         let mut nodes = BTreeMap::new();
@@ -87,10 +87,10 @@ impl Registrar {
         }
     }
 
-    /// Carries out a change: here if this node leads, else on its leader.
+    /// Performs a change locally if this node is the leader, and otherwise forwards it.
     ///
     /// # Errors
-    /// Why the membership is not as asked for.
+    /// The reason why the change failed.
     pub async fn change(&self, change: Change) -> Result<(), MembershipError> {
         let leader = self.leader()?;
         if leader.id == self.core.node {
@@ -105,10 +105,10 @@ impl Registrar {
         answer.result()
     }
 
-    /// Carries out a change on the leader.
+    /// Performs a change on the leader.
     ///
     /// # Errors
-    /// Why the membership is not as asked for.
+    /// The reason why the change failed.
     pub async fn carry_out(&self, change: Change) -> Result<(), MembershipError> {
         match change {
             Change::Join(member) => {
@@ -148,8 +148,8 @@ impl Registrar {
         leader.ok_or(MembershipError::NoQuorum { retry_after: NO_QUORUM_RETRY })
     }
 
-    /// Lets a node in as a learner, or notes the new address of a member that has its data still;
-    /// and waits until it has what the others have.
+    /// Adds a node as a learner, or updates the address of a member that still has its data. Then
+    /// waits until it has caught up.
     async fn catch_up(&self, member: &Member) -> Result<(), MembershipError> {
         let store = hello::ask(&self.core, member).await?.store();
         let (members, recorded) = {
@@ -161,7 +161,7 @@ impl Registrar {
         if let Some(existing) = others {
             return Err(MembershipError::Duplicate { existing: existing.clone() });
         }
-        // A member with other data has lost its own, and its votes with them: it needs a new id.
+        // A member with a different store has lost its data and its votes, so it needs a new ID.
         if recorded.is_some_and(|recorded| recorded != store) {
             return Err(MembershipError::Duplicate { existing: member.clone() });
         }
@@ -210,7 +210,7 @@ impl Registrar {
         }
     }
 
-    /// Takes a node that votes no more off the list.
+    /// Removes a non-voting node from the membership.
     async fn forget(&self, id: NodeId) -> Result<(), MembershipError> {
         if members::members(&self.core.metrics.borrow()).iter().any(|m| m.id == id) {
             let ids = BTreeSet::from([id.0]);
@@ -226,7 +226,7 @@ impl Registrar {
     ) -> Result<(), MembershipError> {
         match self.core.raft.change_membership(change, retain).await {
             Ok(response) => {
-                // What comes after reads the metrics, which follow a moment later.
+                // Later steps read the metrics, which are updated slightly later.
                 let index = response.log_id.index;
                 let mut metrics = self.core.metrics.clone();
                 let seen = metrics.wait_for(|metrics| {
@@ -275,13 +275,13 @@ fn check_members(members: &[Member], own: NodeId) -> Result<(), MembershipError>
     Err(MembershipError::Members { reason })
 }
 
-/// A change, for the leader.
+/// A membership change, forwarded to the leader.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ChangeWord {
-    /// The node to let in.
+    /// The node to add.
     #[prost(message, optional, tag = "1")]
     pub join: Option<MemberWord>,
-    /// The node to let go.
+    /// The node to remove.
     #[prost(uint64, optional, tag = "2")]
     pub remove: Option<u64>,
 }
@@ -298,7 +298,7 @@ impl From<Change> for ChangeWord {
 }
 
 impl ChangeWord {
-    /// The change; none when the word asks for nothing.
+    /// Decodes the change. Returns `None` if the message specifies none.
     pub fn change(self) -> Option<Change> {
         let member = |word: MemberWord| Member { id: NodeId(word.id), address: word.address };
         match (self.join, self.remove) {
@@ -310,19 +310,19 @@ impl ChangeWord {
     }
 }
 
-/// What became of a change.
+/// The result of a membership change.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ChangedWord {
-    /// 0 done; else the number of the error.
+    /// 0 for success, otherwise the error's number.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
-    /// The node it speaks of.
+    /// The node that the error is about.
     #[prost(message, optional, tag = "2")]
     pub member: Option<MemberWord>,
-    /// A second node.
+    /// An extra number for the error: a second node ID, feature levels or a key version.
     #[prost(uint64, tag = "3")]
     pub other: u64,
-    /// What it says.
+    /// The error's text.
     #[prost(string, tag = "4")]
     pub reason: String,
 }
@@ -367,10 +367,10 @@ impl From<Result<(), MembershipError>> for ChangedWord {
 }
 
 impl ChangedWord {
-    /// What became of it.
+    /// Decodes the result.
     ///
     /// # Errors
-    /// Why the membership is not as asked for.
+    /// The reason why the change failed.
     pub fn result(self) -> Result<(), MembershipError> {
         use MembershipError as Error;
         let member = self.member.unwrap_or_default();

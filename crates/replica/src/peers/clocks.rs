@@ -1,4 +1,4 @@
-//! What is known of the members' clocks, so that one clock that is far off moves nobody's time.
+//! Tracks the members' clocks, so that a single wrong clock cannot move the cluster's time.
 
 use crate::limits::{CLOCK_OFF_MAX, CLOCK_SAMPLE_AGE_MAX, CLOCK_SAMPLE_BEST};
 use crate::member::NodeId;
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-/// The members' clocks, as far as they were heard of.
+/// The latest clock samples received from the members.
 pub(crate) struct Clocks {
     node: NodeId,
     clock: Arc<dyn Clock>,
@@ -26,18 +26,18 @@ impl Clocks {
         Self { node, clock, heard: Mutex::default() }
     }
 
-    /// This node's clock.
+    /// Returns this node's wall-clock time.
     pub fn own(&self) -> Moment {
         self.clock.now()
     }
 
-    /// Time since some fixed point.
+    /// Returns this node's monotonic time.
     pub fn monotonic(&self) -> Duration {
         self.clock.monotonic()
     }
 
-    /// A member has told its clock. The word was under way for a while, in which that clock went
-    /// on: of all that was heard lately the latest showing is nearest to the truth.
+    /// Records a member's reported time. The message was delayed in transit, so the recent sample
+    /// that implies the latest time is the most accurate.
     pub fn heard(&self, node: NodeId, moment: Moment) {
         if moment == Moment::ZERO || node == self.node {
             return;
@@ -53,15 +53,16 @@ impl Clocks {
         }
     }
 
-    /// The latest moment that a majority of the voters' clocks have reached; none while too few
-    /// of them were heard of.
+    /// Returns the latest time that a majority of the voters have reached, or `None` if there are
+    /// too few samples.
     pub fn quorum(&self, voters: &[NodeId]) -> Option<Moment> {
         let majority = voters.len() / 2 + 1;
         self.estimates(voters).into_iter().rev().nth(majority - 1)
     }
 
-    /// Whether this node's clock is too far from the middle of all to lead. False while fewer than
-    /// three are known: two cannot tell whose is wrong, and the quorum's bound holds both back.
+    /// Returns whether this node's clock is too far from the median for it to lead. Returns false
+    /// with fewer than three samples: two nodes cannot tell which is wrong, and the quorum time
+    /// limits both.
     pub fn is_off(&self, voters: &[NodeId]) -> bool {
         let estimates = self.estimates(voters);
         if estimates.len() < 3 {
@@ -72,7 +73,7 @@ impl Clocks {
         Duration::from_micros(off) > CLOCK_OFF_MAX
     }
 
-    /// What the voters' clocks show now, in ascending order.
+    /// Estimates each voter's current time, in ascending order.
     fn estimates(&self, voters: &[NodeId]) -> Vec<Moment> {
         let now = self.clock.monotonic();
         let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
@@ -90,13 +91,13 @@ impl Clocks {
     }
 }
 
-/// A moment some time later.
+/// Adds a duration to a timestamp, saturating.
 pub(crate) fn plus(moment: Moment, time: Duration) -> Moment {
     let micros = u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
     Moment::from_micros(moment.micros().saturating_add(micros))
 }
 
-/// A clock that is set by hand.
+/// A manually controlled clock for tests.
 #[cfg(test)]
 pub(crate) mod manual {
     use super::*;
@@ -145,7 +146,7 @@ mod tests {
     #[test]
     fn one_clock_moves_nobody() {
         let year = 31_536_000;
-        // Own clock, what the others said, the quorum's moment, and whether the own is off.
+        // (own time, peers' times, expected quorum time, whether the own clock is skewed)
         let rows: [(u64, &[u64], Option<u64>, bool); 8] = [
             (1_000, &[], None, false),
             (1_000, &[1_000], Some(1_000), false),
@@ -188,7 +189,7 @@ mod tests {
         clocks.heard(NodeId(2), Moment::from_seconds(1_000));
         clocks.heard(NodeId(3), Moment::from_seconds(1_000));
         clock.pass(Duration::from_secs(1));
-        // What they said a second ago arrives only now.
+        // These samples arrive one second late.
         clocks.heard(NodeId(2), Moment::from_seconds(1_000));
         clocks.heard(NodeId(3), Moment::from_seconds(1_000));
         assert!(!clocks.is_off(&voters));

@@ -1,5 +1,6 @@
-//! Comparing states among nodes: equal revision, equal digest. A node that finds itself with a
-//! minority must stop; where no majority is known, nothing more is proposed.
+//! Detects divergence by comparing state digests between nodes: equal revisions must have equal
+//! digests. A node that is in the minority must stop. If there is no known majority, nothing more
+//! is proposed.
 
 use crate::limits::{DIGEST_INTERVAL, DIGESTS_MAX, DIGESTS_PER_PULSE_MAX};
 use crate::member::NodeId;
@@ -8,7 +9,7 @@ use ledger::model::Revision;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// The digests of this node and what others said theirs were.
+/// This node's recent digests, and those reported by its peers.
 #[derive(Default)]
 pub(crate) struct Digests {
     state: Mutex<State>,
@@ -16,28 +17,28 @@ pub(crate) struct Digests {
 
 #[derive(Default)]
 struct State {
-    /// The interval of revisions for which one was noted last.
+    /// The last interval of revisions for which a digest was recorded.
     noted: u64,
     own: BTreeMap<Revision, Digest>,
     others: BTreeMap<Revision, BTreeMap<NodeId, Digest>>,
 }
 
-/// What a comparison says.
+/// The result of a digest comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Verdict {
-    /// All who spoke agree.
+    /// All reported digests agree.
     Equal,
-    /// A majority of the voters agrees on another state than this node's.
+    /// A majority of the voters agrees on a state that differs from this node's.
     Minority(Revision),
-    /// Some disagree with this node, which is with the majority.
+    /// Some nodes disagree, but this node is in the majority.
     Majority,
     /// Nodes disagree and no majority of the voters is known.
     Undecided(Revision),
 }
 
 impl Digests {
-    /// An entry ended at this revision. One digest is noted for each interval, at the first entry
-    /// that ends in it: the same entry on all nodes.
+    /// Reports that an entry ended at `revision`. One digest is recorded per interval, at the first
+    /// entry that ends in it, which is the same entry on all nodes.
     pub fn ended(&self, revision: Revision, digest: impl FnOnce() -> Digest) {
         let interval = revision.0 / DIGEST_INTERVAL;
         let mut state = self.lock();
@@ -50,21 +51,21 @@ impl Digests {
         }
     }
 
-    /// The state is now a checkpoint's; what was noted before it is of no more use.
+    /// Discards this node's digests after its state was replaced by a checkpoint.
     pub fn reset(&self, revision: Revision) {
         let mut state = self.lock();
         state.noted = revision.0 / DIGEST_INTERVAL;
         state.own.clear();
     }
 
-    /// The newest digests, for others.
+    /// Returns the newest digests, to send to peers.
     pub fn newest(&self) -> Vec<(Revision, Digest)> {
         let state = self.lock();
         let newest = state.own.iter().rev().take(DIGESTS_PER_PULSE_MAX);
         newest.map(|(revision, digest)| (*revision, *digest)).collect()
     }
 
-    /// Another node has told its digests. Compares what both have.
+    /// Records a peer's digests, and compares them with this node's.
     pub fn compare(
         &self,
         from: NodeId,
@@ -86,7 +87,7 @@ impl Digests {
                 return true;
             };
             match judge(*revision, *own, theirs, voters) {
-                // Once all have said the same there is nothing more to learn.
+                // A revision can be dropped once all voters have reported the same digest.
                 Verdict::Equal => return theirs.len() + 1 < voters.len(),
                 stop @ Verdict::Minority(_) => minority = Some(stop),
                 other => verdict = other,
@@ -115,7 +116,7 @@ fn judge(
         let others = theirs.iter().filter(|(node, d)| **d == digest && voters.contains(node));
         others.count()
     };
-    // Whoever is asked is a voter or not; its own word counts for its own digest.
+    // This node counts as one vote for its own digest, whether or not it is a voter.
     if votes_for(own) + 1 >= majority {
         return Verdict::Majority;
     }
@@ -132,7 +133,7 @@ mod tests {
     #[test]
     fn the_minority_is_found() {
         let voters = [NodeId(1), NodeId(2), NodeId(3)];
-        // This node (1) has digest 7; what 2 and 3 say.
+        // This node (1) has digest 7. Each row gives the digests of nodes 2 and 3.
         let rows = [
             (Some(7), Some(7), Verdict::Equal),
             (Some(7), None, Verdict::Equal),

@@ -1,4 +1,4 @@
-//! Calling other nodes: every call is wrapped, has a deadline, and its answer is read here.
+//! Calls to other nodes: adds the peer header, enforces a deadline, and decodes the response.
 
 pub(crate) mod clocks;
 pub(crate) mod digests;
@@ -13,13 +13,13 @@ use prost::Message;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// The way to other nodes.
+/// The client for calls to other nodes.
 #[derive(Clone)]
 pub(crate) struct Peers {
     network: Arc<dyn Network>,
     pact: Pact,
     node: NodeId,
-    /// The data that the called node must have; 0 where any will do.
+    /// The store ID that the called node must have. 0 accepts any.
     store: u128,
     /// Runs the calls that continue in the background.
     pub tasks: Supervisor,
@@ -30,15 +30,15 @@ impl Peers {
         Self { network, pact, node, store: 0, tasks }
     }
 
-    /// The way to a node that has this data, and is not to answer if it has others.
+    /// Returns a client whose calls are accepted only by a node with this store ID.
     pub fn to_store(&self, store: u128) -> Self {
         Self { store, ..self.clone() }
     }
 
-    /// Calls a node and reads its answer.
+    /// Calls a node and decodes its response.
     ///
     /// # Errors
-    /// When there is none in time, or none that can be read.
+    /// Fails if there is no response in time, or it cannot be decoded.
     pub async fn call<A: Message + Default>(
         &self,
         to: &Member,
@@ -52,7 +52,7 @@ impl Peers {
         A::decode(answer).map_err(|error| Unreachable::Unknown { reason: error.to_string() })
     }
 
-    /// The network is asked to honour the deadline; that it does is not left to it.
+    /// Sends a call and enforces the deadline, without relying on the network to do so.
     async fn carry(
         &self,
         to: &Member,

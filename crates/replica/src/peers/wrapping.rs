@@ -1,27 +1,28 @@
-//! What wraps every peer call: the format, the cluster, its configuration, the caller and the data
-//! it means to reach, so that no node ever acts on the word of another cluster's, or on one that
-//! was meant for data it has lost.
+//! The header of every peer call: format, cluster id, configuration fingerprint, sender and target
+//! store id. It keeps a node from acting on a message from another cluster, or on one addressed to
+//! data that it has lost.
 
 use crate::error::PeerError;
 use crate::member::{NodeId, Pact};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use prost::Message;
 
-/// The number of the format; a node that does not know it refuses the call. What commands mean is
-/// not its matter but the feature level's, so that nodes of two releases can talk to each other.
+/// The header format version; a node rejects a version that it does not know. The meaning of
+/// commands is versioned separately, by the feature level, so that nodes of two releases can
+/// communicate.
 const FORMAT: u8 = 6;
 const BYTES: usize = 1 + 16 + 32 + 8 + 16;
 
-/// What a call says of itself.
+/// The sender and target of a peer call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Heading {
-    /// Who calls.
+    /// The sending node.
     pub from: NodeId,
-    /// The data it means to reach; 0 where any will do.
+    /// The id of the target's data store; 0 matches any.
     pub store: u128,
 }
 
-/// Wraps a message to a node with these data, or 0.
+/// Encodes a message with its header, addressed to the given store id (0 for any).
 pub(crate) fn wrap(pact: &Pact, from: NodeId, store: u128, message: &impl Message) -> Bytes {
     let mut bytes = BytesMut::with_capacity(BYTES + message.encoded_len());
     bytes.put_u8(FORMAT);
@@ -33,10 +34,10 @@ pub(crate) fn wrap(pact: &Pact, from: NodeId, store: u128, message: &impl Messag
     bytes.freeze()
 }
 
-/// The heading and the message's bytes.
+/// Returns the header and the message bytes.
 ///
 /// # Errors
-/// When the caller has nothing to say here.
+/// If the header is malformed or belongs to another cluster or configuration.
 pub(crate) fn unwrap(pact: &Pact, mut body: Bytes) -> Result<(Heading, Bytes), PeerError> {
     let malformed = |reason: &str| PeerError::Malformed { reason: reason.to_owned() };
     if body.len() < BYTES {
@@ -56,10 +57,10 @@ pub(crate) fn unwrap(pact: &Pact, mut body: Bytes) -> Result<(Heading, Bytes), P
     Ok((Heading { from, store }, body))
 }
 
-/// Reads a message.
+/// Decodes a message.
 ///
 /// # Errors
-/// [`PeerError::Malformed`] when it is none.
+/// [`PeerError::Malformed`] if decoding fails.
 pub(crate) fn read<M: Message + Default>(body: Bytes) -> Result<M, PeerError> {
     M::decode(body).map_err(|error| PeerError::Malformed { reason: error.to_string() })
 }

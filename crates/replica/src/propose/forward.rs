@@ -1,4 +1,4 @@
-//! Commands on their way from a follower to its leader.
+//! Forwards commands from a follower to the leader.
 
 use crate::codec;
 use crate::core::Core;
@@ -19,7 +19,7 @@ use tokio::sync::watch;
 /// Commands of several calls, forwarded together.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ForwardWord {
-    /// Each command, encoded.
+    /// The encoded commands.
     #[prost(bytes = "bytes", repeated, tag = "1")]
     pub commands: Vec<Bytes>,
     /// How long the sender waits for their outcomes, in milliseconds.
@@ -27,20 +27,20 @@ pub(crate) struct ForwardWord {
     pub wait_millis: u64,
 }
 
-/// What becomes of them.
+/// The leader's response to forwarded commands.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct ForwardedWord {
-    /// 0 applied, 1 this node does not lead, 2 overloaded, 3 unknown, 4 full, 5 diverged, 6 no
-    /// quorum.
+    /// The status: 0 applied, 1 not the leader, 2 overloaded, 3 outcome unknown, 4 disk full, 5
+    /// diverged, 6 no quorum.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
-    /// The outcomes, encoded, when applied.
+    /// The encoded outcomes, if the commands were applied.
     #[prost(bytes = "bytes", tag = "2")]
     pub applied: Bytes,
 }
 
 impl ForwardedWord {
-    /// An answer, on the leader's side.
+    /// Encodes the result of a proposal on the leader.
     pub fn of(answer: &Answer) -> Self {
         let kind = match answer {
             Ok(applied) => return Self { kind: 0, applied: codec::encode_applied(applied) },
@@ -75,23 +75,24 @@ impl ForwardedWord {
     }
 }
 
-/// What a forwarded group has met with.
+/// The result of forwarding a group.
 pub(crate) enum Outcome {
-    /// It was applied.
+    /// The group was applied.
     Applied(Vec<Applied>),
-    /// It was not taken: the other node does not lead, or was not reached.
+    /// The group was not accepted: the other node is not the leader, or was not reached.
     Refused,
-    /// It was not carried out, and asking again at once is of no use.
+    /// The group was not applied, and an immediate retry would not help.
     Error(ProposeError),
-    /// Nobody knows.
+    /// The group may or may not have been applied.
     Unknown,
 }
 
-/// What a leader had committed before another was elected is answered within this time.
+/// The time that an old leader still has to respond, after a new election, for commands that it had
+/// committed.
 const GRACE: Duration = Duration::from_millis(100);
 
-/// Forwards a group and waits until the last of its callers goes, or until another leader has been
-/// elected: one that lost its power or its network never answers, and nobody need wait for it.
+/// Forwards a group and waits until its last caller's deadline, or until a new leader is elected. A
+/// leader that lost power or its network never responds, so there is no point in waiting longer.
 pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) -> Returned {
     let now = Instant::now();
     let until = group.iter().map(|submission| submission.until).max().unwrap_or(now);
@@ -117,24 +118,24 @@ pub(crate) async fn forward(core: Core, leader: Member, group: Vec<Submission>) 
     Returned { group, outcome }
 }
 
-/// Returns some time after the leader of this term has a successor, which may be itself.
+/// Completes shortly after a leader is elected in a later term, which may be the same node.
 async fn replaced(mut metrics: watch::Receiver<Metrics>, term: u64) {
     let succeeded = metrics.wait_for(|now| now.current_term > term && now.current_leader.is_some());
     if succeeded.await.is_err() {
-        // This node is ending, and its callers are told by that.
+        // This node is shutting down, which notifies its callers.
         return std::future::pending().await;
     }
     tokio::time::sleep(GRACE).await;
 }
 
-/// A group that was forwarded, and what came of it.
+/// A forwarded group and its result.
 pub(crate) struct Returned {
     pub group: Vec<Submission>,
     pub outcome: Outcome,
 }
 
 impl Returned {
-    /// Tells the callers, and returns those whose commands are to be sent again.
+    /// Responds to the callers, and returns the submissions that must be sent again.
     pub fn tell(mut self) -> Vec<Submission> {
         match self.outcome {
             Outcome::Applied(mut applied) => {
@@ -160,7 +161,8 @@ impl Returned {
                 for submission in &mut self.group {
                     submission.doubt();
                 }
-                // What has an id is known again by the ledger; what has none is not sent twice.
+                // The ledger deduplicates commands that have an ID. Those without one must not be
+                // sent twice.
                 let (again, lost): (Vec<_>, Vec<_>) =
                     self.group.into_iter().partition(|submission| submission.identified);
                 for submission in lost {
@@ -172,12 +174,12 @@ impl Returned {
     }
 }
 
-/// Whether these forwarded commands can be taken: each must be readable here, or no node could
-/// apply the entry they would be part of. Says whether each has an id; none when one waits for a
-/// feature level that its sender has seen in force, and this node has not yet.
+/// Validates forwarded commands. Each must be decodable, or no node could apply its entry. Returns
+/// whether all have a request ID, or `None` if one needs a feature level that the sender has seen
+/// but this node has not yet.
 ///
 /// # Errors
-/// What is wrong with them.
+/// A description of the invalid input.
 pub(crate) fn inspect(commands: &[Bytes], in_force: FeatureLevel) -> Result<Option<bool>, String> {
     if commands.is_empty() || commands.len() > GROUP_COMMANDS_MAX + CALL_COMMANDS_MAX {
         return Err(format!("{} commands", commands.len()));
@@ -193,8 +195,8 @@ pub(crate) fn inspect(commands: &[Bytes], in_force: FeatureLevel) -> Result<Opti
     Ok(Some(identified))
 }
 
-/// The time a forwarded group may take here: a little less than its sender waits, so that the
-/// answer still reaches it.
+/// Returns the leader's time budget for a forwarded group: slightly less than the sender waits, so
+/// that the response still arrives in time.
 pub(crate) fn time_here(wait_millis: u64) -> Duration {
     Duration::from_millis(wait_millis).mul_f64(0.95)
 }

@@ -1,8 +1,9 @@
-//! The one task through which all commands of a node go: on the leader it stamps and groups them
-//! into entries, elsewhere it forwards them in groups, and while nobody leads it keeps them.
+//! The single task through which all of a node's commands pass. On the leader it groups and
+//! timestamps them into entries. On a follower it forwards them in groups. Without a leader it
+//! queues them.
 //!
-//! There is no timer: while a group is under way the next one fills, and before a group leaves
-//! everybody who is ready has had a turn to join it.
+//! There is no batching timer: the next group fills while one is in flight, and every ready task
+//! gets a chance to join a group before it is sent.
 
 pub(crate) mod forward;
 pub(crate) mod stamp;
@@ -32,7 +33,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
 
-/// What the proposer works with.
+/// The proposer's channels and shared components.
 pub(crate) struct Proposer {
     pub core: Core,
     pub waiting: Arc<Waiting>,
@@ -40,38 +41,39 @@ pub(crate) struct Proposer {
     pub back: mpsc::UnboundedReceiver<Vec<Submission>>,
 }
 
-/// What goes on while it works.
+/// The proposer's mutable state.
 struct Work {
     queue: VecDeque<Submission>,
-    /// Groups of this leader whose end is awaited: their tickets, and whether openraft took them.
+    /// The groups in flight under the current leadership. Each future yields its ticket and whether
+    /// openraft accepted it.
     groups: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
-    /// The same of former leaderships of this node.
+    /// The groups still in flight from this node's earlier terms as leader.
     former: FuturesUnordered<BoxFuture<'static, (u64, bool)>>,
     forwards: FuturesUnordered<BoxFuture<'static, Returned>>,
-    /// The term this node leads in, and its stamps there.
+    /// The term in which this node leads, and its timestamper for that term.
     stamper: Option<(u64, Stamper)>,
-    /// Nobody is asked again before this.
+    /// The earliest time at which commands are forwarded again.
     pause: Instant,
-    /// No empty passing of time is proposed before this.
+    /// The earliest time at which the next tick may be proposed.
     next_tick: Instant,
 }
 
-/// What this node is for commands just now.
+/// This node's current role in handling commands.
 enum Role {
-    /// It leads, its term has begun, and these are the voters.
+    /// This node leads and has applied an entry of its term. Holds the term and the voters.
     Leader(u64, Vec<NodeId>),
     /// Another node leads.
     Follower(Member),
-    /// Nobody leads, or it is not known who.
+    /// There is no known leader.
     Nobody,
 }
 
-/// When nothing happens, the proposer looks around after this time: clocks may have become known,
-/// or a member's address.
+/// The interval at which a blocked proposer checks again, because clock samples or a member's
+/// address may have arrived.
 const LOOK_AROUND: Duration = Duration::from_millis(20);
 
 impl Proposer {
-    /// Works until the node stops and everything that waited has its answer.
+    /// Runs until the node stops and every queued command has a response.
     pub async fn run(mut self) {
         let mut work = Work::new(Instant::now());
         let mut positions = self.core.published.positions();
@@ -120,8 +122,9 @@ impl Proposer {
         }
     }
 
-    /// Before a first group leaves, lets those who are ready on this thread hand in theirs: a call
-    /// just too late would wait for that whole group, and the next would be as small.
+    /// Yields before sending a first group, so that ready tasks on this thread can submit their
+    /// commands. A call that just misses it would wait for that whole group, and the next would be
+    /// as small.
     async fn gather(&mut self, work: &mut Work) {
         let mut waiting = 0;
         for _ in 0..GATHER_TURNS_MAX {
@@ -153,14 +156,14 @@ impl Proposer {
         }
     }
 
-    /// Sends what can be sent.
+    /// Proposes or forwards as many groups as possible.
     async fn pump(&self, role: &Role, work: &mut Work) {
         match role {
             Role::Leader(term, voters) if !self.core.gate.is_handing_over() => {
                 if work.stamper.is_none_or(|(leading, _)| leading != *term) {
                     work.stop_leading();
-                    // The ledger holds everything of earlier terms by now, so its moment is the
-                    // last one of the log.
+                    // The ledger has applied all earlier terms by now, so its timestamp is the
+                    // log's latest.
                     let last = self.core.published.position().moment;
                     let stamper = Stamper::begin(last, &self.core.clocks, voters);
                     work.stamper = stamper.map(|stamper| (*term, stamper));
@@ -183,8 +186,8 @@ impl Proposer {
         }
     }
 
-    /// Proposes one group, or the passing of time when something is due. False when there is
-    /// nothing to propose.
+    /// Proposes one group, or a tick if a timer is due. Returns false if there is nothing to
+    /// propose.
     async fn lead(&self, voters: &[NodeId], work: &mut Work) -> bool {
         let Some((term, mut stamper)) = work.stamper else {
             return false;
@@ -206,11 +209,11 @@ impl Proposer {
         let proposed = self.core.raft.client_write_ff(Proposal { entry, ticket, term }).await;
         work.groups.push(match proposed {
             Ok(written) => Box::pin(async move {
-                // Told when applied, by the one who applies. An error means that openraft did not
-                // take the group, or took it out of the log again.
+                // The state machine responds to callers when it applies the entry. An error means
+                // that openraft rejected the group, or removed it from the log.
                 (ticket, !matches!(written.await, Ok(Err(_))))
             }),
-            // Agreement has ended, and this node with it: asking again at once would never stop.
+            // Raft has stopped, and this node is stopping. Retrying without a delay would spin.
             Err(_) => Box::pin(async move {
                 tokio::time::sleep(RETRY_PAUSE).await;
                 (ticket, false)
@@ -223,7 +226,7 @@ impl Proposer {
         self.core.published.position().due.is_some_and(|due| due <= now)
     }
 
-    /// When to look around again although nothing happened.
+    /// Returns when to wake up if nothing else happens.
     fn wake(&self, role: &Role, work: &Work) -> Instant {
         let now = Instant::now();
         match role {
@@ -257,8 +260,8 @@ impl Work {
         }
     }
 
-    /// Whether a group may leave now: the first one always, another beside it only when it is
-    /// large, for each costs every node a write and a sync, whatever its size.
+    /// Returns whether a group may be proposed now. The first always may. A concurrent one must be
+    /// large, because each costs every node a write and a sync regardless of its size.
     fn may_lead_another(&self) -> bool {
         let mut commands = 0;
         let mut is_large = || {
@@ -270,7 +273,7 @@ impl Work {
         self.groups.is_empty() || (self.groups.len() < GROUPS_IN_FLIGHT_MAX && is_large())
     }
 
-    /// The next group: calls in their order, as many as fit, at least one.
+    /// Takes the next group from the queue: as many calls as fit, in order, and at least one.
     fn group(&mut self) -> Vec<Submission> {
         let now = Instant::now();
         let (mut commands, mut bytes) = (0, 0);
@@ -285,10 +288,12 @@ impl Work {
                 break;
             };
             if next.until <= now {
-                // Nobody waits for it: sent in doubt, it would come back in doubt for ever.
+                // The deadline has passed. Otherwise a submission with an unknown outcome could be
+                // retried forever.
                 next.tell(Err(ProposeError::NotReady));
             } else if next.set_out() {
-                // Who has gone meanwhile has been told that nothing was carried out.
+                // A caller that gave up meanwhile got an error that promises that nothing was
+                // applied, so its commands are skipped.
                 commands += next.commands.len();
                 bytes += next.bytes;
                 group.push(next);
@@ -306,8 +311,8 @@ impl Work {
         }
     }
 
-    /// Groups of a leadership that is over are found again by whoever applies their places, or
-    /// takes them.
+    /// Ends this node's leadership. Its groups in flight are resolved when their log positions are
+    /// applied or overwritten.
     fn stop_leading(&mut self) {
         if self.stamper.take().is_some() {
             self.former.extend(std::mem::take(&mut self.groups));
@@ -315,7 +320,7 @@ impl Work {
         self.send_forwarded_back();
     }
 
-    /// What another node forwarded goes back to it: it knows better whom to ask next.
+    /// Returns forwarded commands to their senders, which know better where to retry.
     fn send_forwarded_back(&mut self) {
         if self.queue.iter().any(|submission| submission.forwarded) {
             let (back, own): (VecDeque<_>, VecDeque<_>) =

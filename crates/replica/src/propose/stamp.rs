@@ -1,4 +1,4 @@
-//! The moments a leader stamps on its entries: never going back, never running ahead.
+//! The timestamps that a leader gives its entries. They never go backwards and never run ahead.
 
 use crate::limits::CLOCK_AHEAD_MAX;
 use crate::member::NodeId;
@@ -6,27 +6,28 @@ use crate::peers::clocks::{Clocks, plus};
 use ledger::model::Moment;
 use std::time::Duration;
 
-/// One leadership's stamps.
+/// Assigns timestamps during one term as leader.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stamper {
-    /// The last moment stamped.
+    /// The last timestamp assigned.
     last: Moment,
-    /// What the time was when this leadership began, confirmed by a quorum, and when that was.
+    /// The quorum-confirmed time at the start of the term. `base_at` is the monotonic time of that
+    /// instant.
     base: Moment,
     base_at: Duration,
 }
 
 impl Stamper {
-    /// Begins a leadership after the log's last moment. None while too few clocks are known: what
-    /// nobody confirms is not believed.
+    /// Starts timestamping after the log's last timestamp. Returns `None` until enough clocks are
+    /// known to confirm the time.
     pub fn begin(last: Moment, clocks: &Clocks, voters: &[NodeId]) -> Option<Self> {
         let quorum = clocks.quorum(voters)?;
         let base = last.max(clocks.own().min(quorum));
         Some(Self { last, base, base_at: clocks.monotonic() })
     }
 
-    /// The next moment: the clock's, unless that is before the last one, or ahead of what has
-    /// elapsed or of what a quorum's clocks show by more than the bound.
+    /// Returns the next timestamp: the local time, but not before the last timestamp, and not ahead
+    /// of the elapsed time or the quorum time by more than the limit.
     pub fn stamp(&mut self, clocks: &Clocks, voters: &[NodeId]) -> Moment {
         let elapsed = clocks.monotonic().saturating_sub(self.base_at);
         let by_elapsed = plus(plus(self.base, elapsed), CLOCK_AHEAD_MAX);
@@ -59,12 +60,12 @@ mod tests {
     fn stamps_follow_the_clock_within_bounds() {
         let year = 31_536_000;
         let ahead = CLOCK_AHEAD_MAX.as_secs();
-        // Last moment of the log, own clock, others' clocks, the first stamp.
+        // (last timestamp in the log, own time, peers' time, expected first timestamp)
         let rows = [
             (0, 1_000, 1_000, 1_000),
             (2_000, 1_000, 1_000, 2_000),
             (0, 1_000 + year, 1_000, 1_000 + ahead),
-            // A cluster that slept for a year wakes up in the present.
+            // A cluster that was down for a year resumes at the current time.
             (1_000, 1_000 + year, 1_000 + year, 1_000 + year),
         ];
         for (last, own, others, expected) in rows {

@@ -1,4 +1,5 @@
-//! The checkpoints' one worker: writes new ones, takes others' in, restores ledgers from them.
+//! The single checkpoint worker: writes checkpoints, installs those from peers, and restores
+//! ledgers from them.
 
 use crate::checkpoint::{self, Restoration, RestorationError};
 use crate::raft::snapshot::{AboutWord, Meta};
@@ -13,32 +14,32 @@ use store::StoreError;
 use store::checkpoint::{Checkpoint, CheckpointReader, Checkpoints, Chunk, Hash};
 use tokio::sync::oneshot;
 
-/// What the worker is asked to do.
+/// A request to the checkpoint worker.
 pub(crate) enum Order {
-    /// Write a checkpoint of this ledger, which stands at this place of the log; the reply is the
-    /// newest there is, which is this one or one that stands further.
+    /// Write a checkpoint of this ledger at this log position. The reply is the newest checkpoint:
+    /// this one, or one at a later position.
     Write(Arc<View>, PlaceWord, Reply<Arc<Checkpoint>>),
-    /// Begin to take in the checkpoint of this manifest; the reply names the chunks to send. Asked
-    /// again, it goes on where it was.
+    /// Start or resume installing the checkpoint with this manifest. The reply lists the missing
+    /// chunks.
     Begin(Bytes, Reply<Vec<Hash>>),
-    /// Take in one chunk.
+    /// Store one chunk.
     Accept(Hash, Bytes, Reply<()>),
-    /// Restore the ledger of the checkpoint of this manifest, whose chunks are all here.
+    /// Restore the ledger from the checkpoint with this manifest. All its chunks must be present.
     Restore(Bytes, Reply<Box<Ledger>>),
-    /// Make the checkpoint of this manifest, whose chunks are all here, the newest.
+    /// Make the checkpoint with this manifest the newest. All its chunks must be present.
     Finish(Bytes, Reply<Arc<Checkpoint>>),
 }
 
-/// Where an answer goes.
+/// The channel for a request's result.
 pub(crate) type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 
-/// Why an order was not carried out.
+/// The reason why a request failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Failure {
-    /// There is no room on the disk; try again.
+    /// The disk is full. The request can be retried.
     #[error("the disk is full")]
     Full,
-    /// Anything else.
+    /// Any other error.
     #[error("{0}")]
     Other(String),
 }
@@ -46,7 +47,7 @@ pub(crate) enum Failure {
 pub(crate) struct CheckpointWorker {
     checkpoints: Checkpoints,
     fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
-    /// Whether `fatal` was told that a sync has failed.
+    /// Whether a failed sync has been reported to `fatal`.
     ended: bool,
 }
 
@@ -55,9 +56,9 @@ impl CheckpointWorker {
         Self { checkpoints, fatal, ended: false }
     }
 
-    /// Writes a checkpoint, unless one that stands as far or further is there: a peer's may have
-    /// been taken in while this one waited for the journal or for room. The newest by number is
-    /// what a restart begins with, and the log may have been purged up to the peer's.
+    /// Writes a checkpoint, unless one at the same or a later position exists. A peer's may have
+    /// been installed while this request waited for the journal or for disk space. A restart uses
+    /// the highest-numbered checkpoint, and the log may have been purged up to the peer's.
     fn write(&mut self, ledger: &Ledger, place: PlaceWord) -> Result<Arc<Checkpoint>, Failure> {
         if let Some(latest) = self.checkpoints.reader().latest() {
             let stands = AboutWord::of(&latest).map_err(Failure::Other)?.meta().last_log_id;
@@ -65,7 +66,7 @@ impl CheckpointWorker {
                 return Ok(latest);
             }
         }
-        // The slow look beside: what the ledger keeps up with every write is computed afresh.
+        // Cross-check the incrementally maintained digest by recomputing it from scratch.
         let revision = ledger.revision().0;
         if ledger.recomputed_digest() != ledger.digest() {
             (self.fatal)(Fatal::Diverged { revision });
@@ -79,8 +80,8 @@ impl CheckpointWorker {
         Ok(writer.finish(&about.encode_to_vec())?)
     }
 
-    /// Removes what the newest checkpoints do not need. It can wait: without room to move what is
-    /// still needed of old ones, the next checkpoint tries again.
+    /// Garbage-collects old checkpoints. If there is no space to move their live chunks, the next
+    /// checkpoint retries.
     fn tidy(&mut self) {
         if let Err(error) = self.checkpoints.collect() {
             tracing::warn!(%error, "old checkpoints stay for now");
@@ -90,9 +91,8 @@ impl CheckpointWorker {
         }
     }
 
-    /// A failed sync ends the node, also where it was a peer's checkpoint that could not be taken
-    /// in: nothing could be any more until the process starts again, and its leader would offer
-    /// it for ever.
+    /// Stops the node after a failed sync, including during the install of a peer's checkpoint. No
+    /// install could succeed until a restart, and the leader would retry forever.
     fn look_at_disk(&mut self) {
         if let Err(error) = self.checkpoints.check_usable()
             && !self.ended
@@ -102,7 +102,7 @@ impl CheckpointWorker {
         }
     }
 
-    /// Begins again with a checkpoint whose chunks are all here, which makes them readable.
+    /// Reopens the install of a checkpoint whose chunks are all present, which makes them readable.
     fn resume(&mut self, manifest: &[u8]) -> Result<(), Failure> {
         let missing = self.checkpoints.begin_install(manifest).map_err(Failure::other)?;
         match missing.len() {
@@ -111,8 +111,8 @@ impl CheckpointWorker {
         }
     }
 
-    /// Another leader may have begun with its own checkpoint since this one was restored, and the
-    /// journal does not lead to that one yet.
+    /// Finishes the install of this manifest. It is reopened first, because another leader may have
+    /// started sending its own checkpoint, which the journal does not match yet.
     fn finish(&mut self, manifest: &[u8]) -> Result<Arc<Checkpoint>, Failure> {
         self.resume(manifest)?;
         self.checkpoints.finish_install().map_err(Failure::other)
@@ -127,7 +127,7 @@ impl CheckpointWorker {
         let about = AboutWord::decode(meta).map_err(Failure::other)?;
         let reader = self.checkpoints.reader();
         restore(&reader, &about, chunks).map(Box::new).map_err(|error| {
-            // Chunks that were here already have rotted: they would never be asked for again.
+            // Chunks that were already on disk are corrupt, and would never be requested again.
             if let Unrestored::Unread(error) = &error
                 && let Some(fatal) = Fatal::of_reading(error)
             {
@@ -138,21 +138,21 @@ impl CheckpointWorker {
     }
 }
 
-/// Why a checkpoint gave back no ledger.
+/// The reason why a ledger could not be restored from a checkpoint.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Unrestored {
     /// A chunk could not be read.
     #[error(transparent)]
     Unread(#[from] StoreError),
-    /// What was read is no ledger.
+    /// The chunks do not form a valid ledger.
     #[error(transparent)]
     Unfit(#[from] RestorationError),
 }
 
-/// The ledger of a checkpoint whose chunks are all here.
+/// Restores the ledger from a checkpoint whose chunks are all present.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Fails if a chunk cannot be read or the checkpoint is invalid.
 pub(crate) fn restore(
     reader: &CheckpointReader,
     about: &AboutWord,
@@ -251,7 +251,7 @@ mod tests {
         ask(worker, |reply| Order::Write(ledger, place, reply)).unwrap()
     }
 
-    /// What newer checkpoints take the place of leaves the disk, whoever wrote them.
+    /// Checkpoints that newer ones replace are deleted, whichever node wrote them.
     #[test]
     fn old_checkpoints_leave() {
         let disk = MemoryDisk::new(1);
@@ -263,14 +263,14 @@ mod tests {
             let files = disk.list("checkpoints").unwrap();
             let manifests = files.iter().filter(|name| name.ends_with(".manifest")).count();
             assert!(manifests <= CHECKPOINTS_KEPT, "{files:?}");
-            // Two, and packs of which half is still needed.
+            // Two checkpoints, in packs that are at least half live.
             let size: u64 = newest.chunks.iter().map(|chunk| u64::from(chunk.length)).sum();
             assert!(disk.used_bytes() < 4 * size, "{} for {size}", disk.used_bytes());
         }
     }
 
-    /// A leader that was followed before may begin with its checkpoint while the one of another is
-    /// restored: the journal leads to the one that was restored, and that becomes the newest.
+    /// A previous leader may start sending its checkpoint while another one is being restored. The
+    /// journal matches the restored one, so that one must become the newest.
     #[test]
     fn a_sender_in_between_does_not_change_which_is_finished() {
         let mut nation = Nation::new(8);

@@ -1,4 +1,4 @@
-//! The types openraft works with here, and its settings.
+//! The openraft type configuration and settings.
 
 use crate::limits::APPEND_ENTRIES_MAX;
 use crate::raft::snapshot::SnapshotHandle;
@@ -9,7 +9,7 @@ use openraft::{AnyError, SnapshotPolicy, StorageError, StorageIOError};
 use std::fmt;
 use std::sync::Arc;
 
-/// openraft's types of this crate.
+/// This crate's openraft type configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Types;
 
@@ -32,25 +32,26 @@ pub(crate) type StoredMembership = openraft::StoredMembership<u64, Node>;
 pub(crate) type Metrics = openraft::RaftMetrics<u64, Node>;
 pub(crate) type RaftStorageError = StorageError<u64>;
 
-/// A member as the membership records it.
+/// A member, as recorded in the raft membership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Node {
-    /// Where its peers reach it.
+    /// The address at which peers reach the member.
     pub address: String,
-    /// The data it was let in with: who has others under its id has lost them, and what it voted.
+    /// The store ID that the member joined with. A node with the same ID but another store has lost
+    /// its data and its votes.
     pub store: u128,
 }
 
-/// One group of commands on its way into the log.
+/// A group of commands proposed as one log entry.
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Proposal {
     /// The encoded entry.
     pub entry: Bytes,
-    /// Whose group it is, on the node that proposed it; 0 everywhere else. It never leaves the
-    /// process, and tells the one who applies the entry who is waiting for it.
+    /// The group's ID on the proposing node, and 0 elsewhere. It never leaves the process, and
+    /// tells the state machine which callers wait for the entry.
     pub ticket: u64,
-    /// The term of the leadership that stamped it, where it has a ticket: a later leader may have
-    /// gone beyond its moment.
+    /// The term in which the entry was timestamped, if it has a ticket. A later leader may have
+    /// moved past its timestamp.
     pub term: u64,
 }
 
@@ -60,10 +61,10 @@ impl fmt::Debug for Proposal {
     }
 }
 
-/// openraft's settings.
+/// Builds openraft's settings.
 ///
 /// # Errors
-/// What contradicts itself.
+/// Fails if the settings are inconsistent.
 pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, String> {
     let election = settings.election;
     let millis = |time: std::time::Duration| u64::try_from(time.as_millis()).unwrap_or(u64::MAX);
@@ -73,27 +74,28 @@ pub(crate) fn config(settings: &Settings) -> Result<Arc<openraft::Config>, Strin
         election_timeout_min: millis(election.wait_min),
         election_timeout_max: millis(election.wait_max),
         max_payload_entries: APPEND_ENTRIES_MAX,
-        // Checkpoints are asked for by bytes and entries, see `machine`; openraft then purges.
+        // Checkpoints are triggered by log bytes and entries (see `machine`). openraft then purges
+        // the log.
         snapshot_policy: SnapshotPolicy::Never,
         max_in_snapshot_log_to_keep: settings.checkpoint.entries_kept,
-        // A follower behind the log is told by the log itself that it needs a checkpoint.
+        // A follower gets a checkpoint only when the entries that it needs have been purged.
         replication_lag_threshold: u64::MAX,
         ..openraft::Config::default()
     };
     config.validate().map(Arc::new).map_err(|error| error.to_string())
 }
 
-/// A failed write of the log, in openraft's words.
+/// Converts a failed log write to an openraft error.
 pub(crate) fn write_error(error: impl fmt::Display) -> RaftStorageError {
     StorageIOError::write_logs(AnyError::error(error.to_string())).into()
 }
 
-/// A failed read of the log, in openraft's words.
+/// Converts a failed log read to an openraft error.
 pub(crate) fn read_error(error: impl fmt::Display) -> RaftStorageError {
     StorageIOError::read_logs(AnyError::error(error.to_string())).into()
 }
 
-/// A failure of the state machine, in openraft's words.
+/// Converts a state machine failure to an openraft error.
 pub(crate) fn machine_error(error: impl fmt::Display) -> RaftStorageError {
     StorageIOError::write_state_machine(AnyError::error(error.to_string())).into()
 }

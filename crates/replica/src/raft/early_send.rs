@@ -1,29 +1,30 @@
-//! A leader's entries leave for its peers while its own disk still writes them.
+//! Sends a leader's entries to its peers while its own disk is still writing them.
 //!
-//! openraft 0.9 asks for entries to be sent only once they are synced at home. Both may happen at
-//! once, for an entry counts when a majority has synced it, whoever that is (Ongaro, "Consensus:
-//! Bridging Theory and Practice", 10.2.1). A leader that loses its power before it has them must
-//! not lead again in the same term, or it would put others in their places: guard G1.
+//! openraft 0.9 replicates entries only after they are synced locally. Both can happen in parallel,
+//! because an entry is committed once any majority has synced it (Ongaro, "Consensus: Bridging
+//! Theory and Practice", 10.2.1). A leader that loses power before it has synced them must not lead
+//! again in the same term, or it would write other entries at their indices (guard G1).
 
 use crate::raft::appends::Appends;
 use crate::raft::config::{Entry, LogId};
 use std::sync::{Arc, PoisonError, RwLock, Weak};
 use tokio::sync::Mutex;
 
-/// The ways on which entries may leave early: those of the last leaderships of this node.
+/// The append streams on which entries may be sent early: those of this node's recent terms as
+/// leader.
 #[derive(Default)]
 pub(crate) struct EarlySend(RwLock<Vec<Weak<Mutex<Appends>>>>);
 
 impl EarlySend {
-    /// A new way to a peer.
+    /// Registers a stream to a peer.
     pub fn join(&self, way: &Arc<Mutex<Appends>>) {
         let mut ways = self.0.write().unwrap_or_else(PoisonError::into_inner);
         ways.retain(|way| way.strong_count() > 0);
         ways.push(Arc::downgrade(way));
     }
 
-    /// Sends entries of this leader to every peer that waits for just these, and never waits
-    /// itself: openraft asks for all of them later, and sends what is missing then.
+    /// Sends the leader's entries to every peer that needs exactly these next. Never blocks:
+    /// openraft requests all of them later, and sends what is missing then.
     pub fn send(&self, entries: &[Entry], committed: Option<LogId>) {
         let ways = self.0.read().unwrap_or_else(PoisonError::into_inner);
         for way in ways.iter().filter_map(Weak::upgrade) {

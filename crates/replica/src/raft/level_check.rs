@@ -3,23 +3,23 @@
 use ledger::Command;
 use ledger::model::FeatureLevel;
 
-/// The first level that one of the commands waits for.
+/// Returns the first feature level that a command needs and the cluster has not reached.
 pub(crate) fn waited_for(commands: &[Command], in_force: FeatureLevel) -> Option<FeatureLevel> {
     commands.iter().find_map(|command| command.waits_for(in_force))
 }
 
-/// Whether a program that knows this level, and no higher one, can go on from the commands.
+/// Checks that a binary that supports up to level `known` can apply the commands.
 ///
 /// # Errors
-/// What it does not know.
+/// Names the unsupported level.
 pub(crate) fn check(commands: &[Command], known: FeatureLevel) -> Result<(), String> {
     commands.iter().map(Command::level).try_for_each(|level| check_one(level, known))
 }
 
-/// As [`check`], of one level.
+/// Like [`check`], for a single level.
 ///
 /// # Errors
-/// As [`check`].
+/// Same as [`check`].
 pub(crate) fn check_one(level: FeatureLevel, known: FeatureLevel) -> Result<(), String> {
     if level <= known {
         return Ok(());

@@ -1,5 +1,5 @@
-//! openraft's state machine: applies entries to the ledger, chains the journal, publishes, and
-//! answers those who wait.
+//! The raft state machine: applies entries to the ledger, extends the journal's chain, publishes
+//! the state, and responds to waiting callers.
 
 use crate::codec;
 use crate::journal::{self, Page};
@@ -21,10 +21,10 @@ use std::sync::Arc;
 use store::checkpoint::CheckpointReader;
 use tokio::sync::{Notify, mpsc, oneshot, watch};
 
-/// The state machine's surroundings.
+/// The components that the state machine uses.
 #[derive(Clone)]
 pub(crate) struct Surroundings {
-    /// The highest feature level that this node knows.
+    /// The highest feature level that this node supports.
     pub level: FeatureLevel,
     pub published: Arc<Published>,
     pub digests: Arc<Digests>,
@@ -38,7 +38,7 @@ pub(crate) struct Surroundings {
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
-/// How much of the log was applied since the last checkpoint, and what says that it is much.
+/// The amount of log applied since the last checkpoint, with a notifier for changes.
 #[derive(Default)]
 pub(crate) struct Growth {
     pub bytes: std::sync::atomic::AtomicU64,
@@ -46,27 +46,28 @@ pub(crate) struct Growth {
     pub changed: Notify,
 }
 
-/// Applies what was agreed on to the state that is published.
+/// Applies committed entries to the published state.
 pub(crate) struct Machine {
     around: Surroundings,
     last_applied: Option<LogId>,
     membership: StoredMembership,
 }
 
-/// Commands applied before others get a turn on this thread.
+/// The number of commands applied before yielding to other tasks.
 const COMMANDS_PER_TURN: usize = 1_024;
 
-/// Who is told what once it is known where the state stands.
+/// A group's submissions and their results, sent once the new position is published.
 type Told = (Vec<Submission>, Vec<Applied>);
 
 impl Machine {
-    /// The machine of the state that is published, which stands at a place in the log.
+    /// Creates the state machine for the published state at the given log position.
     pub fn new(around: Surroundings, meta: &Meta) -> Self {
         let membership = meta.last_membership.clone();
         Self { around, last_applied: meta.last_log_id, membership }
     }
 
-    /// Applies one entry: the number of its commands, and who waits for their outcomes.
+    /// Applies one entry. Returns its number of commands, and the responses for any waiting
+    /// callers.
     async fn apply_entry(
         &mut self,
         entry: Entry,
@@ -86,7 +87,8 @@ impl Machine {
                     let mut events = Vec::with_capacity(commands.len());
                     let apply = || ledger.apply(moment, &commands, &mut events);
                     let applied = catch_unwind(AssertUnwindSafe(apply))
-                        // Here, so that this node ends before anybody reads what is half changed.
+                        // Report inside the lock, so that the node stops before a reader sees
+                        // partly applied state.
                         .inspect_err(|panic| self.end(&entry.log_id, &said(&**panic)))
                         .ok()?;
                     Some((applied, self.record(ledger, commands.len(), events)))
@@ -106,8 +108,8 @@ impl Machine {
         Ok(told)
     }
 
-    /// Chains an entry's events into the journal, whose next pages they are, and keeps them for
-    /// those who watch: whoever reads a revision may watch from there on.
+    /// Adds an entry's events to the journal's chain and to the watch buffer, and returns their
+    /// pages. A reader that sees a revision can then watch from it.
     fn record(&self, ledger: &mut Ledger, commands: usize, events: Vec<Event>) -> Vec<Page> {
         let (last, moment) = (ledger.revision(), ledger.moment());
         let chained = journal::chained(ledger, commands, events);
@@ -122,12 +124,12 @@ impl Machine {
         pages
     }
 
-    /// Tells where the state stands, and then what became of their commands to those who wait.
+    /// Publishes the new position, then sends the results to the waiting callers.
     fn tell(&self, told: Vec<Told>) {
         self.around.published.moved(last(self.last_applied));
-        // Only now: whoever hears of an outcome may read it here.
+        // Respond only now, so that a caller can read its own write on this node.
         for (group, mut applied) in told {
-            // From the end, so that each takes its own part without moving the others'.
+            // Go from the end, so that splitting off each part moves no other results.
             for submission in group.into_iter().rev() {
                 let own = applied.split_off(applied.len() - submission.commands.len());
                 submission.tell(Ok(own));
@@ -140,7 +142,7 @@ impl Machine {
         machine_error(reason)
     }
 
-    /// Ends this node, which cannot apply an entry.
+    /// Stops this node because it cannot apply an entry.
     fn end(&self, at: &LogId, reason: &str) {
         tracing::error!(index = at.index, reason, "an entry could not be applied");
         (self.around.fatal)(Fatal::Apply { index: at.index, reason: reason.to_owned() });
@@ -155,7 +157,7 @@ impl Growth {
         self.changed.notify_one();
     }
 
-    /// Starts from nothing: a checkpoint was begun.
+    /// Resets the counters when a checkpoint starts.
     pub fn reset(&self) {
         let relaxed = std::sync::atomic::Ordering::Relaxed;
         self.bytes.store(0, relaxed);
@@ -163,12 +165,12 @@ impl Growth {
     }
 }
 
-/// The last applied entry, for those who know nothing of agreement.
+/// Converts the last applied log ID to a type that does not depend on openraft.
 pub(crate) fn last(applied: Option<LogId>) -> Last {
     applied.map_or_else(Last::default, |id| Last { index: id.index, term: id.leader_id.term })
 }
 
-/// What a panic said.
+/// Returns a panic's message.
 fn said(panic: &(dyn std::any::Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned())
@@ -190,7 +192,8 @@ impl RaftStateMachine<Types> for Machine {
         I::IntoIter: Send,
     {
         if self.around.waiting.is_empty() {
-            // The answer to the leader goes first: its callers wait for that, and nobody for this.
+            // Let the response to the leader go first. Its callers wait for that, while none waits
+            // for this.
             tokio::task::yield_now().await;
         }
         let mut told = Vec::new();
@@ -246,7 +249,7 @@ impl RaftStateMachine<Types> for Machine {
             self.around.published.ring.reset(revision);
             std::mem::replace(own, *ledger)
         });
-        // Only now, since it takes long: others may read meanwhile.
+        // Dropping the old ledger is slow, so do it outside the lock.
         drop(former);
         self.last_applied = meta.last_log_id;
         self.membership = meta.last_membership.clone();
@@ -255,7 +258,7 @@ impl RaftStateMachine<Types> for Machine {
         self.tell(Vec::new());
         let index = last(meta.last_log_id).index;
         self.around.waiting.jumped(index);
-        // Guard G2: the log may be purged up to the checkpoint that is durable now.
+        // Guard G2: the checkpoint is now durable, so the log may be purged up to it.
         self.around.covered.send_replace(index);
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Everything that knows openraft; nothing of it leaves this room.
+//! The integration with openraft. None of its types leaves this crate.
 
 pub(crate) mod appends;
 pub(crate) mod checkpoint_worker;

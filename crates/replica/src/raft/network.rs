@@ -1,4 +1,4 @@
-//! openraft's calls to other nodes.
+//! Implements openraft's network interface.
 
 use crate::member::{Member, NodeId};
 use crate::peers::Peers;
@@ -28,20 +28,20 @@ use std::time::Duration;
 use store::checkpoint::{Checkpoint, CheckpointReader};
 use tokio::sync::{Mutex, watch};
 
-/// Makes openraft's client for each peer.
+/// Creates openraft's client for each peer.
 pub(crate) struct NetworkFactory {
     pub peers: Peers,
     pub clocks: Arc<Clocks>,
     pub checkpoints: CheckpointReader,
     pub heartbeat: Duration,
-    /// Where new ways are made known to the log.
+    /// The registry in which new append streams are listed for early sending.
     pub early: Arc<EarlySend>,
-    /// What agreement says of itself, once it has begun.
+    /// The raft metrics, set once raft has started.
     pub metrics: Arc<OnceLock<watch::Receiver<Metrics>>>,
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
-/// openraft's way to one peer.
+/// openraft's client for one peer.
 pub(crate) struct RaftClient {
     appends: Arc<Mutex<Appends>>,
     peers: Peers,
@@ -52,27 +52,27 @@ pub(crate) struct RaftClient {
     to: Member,
 }
 
-/// A checkpoint is offered, or its installation asked for.
+/// A request that offers a checkpoint, or asks for it to be installed.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct OfferWord {
     /// The leader's vote.
     #[prost(message, optional, tag = "1")]
     pub vote: Option<VoteWord>,
-    /// Where the checkpoint stands in the log.
+    /// The checkpoint's log position.
     #[prost(message, optional, tag = "2")]
     pub place: Option<PlaceWord>,
-    /// Its manifest.
+    /// The checkpoint's manifest.
     #[prost(bytes = "bytes", tag = "3")]
     pub manifest: Bytes,
-    /// Where the leader is called: it may have joined after the checkpoint was taken.
+    /// The leader's address. The leader may have joined after the checkpoint was taken.
     #[prost(string, tag = "4")]
     pub leader_address: String,
 }
 
-/// Chunks that are still to be sent.
+/// The chunks that the receiver still needs.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct MissingWord {
-    /// Their hashes, some at a time.
+    /// The hashes of some of the missing chunks.
     #[prost(bytes = "bytes", repeated, tag = "1")]
     pub hashes: Vec<Bytes>,
 }
@@ -86,21 +86,21 @@ pub(crate) struct ChunkWord {
     pub bytes: Bytes,
 }
 
-/// How far an installation has come.
+/// The status of a checkpoint install.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct InstalledWord {
-    /// The node's vote, once all is installed.
+    /// The receiver's vote, set once the install is complete.
     #[prost(message, optional, tag = "1")]
     pub vote: Option<VoteWord>,
 }
 
-/// Nothing more to say.
+/// An empty response.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct DoneWord {}
 
-/// How long one step of sending a checkpoint may take.
+/// The timeout of each call while sending a checkpoint.
 const STEP: Duration = Duration::from_secs(5);
-/// How often it is asked whether an installation is complete.
+/// The interval for polling whether an install is complete.
 const INSTALL_PAUSE: Duration = Duration::from_millis(50);
 
 type CallError = RPCError<u64, Node, RaftError<u64>>;
@@ -128,7 +128,7 @@ impl RaftNetworkFactory<Types> for NetworkFactory {
 
 fn unreachable(error: &Unreachable) -> CallError {
     match error {
-        // openraft waits for its backoff before it tries this peer again.
+        // openraft backs off before it retries this peer.
         Unreachable::NotSent { .. } => RPCError::Unreachable(RaftUnreachable::new(error)),
         Unreachable::Unknown { .. } => RPCError::Network(NetworkError::new(error)),
     }
@@ -178,17 +178,17 @@ impl RaftNetwork<Types> for RaftClient {
         }
     }
 
-    /// Shorter than an election, so that a follower that comes back hears of its leader first.
+    /// Shorter than an election timeout, so that a returning follower hears from its leader first.
     fn backoff(&self) -> Backoff {
         Backoff::new(std::iter::repeat(self.heartbeat))
     }
 }
 
 impl RaftClient {
-    /// Says that it leads while a checkpoint is under way: openraft sends a node nothing else in
-    /// that time, and a voter that hears nothing stands for election and unseats its leader. Ends
-    /// when the peer knows a newer one: openraft lets a former leader go on sending, and a node to
-    /// which two offer different checkpoints would never install either.
+    /// Sends heartbeats during a checkpoint transfer. openraft sends a node nothing else meanwhile,
+    /// and a voter without heartbeats would start an election and unseat its leader. Returns when
+    /// the peer knows a newer leader: openraft lets a former leader keep sending, and a node that
+    /// is offered two different checkpoints would never install either.
     async fn keep_leading(&self, vote: Vote) -> Unreachable {
         let word = AppendWord { vote: Some(vote.into()), ..AppendWord::default() };
         loop {
@@ -203,13 +203,13 @@ impl RaftClient {
         }
     }
 
-    /// Where this node is called, as the membership has it.
+    /// Returns this node's address from the membership.
     fn own_address(&self) -> Option<String> {
         let metrics = self.metrics.get()?.borrow();
         members::member(&metrics, metrics.id).map(|own| own.address)
     }
 
-    /// Sends the chunks that the peer does not have, and waits until it has installed them.
+    /// Sends the chunks that the peer lacks, and waits until it has installed the checkpoint.
     async fn send(
         &self,
         vote: Vote,
@@ -246,7 +246,7 @@ impl RaftClient {
         let not_sent = |reason: String| Unreachable::NotSent { reason };
         let key = hash[..].try_into().map_err(|_| not_sent(String::from("a hash has 32 bytes")))?;
         let bytes = self.checkpoints.chunk(&key).map_err(|error| {
-            // It would be offered for ever, and never be taken in.
+            // A corrupt checkpoint would be offered forever and never be installed.
             if let Some(fatal) = Fatal::of_reading(&error) {
                 (self.fatal)(fatal);
             }

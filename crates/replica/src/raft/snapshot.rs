@@ -1,4 +1,5 @@
-//! Checkpoints in openraft's hands: built beside applying, offered to others, taken from others.
+//! Checkpoints as openraft snapshots: built concurrently with applying, sent to peers, and received
+//! from them.
 
 use crate::checkpoint::identity_keys::Fingerprints;
 use crate::journal;
@@ -16,31 +17,31 @@ use tokio::sync::{mpsc, oneshot, watch};
 
 pub(crate) type Meta = SnapshotMeta<u64, Node>;
 
-/// A checkpoint as it passes through openraft.
+/// A checkpoint, as passed through openraft.
 #[derive(Debug)]
 pub(crate) enum SnapshotHandle {
-    /// One that is on this node's disk.
+    /// A checkpoint on this node's disk.
     Stored(Arc<Checkpoint>),
-    /// One that has come from a peer: all chunks of this manifest are here, and the journal up to
-    /// its ledger.
+    /// A checkpoint received from a peer. All chunks of the manifest are present, as is the journal
+    /// up to its ledger.
     Received(Bytes, Box<Ledger>),
-    /// Nothing: openraft's own way of receiving is not used.
+    /// A placeholder, because openraft's own receiving mechanism is not used.
     Nothing,
 }
 
-/// What a checkpoint says beside its chunks.
+/// A checkpoint's metadata.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AboutWord {
-    /// Where it stands in the log.
+    /// The checkpoint's log position.
     #[prost(message, optional, tag = "1")]
     pub place: Option<PlaceWord>,
-    /// The ledger's numbers that belong to no record.
+    /// The ledger's encoded counters, which belong to no record.
     #[prost(bytes = "bytes", tag = "2")]
     pub ledger: Bytes,
-    /// Of a copy that was given away: whose it is, 16 bytes.
+    /// In a backup: the cluster ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub cluster: Bytes,
-    /// Of such a copy: what a journal notes that begins behind it.
+    /// In a backup: the note for a journal that starts after the checkpoint.
     #[prost(bytes = "bytes", tag = "4")]
     pub note: Bytes,
     /// In a backup: the fingerprints of the node's identity keys, by version.
@@ -49,18 +50,18 @@ pub(crate) struct AboutWord {
 }
 
 impl AboutWord {
-    /// What a checkpoint says of itself.
+    /// Decodes a checkpoint's metadata.
     pub fn of(checkpoint: &Checkpoint) -> Result<Self, String> {
         Self::decode(&checkpoint.meta[..]).map_err(|error| error.to_string())
     }
 
-    /// Where it stands.
+    /// Returns the checkpoint's log position as openraft metadata.
     pub fn meta(&self) -> Meta {
         self.place.clone().unwrap_or_default().into()
     }
 }
 
-/// Builds one checkpoint of a ledger that no longer changes.
+/// Builds one checkpoint from an immutable view of the ledger.
 pub(crate) struct Builder {
     pub view: Arc<View>,
     pub last_applied: Option<crate::raft::config::LogId>,
@@ -70,7 +71,7 @@ pub(crate) struct Builder {
     pub covered: Arc<watch::Sender<u64>>,
 }
 
-/// How long a checkpoint that found no room on the disk waits before it tries again.
+/// The delay before a checkpoint is retried when the disk is full.
 const FULL_PAUSE: Duration = Duration::from_secs(2);
 
 impl RaftSnapshotBuilder<Types> for Builder {
@@ -94,7 +95,7 @@ impl RaftSnapshotBuilder<Types> for Builder {
             }
         };
         let meta = AboutWord::of(&checkpoint).map_err(machine_error)?.meta();
-        // Guard G2: only now may the log be purged up to here.
+        // Guard G2: only now may the log be purged up to this entry.
         let index = meta.last_log_id.map_or(0, |id| id.index);
         self.covered.send_if_modified(|covered| {
             let more = index > *covered;
@@ -107,8 +108,8 @@ impl RaftSnapshotBuilder<Types> for Builder {
 }
 
 impl Builder {
-    /// What happened up to the checkpoint is durable before the checkpoint is: afterwards the log
-    /// may be purged, and the journal could not be written anew.
+    /// Makes the journal durable up to the checkpoint before the checkpoint is written. Afterwards
+    /// the log may be purged, and the journal could no longer be rebuilt.
     async fn sync_journal(&self) -> Result<(), RaftStorageError> {
         let (done, answer) = oneshot::channel();
         self.journal.send(journal::Order::Sync(done)).await.map_err(machine_error)?;

@@ -1,4 +1,4 @@
-//! Commands of one call on their way, and the room they take while they wait.
+//! The pending commands of one call, and their share of the proposal queue.
 
 use crate::error::ProposeError;
 use crate::limits::{OVERLOADED_RETRY, QUEUE_BYTES_MAX, QUEUE_COMMANDS_MAX};
@@ -9,41 +9,41 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, AtomicUsize, Ordering};
 use tokio::sync::oneshot;
 
-/// What becomes of a call.
+/// The result of a call.
 pub(crate) type Answer = Result<Vec<Applied>, ProposeError>;
 
-/// The commands of one call: they stay together and have one answer.
+/// The commands of one call. They stay together and get one response.
 pub(crate) struct Submission {
     /// Each command, encoded.
     pub commands: Vec<Bytes>,
-    /// Their bytes.
+    /// Their total size in bytes.
     pub bytes: usize,
-    /// Whether each has an id by which the ledger knows it again, so that it may be sent twice.
+    /// Whether every command has a request id for deduplication, so that resending is safe.
     pub identified: bool,
-    /// Whether it came from another node, which keeps it and asks again if need be.
+    /// Whether another node forwarded the call. That node retains it and retries if necessary.
     pub forwarded: bool,
-    /// When nobody waits for it any more.
+    /// The caller's deadline.
     pub until: Instant,
-    /// Whether an earlier attempt may have been carried out.
+    /// Whether an earlier attempt may have been applied.
     uncertain: bool,
     stage: Stage,
     answer: oneshot::Sender<Answer>,
     _room: Room,
 }
 
-/// How far a call has come, shared by the one who waits and the one who carries it on.
+/// A call's progress, shared between the waiting caller and the task that sends it.
 #[derive(Clone, Debug)]
 pub(crate) struct Stage(Arc<AtomicU8>);
 
-/// It waits, and nothing of it has left this node.
+/// Queued; nothing has left this node.
 const WAITING: u8 = 0;
-/// It may be carried out by now.
+/// Sent; it may already have been applied.
 const UNDER_WAY: u8 = 1;
-/// Its caller has gone before it left, and it never will.
+/// The caller gave up before it was sent, so it will never be sent.
 const ABANDONED: u8 = 2;
 
 impl Stage {
-    /// Gives up. True when nothing was carried out and nothing will be.
+    /// Abandons the call. Returns true if nothing was applied and nothing will be.
     pub fn abandon(&self) -> bool {
         let change =
             self.0.compare_exchange(WAITING, ABANDONED, Ordering::AcqRel, Ordering::Acquire);
@@ -52,7 +52,7 @@ impl Stage {
 }
 
 impl Submission {
-    /// A call and where its answer comes; none when there is no room.
+    /// Creates a submission, its progress handle and the receiver for its response.
     pub fn new(
         room: Room,
         commands: Vec<Bytes>,
@@ -77,42 +77,42 @@ impl Submission {
         (submission, stage, receiver)
     }
 
-    /// Takes it on its way. False when its caller has gone.
+    /// Marks the call as in flight. Returns false if the caller has abandoned it.
     pub fn set_out(&self) -> bool {
         self.stage.0.fetch_max(UNDER_WAY, Ordering::AcqRel) != ABANDONED
     }
 
-    /// This attempt carried out nothing of it: it waits as if it had never left, unless an earlier
-    /// attempt leaves doubt.
+    /// Marks the call as queued again after an attempt that applied nothing, unless an earlier
+    /// attempt has an unknown outcome.
     pub fn came_back(&self) {
         if !self.uncertain {
             self.stage.0.store(WAITING, Ordering::Release);
         }
     }
 
-    /// Nobody knows whether this attempt was carried out.
+    /// Records that the outcome of this attempt is unknown.
     pub fn doubt(&mut self) {
         self.uncertain = true;
     }
 
-    /// Tells the caller.
+    /// Sends the response to the caller.
     pub fn tell(self, answer: Answer) {
-        // Every other error says that nothing was carried out.
+        // Every other error guarantees that nothing was applied.
         let unknown = answer.is_err() && self.uncertain;
         let answer = if unknown { Err(ProposeError::OutcomeUnknown) } else { answer };
-        // A caller that has gone asks by request id, should it come back.
+        // A caller that has disconnected can retry with the same request id.
         drop(self.answer.send(answer));
     }
 }
 
-/// The room for commands that wait on this node.
+/// Capacity accounting for the commands queued on this node.
 #[derive(Debug, Default)]
 pub(crate) struct Waitroom {
     commands: AtomicUsize,
     bytes: AtomicUsize,
 }
 
-/// Room taken, given back when dropped.
+/// Reserved queue capacity, released on drop.
 #[derive(Debug)]
 pub(crate) struct Room {
     waitroom: Arc<Waitroom>,
@@ -121,10 +121,10 @@ pub(crate) struct Room {
 }
 
 impl Waitroom {
-    /// Takes room.
+    /// Reserves queue capacity.
     ///
     /// # Errors
-    /// [`ProposeError::Overloaded`] when there is none.
+    /// [`ProposeError::Overloaded`] if the queue is full.
     pub fn enter(self: &Arc<Self>, commands: usize, bytes: usize) -> Result<Room, ProposeError> {
         let relaxed = Ordering::Relaxed;
         let commands_before = self.commands.fetch_add(commands, relaxed);
@@ -137,7 +137,7 @@ impl Waitroom {
         Ok(room)
     }
 
-    /// Commands that wait.
+    /// Returns the number of queued commands.
     pub fn commands(&self) -> usize {
         self.commands.load(Ordering::Relaxed)
     }

@@ -1,8 +1,8 @@
-//! Who waits for which entry of the log, on the node that proposed it.
+//! Tracks which callers wait for which log entry, on the node that proposed it.
 //!
-//! A group gets a ticket. openraft gives it its place in the log; the one who applies that place
-//! finds the group again, and answers it straight away. When another leader's entry is applied in
-//! its place, the group certainly was not carried out and may be proposed again.
+//! Each group gets a ticket. openraft assigns it a log position, and the state machine looks the
+//! group up when it applies that position, and responds immediately. If another leader's entry is
+//! applied there instead, the group was certainly not applied and may be proposed again.
 
 use super::config::LogId;
 use crate::error::ProposeError;
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::mpsc;
 
-/// Groups whose outcome is awaited.
+/// The proposed groups whose outcome is pending.
 pub(crate) struct Waiting {
     state: Mutex<State>,
     back: mpsc::UnboundedSender<Vec<Submission>>,
@@ -25,13 +25,13 @@ struct State {
 }
 
 impl Waiting {
-    /// Nobody waits. Groups that may be proposed again come out of the receiver.
+    /// Creates an empty registry. The receiver yields the groups that may be proposed again.
     pub fn new() -> (Self, mpsc::UnboundedReceiver<Vec<Submission>>) {
         let (back, receiver) = mpsc::unbounded_channel();
         (Self { state: Mutex::default(), back }, receiver)
     }
 
-    /// A ticket for a group that is about to be proposed.
+    /// Registers a group that is about to be proposed, and returns its ticket.
     pub fn ticket(&self, group: Vec<Submission>) -> u64 {
         let mut state = self.lock();
         state.last_ticket += 1;
@@ -40,12 +40,12 @@ impl Waiting {
         ticket
     }
 
-    /// Whether nobody waits.
+    /// Returns whether no group is pending.
     pub fn is_empty(&self) -> bool {
         self.lock().groups.is_empty()
     }
 
-    /// The group has this place in the log.
+    /// Records the log position of a group.
     pub fn placed(&self, ticket: u64, log_id: &LogId) {
         if ticket == 0 {
             return;
@@ -54,7 +54,7 @@ impl Waiting {
         assert!(former.is_none(), "a place is free again only after a truncation or a purge");
     }
 
-    /// The group that waits for the entry at this place, which is now applied.
+    /// Removes and returns the group that waits for the entry just applied, if any.
     pub fn applied(&self, log_id: &LogId) -> Option<Vec<Submission>> {
         let mut state = self.lock();
         let (placed, ticket) = state.places.remove(&log_id.index)?;
@@ -67,7 +67,7 @@ impl Waiting {
         None
     }
 
-    /// openraft did not take the group, or took it out of the log again.
+    /// Requeues a group that openraft rejected or removed from the log.
     pub fn withdrawn(&self, ticket: u64) {
         let mut state = self.lock();
         let group = state.groups.remove(&ticket);
@@ -78,8 +78,8 @@ impl Waiting {
         }
     }
 
-    /// The log was cut off before this index. Whether what stood there is carried out is unknown:
-    /// of five voters another may have it, and lead.
+    /// Handles a truncation of the log from `index`. The outcome of those groups is unknown: with
+    /// five voters, another node may have them and become the leader.
     pub fn truncated(&self, index: u64) {
         let mut state = self.lock();
         let places = state.places.split_off(&index);
@@ -89,8 +89,8 @@ impl Waiting {
         self.doubt(groups.into_iter().flatten().collect());
     }
 
-    /// A checkpoint took the place of all entries up to this one: whether the groups placed there
-    /// were among them is unknown.
+    /// Handles a checkpoint that replaced all entries up to `index`. Whether it includes the groups
+    /// at those positions is unknown.
     pub fn jumped(&self, index: u64) {
         let mut state = self.lock();
         let mut groups = Vec::new();
@@ -105,7 +105,8 @@ impl Waiting {
         self.doubt(groups);
     }
 
-    /// What may have been carried out: what has an id is proposed again, for the ledger knows it.
+    /// Handles groups with an unknown outcome. Submissions with request IDs are proposed again,
+    /// because the ledger deduplicates them.
     fn doubt(&self, mut groups: Vec<Submission>) {
         for submission in &mut groups {
             submission.doubt();
@@ -124,7 +125,7 @@ impl Waiting {
         for submission in &group {
             submission.came_back();
         }
-        // Without a proposer the node is stopping; dropping the group tells the callers.
+        // Without a proposer the node is stopping, and dropping the group notifies its callers.
         drop(self.back.send(group));
     }
 

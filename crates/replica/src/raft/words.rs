@@ -1,5 +1,5 @@
-//! openraft's words as messages, for the log, for checkpoints and for peers. Unknown fields are
-//! skipped; numbers of fields are never used again.
+//! Protobuf messages for openraft's types, used in the log, in checkpoints and between peers.
+//! Unknown fields are skipped, and field numbers are never reused.
 
 use crate::raft::config::{Entry, LogId, Node, Proposal, StoredMembership, Types, Vote};
 use bytes::Bytes;
@@ -8,7 +8,7 @@ use openraft::{CommittedLeaderId, EntryPayload, Membership, SnapshotMeta};
 use prost::{Message, Oneof};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Where an entry stands: index, and the leader that put it there.
+/// A log ID: an entry's index, and the leader that created it.
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(crate) struct LogIdWord {
     #[prost(uint64, tag = "1")]
@@ -39,14 +39,14 @@ pub(crate) struct MemberWord {
     pub address: String,
 }
 
-/// A node, and the data it was let in with.
+/// A member and the store ID that it joined with.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct RecordWord {
     #[prost(uint64, tag = "1")]
     pub id: u64,
     #[prost(string, tag = "2")]
     pub address: String,
-    /// 16 bytes.
+    /// The store ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "3")]
     pub store: Bytes,
 }
@@ -58,7 +58,7 @@ pub(crate) struct VotersWord {
     pub ids: Vec<u64>,
 }
 
-/// The members: one set of voters, or two while it changes.
+/// The membership: one set of voters, or two during a change.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct MembershipWord {
     #[prost(message, repeated, tag = "1")]
@@ -67,7 +67,7 @@ pub(crate) struct MembershipWord {
     pub members: Vec<RecordWord>,
 }
 
-/// An entry.
+/// A log entry.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct EntryWord {
     #[prost(message, optional, tag = "1")]
@@ -76,7 +76,7 @@ pub(crate) struct EntryWord {
     pub content: Option<ContentWord>,
 }
 
-/// What an entry carries; nothing when it only begins a leader's term.
+/// An entry's payload. Absent in the blank entry that starts a leader's term.
 #[derive(Clone, PartialEq, Oneof)]
 pub(crate) enum ContentWord {
     #[prost(bytes = "bytes", tag = "2")]
@@ -85,7 +85,7 @@ pub(crate) enum ContentWord {
     Membership(MembershipWord),
 }
 
-/// Entries or a heartbeat.
+/// An append request, with entries or as a heartbeat.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AppendWord {
     #[prost(message, optional, tag = "1")]
@@ -98,10 +98,10 @@ pub(crate) struct AppendWord {
     pub entries: Vec<EntryWord>,
 }
 
-/// What a follower answers to them.
+/// A follower's response to an append request.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AppendedWord {
-    /// 1 all, 2 a part, 3 conflict, 4 a higher vote is known.
+    /// The result: 1 success, 2 partial success, 3 conflict, 4 higher vote.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
     #[prost(message, optional, tag = "2")]
@@ -113,7 +113,7 @@ pub(crate) struct AppendedWord {
     pub clock: u64,
 }
 
-/// A candidate's call.
+/// A candidate's vote request.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct AskVoteWord {
     #[prost(message, optional, tag = "1")]
@@ -122,7 +122,7 @@ pub(crate) struct AskVoteWord {
     pub last: Option<LogIdWord>,
 }
 
-/// What it is answered.
+/// The response to a vote request.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct VotedWord {
     #[prost(message, optional, tag = "1")]
@@ -133,7 +133,7 @@ pub(crate) struct VotedWord {
     pub granted: bool,
 }
 
-/// Where a checkpoint stands in the log, and who took part there.
+/// A checkpoint's log position, and the membership at that position.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct PlaceWord {
     #[prost(message, optional, tag = "1")]
@@ -195,12 +195,12 @@ impl From<RecordWord> for Node {
     }
 }
 
-/// The number of a node's data on the wire.
+/// Encodes a store ID.
 pub(crate) fn store_bytes(store: u128) -> Bytes {
     Bytes::copy_from_slice(&store.to_be_bytes())
 }
 
-/// The number of a node's data from the wire; 0, which nobody's data have, when it is none.
+/// Decodes a store ID. Invalid bytes give 0, which no store has.
 pub(crate) fn store_number(bytes: &[u8]) -> u128 {
     bytes.try_into().map_or(0, u128::from_be_bytes)
 }
@@ -227,7 +227,7 @@ impl From<&Entry> for EntryWord {
 }
 
 impl EntryWord {
-    /// The entry; none when it does not say where it stands.
+    /// Converts to an entry. Returns `None` if the log ID is missing.
     pub fn entry(self) -> Option<Entry> {
         let payload = match self.content {
             None => EntryPayload::Blank,
@@ -252,7 +252,7 @@ impl From<AppendEntriesRequest<Types>> for AppendWord {
 }
 
 impl AppendWord {
-    /// The request; none when a part of it is missing.
+    /// Converts to a request. Returns `None` if a required field is missing.
     pub fn request(self) -> Option<AppendEntriesRequest<Types>> {
         Some(AppendEntriesRequest {
             vote: self.vote?.into(),
@@ -264,7 +264,7 @@ impl AppendWord {
 }
 
 impl AppendedWord {
-    /// An answer, and the answering node's clock.
+    /// Builds the message from a response and the responding node's clock.
     pub fn new(response: &AppendEntriesResponse<u64>, clock: u64) -> Self {
         let (kind, matching, vote) = match response {
             AppendEntriesResponse::Success => (1, None, None),
@@ -275,7 +275,7 @@ impl AppendedWord {
         Self { kind, matching: matching.map(Into::into), vote: vote.map(Into::into), clock }
     }
 
-    /// The response; none when it makes no sense.
+    /// Converts to a response. Returns `None` if the message is invalid.
     pub fn response(self) -> Option<AppendEntriesResponse<u64>> {
         match (self.kind, self.vote) {
             (1, _) => Some(AppendEntriesResponse::Success),
@@ -294,7 +294,7 @@ impl From<VoteRequest<u64>> for AskVoteWord {
 }
 
 impl AskVoteWord {
-    /// The request; none without a vote.
+    /// Converts to a request. Returns `None` if the vote is missing.
     pub fn request(self) -> Option<VoteRequest<u64>> {
         Some(VoteRequest::new(self.vote?.into(), self.last.map(Into::into)))
     }
@@ -311,7 +311,7 @@ impl From<VoteResponse<u64>> for VotedWord {
 }
 
 impl VotedWord {
-    /// The response; none without a vote.
+    /// Converts to a response. Returns `None` if the vote is missing.
     pub fn response(self) -> Option<VoteResponse<u64>> {
         let vote: Vote = self.vote?.into();
         Some(VoteResponse::new(vote, self.last.map(Into::into), self.granted))

@@ -1,5 +1,5 @@
-//! The log's one writer: takes all orders that wait, writes them in order, syncs once, and then
-//! tells everybody in order. Votes take the same path. Nothing is ever announced before the sync
+//! The log's single writer. It takes all queued requests, writes them in order, syncs once, and
+//! then completes them in order. Votes take the same path. No request is completed before the sync
 //! that covers it has returned.
 
 use crate::raft::config::Types;
@@ -12,40 +12,40 @@ use store::StoreError;
 use store::log::{Log, Payload};
 use tokio::sync::oneshot;
 
-/// What the log's writer is asked to do.
+/// A request to the log writer.
 pub(crate) enum Order {
-    /// Add entries.
+    /// Append entries.
     Append {
-        /// The first one's index.
+        /// The first entry's index.
         first: u64,
-        /// Their bytes.
+        /// The encoded entries.
         entries: Vec<Payload>,
-        /// Up to where entries are committed, if that is news.
+        /// The committed mark, if it has changed.
         committed: Option<Payload>,
-        /// Who waits for them.
+        /// The callback to run once the entries are durable.
         flushed: LogFlushed<Types>,
     },
     /// Replace the vote.
     Vote(Payload, Done),
     /// Remove entries from this index on.
     Truncate(u64, Done),
-    /// Forget entries up to this index; the bytes say where that is.
+    /// Purge entries up to this index. The payload is the purge mark.
     Purge(u64, Payload, Done),
-    /// Sync, and say so: the last order before the process ends.
+    /// Sync and respond. This is the last request before the process exits.
     Finish(Done),
 }
 
-/// Who waits for an order.
+/// The channel for a request's result.
 pub(crate) type Done = oneshot::Sender<Result<(), String>>;
 
 pub(crate) struct Writer {
     log: Log,
     fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
-    /// Once something failed everything else fails: what the disk holds is unknown.
+    /// The first failure. Every later request fails too, because the disk's content is unknown.
     failed: Option<String>,
 }
 
-/// What is to be done once a batch of orders is written.
+/// The work to do once a batch of requests is written.
 #[derive(Default)]
 struct After {
     waiting: Vec<Waiting>,
@@ -92,7 +92,8 @@ impl Writer {
     fn write(&mut self, orders: Vec<Order>, after: &mut After) -> Result<(), StoreError> {
         let mut result = Ok(());
         for order in orders {
-            // After a failure the rest is only heard, so that all who wait are told.
+            // After a failure, only collect the remaining callbacks, so that every caller gets the
+            // error.
             match &result {
                 Ok(()) => result = self.carry_out(order, after),
                 Err(_) => after.waiting.push(order.waiting()),
@@ -101,7 +102,7 @@ impl Writer {
         result?;
         self.log.sync()?;
         if after.reclaim {
-            // The purge mark is durable by now; only then may its bytes leave.
+            // The purge mark is now durable, so the purged bytes may be deleted.
             self.log.reclaim()?;
         }
         Ok(())
@@ -148,7 +149,7 @@ impl Waiting {
     fn tell(self, result: Result<(), String>) {
         match self {
             Self::Flushed(flushed) => flushed.log_io_completed(result.map_err(io::Error::other)),
-            // Whoever asked may have gone; the order is carried out all the same.
+            // The caller may be gone. The request has been performed regardless.
             Self::Done(done) => drop(done.send(result)),
         }
     }

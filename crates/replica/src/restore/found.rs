@@ -1,4 +1,4 @@
-//! Writing the data of the first node of a new incarnation.
+//! Writes the data of the first node of a new incarnation.
 
 use super::{Recovery, numbers};
 use crate::checkpoint;
@@ -17,35 +17,36 @@ use store::checkpoint::Checkpoints;
 use store::disk::Disk;
 use store::journal::{Beginning, Journal, JournalOptions, JournalReader};
 
-/// The first node of a new incarnation.
+/// The parameters of a new incarnation's first node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Founding {
-    /// Its number.
+    /// The node's ID.
     pub node: NodeId,
-    /// Where its peers reach it.
+    /// The address at which peers reach the node.
     pub address: String,
-    /// The number of its new data.
+    /// The ID of the node's new store.
     pub store: u128,
-    /// The new incarnation, greater than any of what is left.
+    /// The new incarnation, which must be greater than that of every source.
     pub incarnation: u64,
-    /// The present.
+    /// The current time.
     pub now: Moment,
 }
 
 impl Recovery {
-    /// The first number that this incarnation gives out if it is restored at this moment.
+    /// Returns the first number that this incarnation would issue if restored at `now`.
     #[must_use]
     pub fn first_number(&self, incarnation: u64, now: Moment) -> u64 {
         numbers::first_number(&self.ledger, incarnation, now)
     }
 
-    /// Writes the data with which the first node starts, alone: the others join it with none.
+    /// Writes the data with which the first node starts as a single-node cluster. Other nodes join
+    /// it with empty disks.
     ///
     /// # Errors
-    /// The disk's. What was written so far is of no use then.
+    /// Fails on a disk error. The data written so far is then unusable.
     ///
     /// # Panics
-    /// When the incarnation is not greater than that of all that is left.
+    /// Panics unless the incarnation is greater than that of every source.
     pub fn found(
         mut self,
         disk: &Arc<dyn Disk>,
@@ -59,7 +60,8 @@ impl Recovery {
         let last = self.ledger.revision().0;
         let first = numbers::begin(&mut self.ledger, founding.incarnation, founding.now);
         self.ledger.adopt_newest_level();
-        // One batch covers what was lost: the chain goes on, and no revision is told of twice.
+        // One empty batch covers the lost revisions, so the chain continues and no revision is used
+        // twice.
         let head = journal.append(last + 1, first - 1, &codec::encode_events(&[]))?;
         self.ledger.seal(ledger::Journal { events: self.ledger.journal().events, head });
         journal.sync()?;
@@ -68,7 +70,7 @@ impl Recovery {
         Ok(restoration.unwrap_or_else(|| unreachable!("it was restored just now")))
     }
 
-    /// Writes the journal up to the checkpoint that all began with, or has it begin there.
+    /// Copies the journal up to the initial checkpoint, or starts a new one there.
     fn write_history(&self, journal: &mut Journal) -> Result<(), StoreError> {
         if let Some(history) = &self.history {
             match copy(history, self.base.revision, journal) {
@@ -87,7 +89,7 @@ impl Recovery {
 
     fn write_checkpoint(&self, disk: &Arc<dyn Disk>, to: &Founding) -> Result<(), StoreError> {
         let index = self.last.map_or(1, |last| last.index.max(1));
-        // Before the first term: whoever leads from now on was elected in this incarnation.
+        // Term 0 precedes all others, so every future leader is elected in this incarnation.
         let last = Some(LogIdWord { term: 0, node: 0, index });
         let (id, store) = (to.node.0, store_bytes(to.store));
         let membership = MembershipWord {
@@ -111,7 +113,7 @@ impl Recovery {
     }
 }
 
-/// Copies a journal up to a revision, link by link.
+/// Copies a journal up to a revision, verifying its chain.
 fn copy(from: &JournalReader, through: u64, to: &mut Journal) -> Result<(), StoreError> {
     let mut beginning = (*from.beginning()).clone();
     if beginning.base.revision > 0 {

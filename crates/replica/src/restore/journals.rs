@@ -1,4 +1,5 @@
-//! What journals have beyond the state, and before it.
+//! Recovers from surviving journals: the events after the recovered state, and the history before
+//! it.
 
 use super::{Opened, Recovery, RecoveryError, logs::attempt, unread};
 use crate::codec;
@@ -8,12 +9,12 @@ use ledger::model::Revision;
 use ledger::{Happening, Journal, Ledger};
 use store::journal::{Batch, JournalEnd, JournalReader, chain};
 
-/// Where a ledger's journal ends.
+/// Returns the end of a ledger's journal.
 pub(super) fn end_of(ledger: &Ledger) -> JournalEnd {
     JournalEnd { revision: ledger.revision().0, head: ledger.journal().head }
 }
 
-/// Whether a journal's chain passes here.
+/// Returns whether a journal's chain includes this revision and head.
 fn passes(journal: &JournalReader, here: JournalEnd) -> bool {
     if journal.beginning().base == here {
         return true;
@@ -26,8 +27,8 @@ fn passes(journal: &JournalReader, here: JournalEnd) -> bool {
 }
 
 impl Recovery {
-    /// Does again what the journal tells that leads on from here and goes furthest; and remembers
-    /// the one that tells most of what was before.
+    /// Replays the most advanced journal that continues the recovered state. Also selects the
+    /// journal with the longest history before the checkpoint.
     pub(super) fn redo(&mut self, opened: &[Opened]) -> Result<(), RecoveryError> {
         let journals = || opened.iter().filter_map(|one| Some((&one.name, one.journal.as_ref()?)));
         let histories = journals().filter(|(_, journal)| passes(journal, self.base));
@@ -56,7 +57,7 @@ impl Recovery {
         Ok(())
     }
 
-    /// Takes in one batch, if it is the next one; says why not.
+    /// Replays one batch if it is the next in the chain. The inner error gives the reason why not.
     fn take(&mut self, name: &str, batch: Batch) -> Result<Result<(), String>, RecoveryError> {
         let (revision, journal) = (self.ledger.revision().0, self.ledger.journal());
         let Batch { first, last, head, payload } = batch;

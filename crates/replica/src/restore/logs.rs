@@ -1,4 +1,4 @@
-//! Applying what a log holds beyond the checkpoint.
+//! Applies the entries of a surviving log after the checkpoint.
 
 use super::{Opened, Recovery, RecoveryError, unread};
 use crate::codec;
@@ -12,16 +12,16 @@ use openraft::EntryPayload;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use store::log::LogReader;
 
-/// Bytes of entries read at a time.
+/// The number of bytes of entries to read at a time.
 const READ_BYTES: u64 = 4 << 20;
 
-/// Whether a log has everything from the first entry on.
+/// Returns whether a log starts at the first entry and was never purged.
 pub(super) fn is_whole(log: &LogReader) -> bool {
     let state = log.state();
     state.first == Some(0) && state.purge.is_none()
 }
 
-/// Where a log ends that leads on from this place; nothing when it does not.
+/// Returns the last ID of a log that continues from `from`, or `None` if it does not.
 fn leads_on(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
     let state = log.state();
     let id_at = |index| {
@@ -39,9 +39,9 @@ fn leads_on(log: &LogReader, from: Option<LogId>) -> Option<LogId> {
 }
 
 impl Recovery {
-    /// Applies the log that leads on from here and goes furthest: the one with which a node would
-    /// win an election. All of it is taken, also what was not known yet to be agreed on: with the
-    /// other nodes lost, nobody can say that it was not acknowledged.
+    /// Applies the most advanced log that continues the recovered state: the one with which a node
+    /// would win an election. Entries not known to be committed are applied too, because with the
+    /// other nodes lost they may have been acknowledged.
     pub(super) fn replay(&mut self, opened: &[Opened]) -> Result<(), RecoveryError> {
         let same = opened.iter().filter(|one| one.incarnation == self.ledger.incarnation());
         let logs = same.filter_map(|one| {
@@ -81,7 +81,7 @@ impl Recovery {
         Ok(())
     }
 
-    /// Applies an entry, or leaves everything as it is and says so.
+    /// Applies an entry. Returns false, leaving the state unchanged, if that fails.
     fn apply(&mut self, moment: Moment, commands: &[Command]) -> bool {
         let mut ledger = self.ledger.clone();
         let Some(events) = attempt(|| applied(&mut ledger, moment, commands)) else { return false };
@@ -98,8 +98,8 @@ fn applied(ledger: &mut Ledger, moment: Moment, commands: &[Command]) -> Vec<Eve
     events
 }
 
-/// What a change of a ledger gives; nothing where one of the ledger's assertions fails. What was
-/// changed is thrown away then.
+/// Runs a change to a ledger. Returns `None` if one of the ledger's assertions fails, in which case
+/// the caller must discard that ledger.
 pub(super) fn attempt<T>(change: impl FnOnce() -> T) -> Option<T> {
     catch_unwind(AssertUnwindSafe(change)).ok()
 }

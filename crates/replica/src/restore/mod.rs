@@ -1,13 +1,15 @@
-//! A cluster's state put together from what is left of it, to found another incarnation.
+//! Disaster recovery: rebuilds a cluster's state from its surviving data, to bootstrap a new
+//! incarnation.
 //!
-//! Enter at [`recover`], then [`Recovery::found`]. The newest checkpoint of all comes first, be it
-//! a copy or on a disk that is left; then the log that leads on from there and goes furthest, as in
-//! an election; and where no log does, what a journal tells (`ledger::redo`).
+//! Start at [`recover`], then [`Recovery::found`]. Recovery starts from the newest checkpoint, in a
+//! backup or on a surviving disk. It then applies the most advanced log that continues from there,
+//! as an election would choose. Beyond any log, it replays a journal (`ledger::redo`).
 //!
-//! Invariants: nothing is written to what is left; only what provably continues the state is added
-//! to it (a log by the entry before, a journal by its chain); whatever is not taken is told.
+//! Invariants: the sources are never written to. Only data that provably continues the state is
+//! added: a log by its previous entry, a journal by its hash chain. Everything that is left out is
+//! reported.
 //!
-//! Absent: directories, and who may be asked to agree.
+//! Not covered here: directories, and asking the operator for confirmation.
 
 mod found;
 mod journals;
@@ -33,105 +35,109 @@ use store::disk::{Disk, OverlayDisk};
 use store::journal::{Journal, JournalOptions, JournalReader};
 use store::log::{Log, LogOptions, LogReader};
 
-/// Something that is left of a lost cluster.
+/// A surviving source of a lost cluster's data.
 pub struct Remains {
-    /// What it is called when it is spoken of.
+    /// The source's name in messages.
     pub name: String,
-    /// Where it lies; nothing is written there.
+    /// The disk that holds it, which is never written to.
     pub disk: Arc<dyn Disk>,
-    /// What it is.
+    /// The kind of source.
     pub kind: RemainsKind,
 }
 
-/// What something is that is left of a lost cluster.
+/// The kind of a recovery source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RemainsKind {
-    /// A copy that was saved apart from any node, in this directory of the disk.
+    /// A backup, in this directory of the disk.
     Copy(&'static str),
-    /// A node's data, of this incarnation of the cluster.
+    /// A node's data directory, from this incarnation of the cluster.
     Node(u64),
 }
 
-/// Why nothing is put together.
+/// The reason why recovery failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecoveryError {
-    /// A copy is not what was written.
+    /// A backup is corrupt.
     #[error("{name} is damaged: {reason}")]
     Damaged {
-        /// Which.
+        /// The source's name.
         name: String,
-        /// What is wrong with it.
+        /// A description of the corruption.
         reason: String,
     },
-    /// A newer program wrote it.
+    /// A newer version wrote the source.
     #[error("{name}: {reason}")]
     Newer {
-        /// What.
+        /// The source's name.
         name: String,
-        /// What is not known here.
+        /// The format or feature that this version does not support.
         reason: String,
     },
-    /// It is another cluster's.
+    /// A backup belongs to another cluster.
     #[error("{name} belongs to another cluster")]
     OtherCluster {
-        /// Which copy.
+        /// The backup's name.
         name: String,
     },
-    /// There is no state in any of it.
+    /// No source contains a usable state.
     #[error("there is no state to begin with: {}", problems.join("; "))]
     Nothing {
-        /// What is wrong with what there is.
+        /// The problems found in the sources.
         problems: Vec<String>,
     },
 }
 
-/// A state put together, and what it is made of.
+/// A recovered state, with a report on its sources.
 pub struct Recovery {
     ledger: Ledger,
     last: Option<LogId>,
-    /// What happened after the checkpoint that it began with.
+    /// The journal pages after the initial checkpoint.
     pages: Vec<Page>,
-    /// A journal that leads to that checkpoint.
+    /// A journal that leads up to that checkpoint.
     history: Option<JournalReader>,
-    /// Where that checkpoint stands.
+    /// The journal's end at that checkpoint.
     base: store::journal::JournalEnd,
-    /// What a journal notes that begins there, where no other one leads there.
+    /// The note for a journal that starts at the checkpoint, used if no surviving journal leads up
+    /// to it.
     note: Vec<u8>,
     found: Found,
 }
 
-/// What a state was put together from, and what is known to be missing.
+/// A report on what a state was recovered from, and what is known to be missing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// Whose checkpoint it began with; empty for none.
+    /// The name of the source of the initial checkpoint. Empty if there was none.
     pub source: String,
-    /// Where that stands.
+    /// The revision of the initial checkpoint.
     pub source_revision: Revision,
-    /// Up to where the state goes.
+    /// The revision of the recovered state.
     pub revision: Revision,
-    /// The moment of its last entry.
+    /// The timestamp of the last recovered entry.
     pub moment: Moment,
-    /// The newest incarnation of all that is left.
+    /// The highest incarnation among the sources.
     pub incarnation: u64,
-    /// Entries of a log that were applied on top.
+    /// The number of log entries applied after the checkpoint.
     pub log_entries: u64,
-    /// Those of them that were not known to be agreed on. They may have been acknowledged.
+    /// How many of those entries were not known to be committed. They may still have been
+    /// acknowledged.
     pub unconfirmed_entries: u64,
-    /// Revisions that only a journal told of.
+    /// The number of revisions recovered only from a journal.
     pub journal_revisions: u64,
-    /// Bookings of which the journal tells, at places that it does not describe.
+    /// Bookings in the journal that could not be recovered, because it does not describe their
+    /// places.
     pub lost_commitments: Vec<CommitmentId>,
-    /// What else the journal tells of without saying all: people, permissions, referrals.
+    /// The number of other events that the journal has too little detail to replay: people,
+    /// consents, referrals.
     pub lost_events: u64,
-    /// Whether the journal of what happened before comes along.
+    /// Whether the journal before the checkpoint was recovered too.
     pub has_history: bool,
     /// The fingerprints of identity keys that the backups record; older backups record none.
     pub identity_keys: Fingerprints,
-    /// What could not be read, and where.
+    /// The errors met while reading the sources.
     pub problems: Vec<String>,
 }
 
-/// What is left, opened.
+/// An opened recovery source.
 struct Opened {
     name: String,
     incarnation: u64,
@@ -141,11 +147,11 @@ struct Opened {
     journal: Option<JournalReader>,
 }
 
-/// Puts a cluster's state together. `cluster_of` gives the cluster's number at an incarnation, by
-/// which a copy is known; copies that older programs made do not say whose they are.
+/// Recovers a cluster's state. `cluster_of` returns the cluster ID of an incarnation, against which
+/// backups are checked. Backups from older versions have no cluster ID.
 ///
 /// # Errors
-/// A copy is not to be relied upon, something was written by a newer program, or there is no state.
+/// Fails if a backup is invalid, a newer version wrote a source, or there is no state.
 pub fn recover(
     remains: Vec<Remains>,
     cluster_of: &dyn Fn(u64) -> u128,
@@ -198,7 +204,7 @@ fn open(
     })
 }
 
-/// A copy has to be whole: whoever saved it relies on it.
+/// Opens a backup. It must be fully intact, because the operator relies on it.
 fn open_copy(
     name: String,
     disk: Arc<dyn Disk>,
@@ -227,7 +233,7 @@ fn open_copy(
     })
 }
 
-/// Why bytes were not understood.
+/// Converts a decoding error to a recovery error.
 fn unread(name: &str, error: &DecodeError) -> RecoveryError {
     let (name, reason) = (name.to_owned(), error.to_string());
     match error {
@@ -236,7 +242,7 @@ fn unread(name: &str, error: &DecodeError) -> RecoveryError {
     }
 }
 
-/// The state of the checkpoint that goes furthest. One that cannot be read gives way to the next.
+/// Restores the most advanced checkpoint, falling back to the next if it cannot be read.
 fn newest(opened: &[Opened], mut problems: Vec<String>) -> Result<Recovery, RecoveryError> {
     let mut candidates = Vec::new();
     for one in opened {
@@ -264,7 +270,7 @@ fn newest(opened: &[Opened], mut problems: Vec<String>) -> Result<Recovery, Reco
             Err(error) => problems.push(format!("{name}: {error}")),
         }
     }
-    // A young cluster may have a log from its beginning, and no checkpoint yet.
+    // A young cluster may have a complete log and no checkpoint yet.
     let young = opened.iter().find(|one| one.log.as_ref().is_some_and(logs::is_whole));
     match young {
         Some(one) => {
@@ -294,13 +300,13 @@ impl Recovery {
         Self { ledger, last, pages: Vec::new(), history: None, base, note, found }
     }
 
-    /// What it was put together from, and what is known to be missing.
+    /// Returns the report on what was recovered and what is known to be missing.
     #[must_use]
     pub const fn found_in(&self) -> &Found {
         &self.found
     }
 
-    /// The state.
+    /// Returns the recovered state.
     #[must_use]
     pub const fn ledger(&self) -> &Ledger {
         &self.ledger

@@ -1,17 +1,18 @@
-//! Chooses where the numbers of a restored cluster begin.
+//! Chooses the first revision and ID numbers of a restored cluster.
 //!
-//! A backup knows neither what the lost cluster gave out after it, nor what earlier restores of the
-//! same or another backup did. So the first number comes from the clock: one for each microsecond,
-//! which is several times faster than any cluster takes commands. A later restore therefore begins
-//! above everything that was given out before it. Each incarnation adds a margin for clock error.
+//! A backup knows neither which numbers the lost cluster issued after it, nor what earlier restores
+//! of this or another backup did. So the first number comes from the clock: one per microsecond,
+//! which is several times faster than any cluster accepts commands. A later restore therefore
+//! starts above every number issued before it. Each incarnation adds a margin for clock error.
 
 use crate::limits::{RESTORED_CLOCK_MARGIN_SECONDS, RESTORED_NUMBERS_EPOCH_SECONDS};
 use ledger::Ledger;
 use ledger::limits::RESTORED_AGENDAS_SKIPPED;
 use ledger::model::Moment;
 
-/// Consecutive incarnations that get separate ranges of agenda numbers from one backup. The ranges
-/// then repeat, so that a large step in the incarnation cannot use up all 32 bits.
+/// The number of consecutive incarnations that get separate ranges of agenda numbers from one
+/// backup. The ranges then repeat, so that a large step in the incarnation cannot use up all 32
+/// bits.
 const AGENDA_RANGES: u64 = 16;
 
 /// Starts the new incarnation of a ledger, and returns its first number.
@@ -23,7 +24,7 @@ pub(super) fn begin(ledger: &mut Ledger, incarnation: u64, now: Moment) -> u64 {
     first
 }
 
-/// The first revision, and the first number of bookings, referrals and consents.
+/// Returns the first revision, which is also the first number for bookings, referrals and consents.
 pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u64 {
     let numbers_since = |start: Moment, incarnations: u64| {
         // Operators choose the incarnation freely; the cap keeps numbers exact in JavaScript.
@@ -37,9 +38,10 @@ pub(super) fn first_number(ledger: &Ledger, incarnation: u64, now: Moment) -> u6
     by_clock.max(ledger.greatest_number().saturating_add(by_backup))
 }
 
-/// Agenda numbers to skip in addition to those that the lost cluster may have used. They are too
-/// short to follow the clock, so each incarnation after the backup's gets its own range. Within the
-/// first half of that range the clock separates restores that repeat an incarnation.
+/// Returns how many agenda numbers to skip, beyond those that the lost cluster may have used. They
+/// have too few bits to follow the clock, so each incarnation after the backup's gets its own
+/// range. Within the first half of that range, the clock separates restores that repeat an
+/// incarnation.
 fn extra_agendas(incarnations: u64, now: Moment) -> u32 {
     let range = u64::from(RESTORED_AGENDAS_SKIPPED);
     let earlier = incarnations.saturating_sub(1) % AGENDA_RANGES;
@@ -61,7 +63,7 @@ mod tests {
         (first, ledger.meta().next_agenda)
     }
 
-    /// Two backups of one cluster, a day apart.
+    /// Returns two backups of one cluster, a day apart.
     fn backups() -> [Ledger; 2] {
         let mut nation = Nation::new(1);
         let older = nation.ledger.clone();

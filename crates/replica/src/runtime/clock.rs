@@ -3,16 +3,16 @@
 use ledger::model::Moment;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// Tells the time. Only stamps and their guards look at it.
+/// A source of time. Only timestamping and its guards use it.
 pub trait Clock: Send + Sync {
-    /// What this node believes the time is; it may jump.
+    /// Returns this node's wall-clock time, which may jump.
     fn now(&self) -> Moment;
 
-    /// Time since some fixed point; it never jumps and never goes back.
+    /// Returns the monotonic time since an arbitrary start.
     fn monotonic(&self) -> Duration;
 }
 
-/// The machine's clock.
+/// The system clock.
 #[derive(Debug)]
 pub struct SystemClock {
     start: std::time::Instant,

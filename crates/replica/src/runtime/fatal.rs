@@ -4,76 +4,77 @@ use crate::member::NodeId;
 use crate::runtime::background::failures::PANICKED;
 use store::StoreError;
 
-/// Why a node must not go on.
+/// The reason why a node must stop.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Fatal {
-    /// The disk refused or lost something.
+    /// A disk operation failed.
     #[error("the disk failed: {reason}")]
     Disk {
-        /// What it said.
+        /// The disk error.
         reason: String,
     },
-    /// What is on the disk is not what was written. Another node serves what this one cannot.
+    /// Data on disk is corrupt. Other nodes serve in this one's place.
     #[error("the disk holds something else than was written: {reason}")]
     Damaged {
-        /// What was found, and where.
+        /// A description of the corruption and its location.
         reason: String,
     },
-    /// This node's state is not that of the majority.
+    /// This node's state differs from the majority's.
     #[error(
         "at revision {revision} this node's state differs from the majority's: \
          keep its directory for examination and rejoin under a new id"
     )]
     Diverged {
-        /// Where it was seen.
+        /// The revision at which the divergence was detected.
         revision: u64,
     },
-    /// The cluster knows this node by data that are gone: its votes are lost, and it must not vote
-    /// again under its id.
+    /// This node has lost the store that the cluster has on record. Its votes are lost, so it must
+    /// not vote again under its ID.
     #[error(
         "node {node} lost its disk: its cluster knows it by other data; \
          rejoin under a new id with `cupo cluster replace`"
     )]
     Lost {
-        /// Its number.
+        /// This node's ID.
         node: NodeId,
     },
-    /// This node's disk is older than what others know it to have held: it has forgotten what it
-    /// had acknowledged, and how it had voted.
+    /// This node's disk was rolled back to an older state than its peers have seen. It has
+    /// forgotten entries that it acknowledged, and its votes.
     #[error(
         "node {node} had entry {had} before it started, and now ends at {holds}: its disk was put \
          back to an older copy; rejoin under a new id with `cupo cluster replace`"
     )]
     WentBack {
-        /// Its number.
+        /// This node's ID.
         node: NodeId,
-        /// The last entry that another node knows it to have had.
+        /// The last entry that a peer knows this node had.
         had: u64,
-        /// The last one that it had when it started.
+        /// The last entry that this node had at startup.
         holds: u64,
     },
-    /// This node turns identifiers of people into other tokens than the members do.
+    /// This node's identity keys differ from the members', so it would derive different tokens from
+    /// people's identifiers.
     #[error(
         "its identity key {version} is not that of node {other}: one CURP would become two people"
     )]
     OtherIdentityKeys {
         /// The key's version.
         version: u32,
-        /// A node that has another one.
+        /// A node that has a different key.
         other: NodeId,
     },
     /// An assertion failed while a command was applied, or an entry could not be read.
     #[error("entry {index} could not be applied: {reason}")]
     Apply {
-        /// The entry in the log.
+        /// The entry's log index.
         index: u64,
-        /// What failed.
+        /// A description of the failure.
         reason: String,
     },
-    /// Agreement stopped by itself.
+    /// Raft stopped unexpectedly.
     #[error("agreement stopped: {reason}; the process must be started again")]
     Agreement {
-        /// What it said.
+        /// The error that raft reported.
         reason: String,
     },
     /// A background task that the node depends on has failed.
@@ -81,19 +82,20 @@ pub enum Fatal {
     Task {
         /// The task's name.
         task: &'static str,
-        /// How it failed.
+        /// A description of the failure.
         reason: String,
     },
 }
 
 impl Fatal {
-    /// A task panicked. The panic hook has already written the message and location to stderr.
+    /// Returns the error for a task that panicked. The panic hook has already written the message
+    /// and location to stderr.
     #[must_use]
     pub fn panic_in(task: &'static str) -> Self {
         Self::Task { task, reason: String::from(PANICKED) }
     }
 
-    /// Whether a node must not go on after what it met when it read from its disk.
+    /// Returns the fatal error for a failed disk read, if the failure is corruption.
     pub(crate) fn of_reading(error: &StoreError) -> Option<Self> {
         let damaged = matches!(error, StoreError::Damaged { .. });
         damaged.then(|| Self::Damaged { reason: error.to_string() })

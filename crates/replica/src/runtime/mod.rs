@@ -1,8 +1,8 @@
-//! The one place that names the async runtime: tokio, and the houses that a simulator puts its
-//! nodes in.
+//! The only module that names the async runtime: tokio, and the task groups in which a simulator
+//! runs its nodes.
 //!
-//! A house is what a machine is to a node: whatever the node starts runs in it, draws its chance
-//! from it, and ends with it in the same instant. A binary has no need of one.
+//! A task group holds all tasks of one simulated node. They share a seeded RNG and are aborted
+//! together. The production binary does not need one.
 
 pub(crate) mod background;
 pub(crate) mod clock;
@@ -22,8 +22,8 @@ use tokio::task::{AbortHandle, JoinError, JoinHandle};
 use tokio::time::error::Elapsed;
 use tokio::time::{Sleep, Timeout};
 
-/// A point on the runtime's monotonic clock, by which deadlines are given. A
-/// `std::time::Instant` converts into it.
+/// A point on the runtime's monotonic clock, used for deadlines. A `std::time::Instant` converts
+/// into it.
 pub type Instant = tokio::time::Instant;
 
 /// Runs a task without supervision. Tasks of a replica start through its `Supervisor` instead.
@@ -35,29 +35,29 @@ tokio::task_local! {
     static HOUSE: House;
 }
 
-/// Where the tasks of one simulated node run. Clones are the same house.
+/// The tasks of one simulated node. Clones share the same group.
 #[derive(Clone)]
 pub struct House(Arc<Mutex<Rooms>>);
 
 struct Rooms {
     tasks: Vec<AbortHandle>,
     chance: StdRng,
-    /// Tasks at which those that have ended are next forgotten.
+    /// The number of tasks at which finished ones are next removed.
     sweep_at: usize,
 }
 
-/// Tasks among which looking for ended ones is worth while.
+/// The minimum number of tasks before finished ones are removed.
 const SWEEP_MIN: usize = 256;
 
 impl House {
-    /// An empty house whose chance follows from `seed`.
+    /// Creates an empty group whose RNG is seeded with `seed`.
     #[must_use]
     pub fn new(seed: u64) -> Self {
         let chance = StdRng::seed_from_u64(seed);
         Self(Arc::new(Mutex::new(Rooms { tasks: Vec::new(), chance, sweep_at: SWEEP_MIN })))
     }
 
-    /// Runs a task in this house, and with it all that it starts.
+    /// Spawns a task in this group. The tasks that it spawns belong to the group too.
     pub fn spawn<T: Send + 'static>(
         &self,
         task: impl Future<Output = T> + Send + 'static,
@@ -72,7 +72,7 @@ impl House {
         handle
     }
 
-    /// The power goes: no task of this house does another step.
+    /// Aborts every task of the group immediately, as a power cut would.
     pub fn raze(&self) {
         for task in std::mem::take(&mut self.rooms().tasks) {
             task.abort();
@@ -90,17 +90,17 @@ impl fmt::Debug for House {
     }
 }
 
-/// The runtime openraft runs on: tokio, in the house of whoever starts something, if he has one.
+/// The runtime for openraft: tokio, spawning into the current task group if there is one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Runtime;
 
-/// Chance: the house's, or the thread's.
+/// The RNG of the current task group, or else of the thread.
 pub(crate) enum Chance {
     House(House),
     Thread(ThreadRng),
 }
 
-/// Tells one waiter; openraft wants to print it.
+/// A oneshot sender that implements `Debug`, as openraft requires.
 pub(crate) struct Teller<T>(oneshot::Sender<T>);
 
 impl AsyncRuntime for Runtime {

@@ -1,4 +1,4 @@
-//! What a replica is given to reach the world: clock, disk, network, threads, and a way to end.
+//! A replica's external dependencies: clock, disk, network, threads, and the fatal-error handler.
 
 use crate::history::IndexRoom;
 use crate::member::Member;
@@ -10,25 +10,25 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use std::sync::Arc;
 
-/// A replica's components. The simulator gives others than the binary does.
+/// A replica's injected dependencies. The simulator provides different ones from the binary.
 pub struct Parts {
-    /// Where log, journal and checkpoints lie.
+    /// The disk for the log, the journal and checkpoints.
     pub disk: Arc<dyn store::disk::Disk>,
-    /// Where the history lies; it can be rebuilt from the journal.
+    /// The storage of the history index, which can be rebuilt from the journal.
     pub index: Box<dyn IndexRoom>,
-    /// How peers are reached.
+    /// The transport to peers.
     pub network: Arc<dyn Network>,
-    /// What time it is.
+    /// The clock.
     pub clock: Arc<dyn Clock>,
-    /// Where blocking work runs.
+    /// The executor for blocking work.
     pub background: Arc<dyn Background>,
-    /// Called once when this node must not go on. The binary ends its process at once and its
-    /// supervisor starts it again; a node that lived on would be a zombie.
+    /// Called once when this node must stop. The binary exits immediately and its supervisor
+    /// restarts it, because a node that kept running would be a zombie.
     pub fatal: Arc<dyn Fn(Fatal) + Send + Sync>,
 }
 
 impl Parts {
-    /// Parts with real time and real threads.
+    /// Creates dependencies with the system clock and real threads.
     #[must_use]
     pub fn new(
         disk: Arc<dyn store::disk::Disk>,
@@ -41,31 +41,31 @@ impl Parts {
     }
 }
 
-/// What one node asks of another. Numbers are part of the wire's format.
+/// The kinds of RPC between nodes. The numbers are part of the wire format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u32)]
 pub enum PeerCall {
-    /// Who are you; asked before a node is let in.
+    /// A handshake, which identifies a node before it joins.
     Hello = 1,
-    /// A candidate asks for a vote.
+    /// A candidate requests a vote.
     Vote = 2,
     /// A leader sends entries or a heartbeat.
     Append = 3,
     /// A leader offers a checkpoint.
     Offer = 4,
-    /// A leader sends one chunk of it.
+    /// A leader sends one chunk of the offered checkpoint.
     Chunk = 5,
-    /// A leader asks to install what was offered.
+    /// A leader requests that the offered checkpoint be installed.
     Install = 6,
-    /// A node asks for a page of the journal.
+    /// A node requests a page of the journal.
     Journal = 7,
     /// A follower forwards commands.
     Forward = 8,
-    /// A follower asks up to where it must have applied to read the truth.
+    /// A follower requests the index that it must have applied for a linearizable read.
     ReadIndex = 9,
-    /// Clocks, digests and revisions.
+    /// Status gossip: clocks, digests and revisions.
     Pulse = 10,
-    /// A leader that goes asks another node to stand for election.
+    /// An outgoing leader asks another node to start an election.
     Elect = 11,
     /// A node asks the leader to change the membership.
     Membership = 12,
@@ -88,32 +88,33 @@ impl PeerCall {
         Self::Membership,
     ];
 
-    /// Whether it takes part in agreement, where only the data that a member came with may answer.
+    /// Returns whether this is a consensus call, which only the store that a member joined with may
+    /// handle.
     #[must_use]
     pub const fn is_of_agreement(self) -> bool {
         matches!(self, Self::Vote | Self::Append | Self::Offer | Self::Chunk | Self::Install)
     }
 
-    /// The call's number on the wire.
+    /// Returns the call's number on the wire.
     #[must_use]
     pub const fn number(self) -> u32 {
         self as u32
     }
 
-    /// The call of this number, if there is one.
+    /// Returns the call with this number, if there is one.
     #[must_use]
     pub fn from_number(number: u32) -> Option<Self> {
         Self::ALL.into_iter().find(|call| call.number() == number)
     }
 }
 
-/// Carries calls between nodes. Every call honours its deadline, whatever the peer does.
+/// The transport between nodes. Every call must honour its deadline, whatever the peer does.
 #[async_trait]
 pub trait Network: Send + Sync {
-    /// Calls `to` and waits for its answer until then.
+    /// Calls `to` and waits for its response until the deadline.
     ///
     /// # Errors
-    /// When there is no answer; the error says whether the call may have arrived.
+    /// Fails if there is no response. The error tells whether the request may have arrived.
     async fn call(
         &self,
         to: &Member,
@@ -123,19 +124,19 @@ pub trait Network: Send + Sync {
     ) -> Result<Bytes, Unreachable>;
 }
 
-/// A peer that did not answer.
+/// The error for a call that got no response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unreachable {
-    /// The call never left, or was refused before anything happened.
+    /// The request was never sent, or was rejected without any effect.
     #[error("not reached: {reason}")]
     NotSent {
-        /// Why.
+        /// The cause of the failure.
         reason: String,
     },
-    /// The call may have arrived, and what became of it is unknown.
+    /// The request may have arrived, and its outcome is unknown.
     #[error("no answer: {reason}")]
     Unknown {
-        /// Why.
+        /// The cause of the failure.
         reason: String,
     },
 }

@@ -1,5 +1,5 @@
-//! What this node shows of the replicated state: the newest view, where it stands, and what
-//! happened lately.
+//! The replicated state that this node exposes to readers: the newest view, its position, and
+//! recent events.
 
 use crate::runtime::Instant;
 use crate::settings::RingBounds;
@@ -10,29 +10,29 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::watch;
 
-/// The last applied entry; nothing before the first.
+/// The position of the last applied entry. Zero before the first.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Last {
-    /// Its index.
+    /// The entry's index.
     pub index: u64,
-    /// The term of the leader that put it there.
+    /// The term of the leader that created the entry.
     pub term: u64,
 }
 
-/// Where the state stands.
+/// The position of the applied state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Position {
     /// The last applied entry's index.
     pub index: u64,
-    /// The term of the leader that put it there.
+    /// The term of the last applied entry.
     pub term: u64,
-    /// The last applied command.
+    /// The revision of the last applied command.
     pub revision: Revision,
-    /// The last entry's moment.
+    /// The timestamp of the last applied entry.
     pub moment: Moment,
-    /// When something falls due next.
+    /// The time at which the next timer expires.
     pub due: Option<Moment>,
-    /// The feature level in force.
+    /// The current feature level.
     pub level: FeatureLevel,
 }
 
@@ -49,35 +49,35 @@ impl Position {
     }
 }
 
-/// What is published.
+/// The state that readers see.
 pub(crate) struct Published {
     state: Mutex<State>,
     position: watch::Sender<Position>,
-    /// The recent past.
+    /// The buffer of recent events.
     pub ring: Ring,
     contact: Mutex<Contact>,
 }
 
-/// The replicated state, and its picture if somebody has asked for one since it last changed.
+/// The replicated state, and a cached view if one was requested since the last change.
 ///
-/// Pictures share their records with the state, which has to copy what it changes as long as one is
-/// held. So they are made when they are asked for, and followers, whom nobody asks, copy nothing.
+/// Views share records with the state, which must copy what it modifies while one is held. So views
+/// are created on demand, and a follower without readers copies nothing.
 struct State {
     ledger: Ledger,
     view: Option<Arc<View>>,
 }
 
-/// When a leader was last confirmed, and what was committed by then.
+/// Tracks the view's freshness: when a leader was last confirmed, and what was committed by then.
 #[derive(Clone, Copy, Debug, Default)]
 struct Contact {
-    /// The state here is not older than what was committed then.
+    /// The latest time at which this state is known to have included everything committed.
     fresh: Option<Instant>,
-    /// A later confirmation, and up to where one must have applied for it to count.
+    /// A later confirmation, with the index that must be applied before it counts.
     pending: Option<(Instant, u64)>,
 }
 
 impl Published {
-    /// Publishes the state a node begins with.
+    /// Publishes a node's initial state.
     pub fn new(ledger: Ledger, last: Last, bounds: RingBounds) -> Self {
         let ring = Ring::new(bounds, ledger.revision());
         Self {
@@ -88,18 +88,18 @@ impl Published {
         }
     }
 
-    /// The newest view. Waits while an entry is being applied.
+    /// Returns the newest view. Blocks while an entry is being applied.
     pub fn view(&self) -> Arc<View> {
         let State { ledger, view } = &mut *self.lock();
         Arc::clone(view.get_or_insert_with(|| Arc::new(ledger.clone())))
     }
 
-    /// What somebody wants to know of the state at once. Cheaper than a view, which is copied from.
+    /// Reads the state under its lock. Cheaper than a view, which forces later writes to copy.
     pub fn tell<T>(&self, of: impl FnOnce(&Ledger) -> T) -> T {
         of(&self.lock().ledger)
     }
 
-    /// Changes the state, for the one who applies what was agreed on: nobody sees it in between.
+    /// Modifies the state atomically. Only the state machine calls this.
     pub fn change<T>(&self, change: impl FnOnce(&mut Ledger) -> T) -> T {
         let State { ledger, view } = &mut *self.lock();
         *view = None;
@@ -110,17 +110,17 @@ impl Published {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Where it stands.
+    /// Returns the current position.
     pub fn position(&self) -> Position {
         *self.position.borrow()
     }
 
-    /// Tells when it stands elsewhere.
+    /// Subscribes to changes of the position.
     pub fn positions(&self) -> watch::Receiver<Position> {
         self.position.subscribe()
     }
 
-    /// Tells those who wait that everything up to this entry was applied.
+    /// Notifies waiters that all entries up to `last` have been applied.
     pub fn moved(&self, last: Last) {
         let position = Position::of(&self.lock().ledger, last);
         self.position.send_replace(position);
@@ -128,11 +128,13 @@ impl Published {
         contact.settle(position.index);
     }
 
-    /// A quorum has confirmed, after `began`, that this entry is the last that was committed then.
+    /// Records that a quorum confirmed, after `began`, that `committed` was the last committed
+    /// entry.
     pub fn confirmed(&self, began: Instant, committed: u64) {
         let applied = self.position().index;
         let mut contact = self.contact.lock().unwrap_or_else(PoisonError::into_inner);
-        // An unsettled earlier one stays: replacing it for ever would never settle anything.
+        // Keep an earlier pending confirmation. If it were always replaced, a lagging node would
+        // never complete one.
         contact.pending.get_or_insert((began, committed));
         contact.settle(applied);
         if applied >= committed {
@@ -140,7 +142,7 @@ impl Published {
         }
     }
 
-    /// How old the view may be; none when no leader was ever confirmed.
+    /// Returns the view's maximum staleness, or `None` if no leader was ever confirmed.
     pub fn age(&self, now: Instant) -> Option<Duration> {
         let contact = self.contact.lock().unwrap_or_else(PoisonError::into_inner);
         contact.fresh.map(|fresh| now.saturating_duration_since(fresh))
@@ -171,7 +173,7 @@ mod tests {
         assert_eq!(published.age(at(0)), None);
         published.confirmed(at(1), 0);
         assert_eq!(published.age(at(2)), Some(Duration::from_secs(1)));
-        // Behind: 5 are committed, and nothing is applied.
+        // The node lags: 5 entries are committed, and none is applied.
         published.confirmed(at(3), 5);
         published.confirmed(at(4), 9);
         assert_eq!(published.age(at(4)), Some(Duration::from_secs(3)));

@@ -1,5 +1,5 @@
-//! What whoever watches from long ago is told comes from the journal. One thread reads it, some for
-//! each in turn, so that neither what is served nor agreement waits for it.
+//! Catch-up for watchers that start from an old revision. One thread reads the journal for each of
+//! them in turn, so that it blocks neither request handling nor consensus.
 
 use crate::codec;
 use crate::limits::{RECALLED_BYTES, RECALLED_ENTRIES};
@@ -10,19 +10,19 @@ use std::collections::VecDeque;
 use store::journal::{Batches, JournalReader};
 use tokio::sync::oneshot;
 
-/// Reads the journal for those who watch.
+/// The worker that reads the journal for watchers.
 pub(crate) struct Recaller(pub JournalReader);
 
-/// Somebody wants to know what came after a revision.
+/// A request for the events after a revision.
 pub(crate) struct Wanted {
     pub after: Revision,
-    /// Where reading for them stopped, if it has begun.
+    /// The iterator left from this watcher's previous request, if any.
     pub rest: Option<Batches>,
-    /// None when the journal does not go on from there.
+    /// The response channel. It gets `None` if the journal does not continue from that revision.
     pub told: oneshot::Sender<Option<Recalled>>,
 }
 
-/// The next entries, at least one, and where to go on.
+/// The next entries, at least one, and the iterator from which to continue.
 pub(crate) struct Recalled {
     pub entries: VecDeque<Happenings>,
     pub rest: Batches,
@@ -37,7 +37,7 @@ impl Worker for Recaller {
                 continue;
             }
             let recalled = rest.and_then(|rest| recall(rest, after));
-            // The journal may have grown since it was opened.
+            // The journal may have grown since the iterator was created.
             let recalled = recalled.or_else(|| recall(self.0.read_from(after.next().0), after));
             announcements.push(move || drop(told.send(recalled)));
         }
@@ -48,7 +48,7 @@ fn recall(mut rest: Batches, after: Revision) -> Option<Recalled> {
     let (mut entries, mut bytes, mut told) = (VecDeque::new(), 0, after);
     while entries.len() < RECALLED_ENTRIES && bytes < RECALLED_BYTES {
         let Some(Ok(batch)) = rest.next() else { break };
-        // What was compacted meanwhile must not look as if nothing had happened.
+        // Entries that were pruned meanwhile must not look like a period without events.
         if batch.first > told.next().0 {
             break;
         }

@@ -1,4 +1,4 @@
-//! The recent past in memory, for those who watch.
+//! An in-memory buffer of recent events, for watchers.
 
 use crate::settings::RingBounds;
 use ledger::Event;
@@ -6,18 +6,18 @@ use ledger::model::{Moment, Revision};
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// What happened with one entry of the log.
+/// The events of one log entry.
 #[derive(Clone, Debug)]
 pub struct Happenings {
-    /// Everything up to and including this revision is told, even where nothing happened.
+    /// The last revision that this batch covers, even if that revision has no events.
     pub through: Revision,
-    /// When.
+    /// The entry's timestamp.
     pub moment: Moment,
-    /// What, in order.
+    /// The events, in order.
     pub events: Arc<[Event]>,
 }
 
-/// What happened lately, bounded by number and by bytes.
+/// A ring buffer of recent events, limited by count and by bytes.
 pub(crate) struct Ring {
     bounds: RingBounds,
     state: Mutex<State>,
@@ -27,23 +27,23 @@ struct State {
     batches: VecDeque<(Happenings, usize)>,
     events: usize,
     bytes: usize,
-    /// The revision before the first one that is told here.
+    /// The revision just before the first buffered one.
     before: Revision,
     newest: Revision,
 }
 
-/// What a reader finds in the ring.
+/// The result of a lookup in the ring.
 pub(crate) enum Found {
     /// The next entry's events.
     Next(Happenings),
-    /// Nothing has happened since.
+    /// There are no later entries.
     Nothing,
-    /// What comes next is no longer here; what is here begins after this revision.
+    /// The next entry was evicted. The buffer starts after this revision.
     Gone(Revision),
 }
 
 impl Ring {
-    /// An empty ring of a state at a revision.
+    /// Creates an empty ring for a state at `revision`.
     pub fn new(bounds: RingBounds, revision: Revision) -> Self {
         let state = State {
             batches: VecDeque::new(),
@@ -55,7 +55,7 @@ impl Ring {
         Self { bounds, state: Mutex::new(state) }
     }
 
-    /// Adds what happened with the next entry; `bytes` is its size as it is encoded.
+    /// Adds the next entry's events. `bytes` is their encoded size.
     pub fn push(&self, happenings: Happenings, bytes: usize) {
         let mut state = self.lock();
         assert!(happenings.through > state.newest, "revisions only grow");
@@ -63,7 +63,7 @@ impl Ring {
         state.events += happenings.events.len();
         state.bytes += bytes;
         state.batches.push_back((happenings, bytes));
-        // Entries without events take room as well, so they count as one.
+        // Entries without events use memory too, so each counts as one.
         while state.events > self.bounds.events
             || state.bytes > self.bounds.bytes
             || state.batches.len() > self.bounds.events
@@ -77,7 +77,7 @@ impl Ring {
         }
     }
 
-    /// Forgets everything: the state is now another one's, at this revision.
+    /// Clears the ring after the state was replaced by one at `revision`.
     pub fn reset(&self, revision: Revision) {
         let mut state = self.lock();
         state.batches.clear();
@@ -85,7 +85,7 @@ impl Ring {
         (state.before, state.newest) = (revision, revision);
     }
 
-    /// What happened after a revision, one entry at a time.
+    /// Returns the first entry after a revision.
     pub fn after(&self, revision: Revision) -> Found {
         let state = self.lock();
         if revision >= state.newest {
@@ -101,7 +101,7 @@ impl Ring {
         }
     }
 
-    /// The newest revision told.
+    /// Returns the newest revision in the ring.
     pub fn newest(&self) -> Revision {
         self.lock().newest
     }

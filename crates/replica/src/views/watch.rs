@@ -1,5 +1,5 @@
-//! Watching what happens from a revision on: first from the journal, if it is long past, then from
-//! the ring. A reader that is too slow is cut, with the revision to resume from.
+//! Streams events after a given revision: from the journal if they are old, then from the ring
+//! buffer. A slow consumer is disconnected and gets the revision to resume from.
 
 use crate::error::WatchError;
 use crate::limits::WATCHERS_MAX;
@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use store::journal::{Batches, JournalReader};
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// Where watches begin.
+/// Creates watches and limits their number.
 #[derive(Clone)]
 pub(crate) struct Watchtower {
     published: Arc<Published>,
@@ -23,26 +23,27 @@ pub(crate) struct Watchtower {
     stopping: watch::Receiver<bool>,
 }
 
-/// What happens after a revision, entry by entry, without a gap.
+/// A gap-free stream of the events after a revision, entry by entry.
 pub struct Watch {
     tower: Watchtower,
     positions: watch::Receiver<crate::views::published::Position>,
     after: Revision,
-    /// The journal, while the ring does not reach back far enough.
+    /// Catch-up from the journal, used while the ring buffer does not reach back far enough.
     past: Past,
-    /// Whether the ring was reached: whoever falls out of it again was too slow.
+    /// Whether the watch has reached the ring buffer. Falling behind it after that means the
+    /// consumer is too slow.
     present: bool,
     _seat: Seat,
 }
 
-/// What was read of the journal for one watch.
+/// The state of one watch's catch-up from the journal.
 #[derive(Default)]
 struct Past {
-    /// Entries that are yet to be told.
+    /// Entries not yet delivered.
     entries: VecDeque<Happenings>,
-    /// Where to go on after them.
+    /// The position to continue reading from.
     rest: Option<Batches>,
-    /// More of them are being read. It stays here when whoever watches turns to something else.
+    /// A read in progress. Stored here so that it survives cancellation of the caller's future.
     coming: Option<oneshot::Receiver<Option<Recalled>>>,
 }
 
@@ -64,10 +65,10 @@ impl Watchtower {
         Self { published, journal, recall, seats: Arc::default(), stopping }
     }
 
-    /// Begins to watch what happens after a revision.
+    /// Starts watching the events after a revision.
     ///
     /// # Errors
-    /// When that is not here any more, not here yet, or too many watch.
+    /// If the revision is compacted or not yet reached, or there are too many watches.
     pub fn watch(&self, after: Revision) -> Result<Watch, WatchError> {
         let seats = self.seats.fetch_add(1, Ordering::Relaxed);
         let seat = Seat(self.seats.clone());
@@ -79,7 +80,7 @@ impl Watchtower {
         if after > newest {
             return Err(WatchError::Ahead { newest });
         }
-        // Whoever saw another incarnation may have seen what never happened here.
+        // A client of an earlier incarnation may have seen events that were lost in the restore.
         let restored = self.published.tell(|view| view.restorations().last().copied());
         if let Some(restored) = restored.filter(|restored| after.0 + 1 < restored.first) {
             return Err(WatchError::Compacted { first: Revision(restored.first) });
@@ -92,7 +93,7 @@ impl Watchtower {
         Ok(Watch { tower: self.clone(), positions, after, past, present, _seat: seat })
     }
 
-    /// Whether the journal still has what came after a revision, up to where the ring begins.
+    /// Checks that the journal covers the gap between a revision and the start of the ring buffer.
     fn leads_here(&self, after: Revision, before: Revision) -> Result<(), WatchError> {
         let kept = Revision(self.journal.beginning().base.revision);
         if kept > after {
@@ -104,16 +105,16 @@ impl Watchtower {
 }
 
 impl Watch {
-    /// What happens next; waits for it.
+    /// Waits for the next entry's events.
     ///
     /// # Errors
-    /// When the reader was too slow, or this node stops.
+    /// If the consumer was too slow, or this node is stopping.
     pub async fn next(&mut self) -> Result<Happenings, WatchError> {
         loop {
             if *self.tower.stopping.borrow() {
                 return Err(WatchError::Stopping);
             }
-            // Seen before looking, so that nothing that comes meanwhile is slept through.
+            // Mark as seen before polling, so that a concurrent update is not missed.
             self.positions.borrow_and_update();
             if let Some(next) = self.look().await? {
                 self.after = next.through;
@@ -147,7 +148,7 @@ impl Watch {
         }
     }
 
-    /// The next entry from the journal.
+    /// Returns the next entry from the journal.
     async fn recall(&mut self, before: Revision) -> Result<Happenings, WatchError> {
         let past = &mut self.past;
         loop {
@@ -170,7 +171,7 @@ impl Watch {
     }
 }
 
-/// What of an entry is later than a revision inside it.
+/// Returns the entry without its events up to and including revision `after`.
 fn from(mut happenings: Happenings, after: Revision) -> Happenings {
     let told = happenings.events.partition_point(|event| event.revision <= after);
     if told > 0 {

@@ -1,4 +1,4 @@
-//! Proposing: at any node, once, in order, whatever happens to leaders.
+//! Proposals are accepted at any node and applied once and in order, across leader failures.
 
 use crate::world::{World, command, in_seconds, pause, propose};
 use ledger::model::{RequestId, Revision};

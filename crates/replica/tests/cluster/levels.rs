@@ -1,4 +1,4 @@
-//! Nodes of different programs, and the feature level that is raised once all know it.
+//! Mixed-version clusters, and raising the feature level once all members support it.
 
 use crate::world::{World, in_seconds, member, pause};
 use ledger::model::{Author, FeatureLevel, Role};
@@ -15,7 +15,7 @@ async fn old_cluster() -> World {
     World::tuned(3, |settings| settings.level = OLD).await
 }
 
-/// Restarts a node as another program.
+/// Restarts a node as a binary that supports up to `level`.
 async fn become_program(world: &mut World, id: u64, level: FeatureLevel) {
     world.stop(id).await;
     let mut settings = world.settings(id);
@@ -29,7 +29,7 @@ async fn raise(replica: &Replica) -> Result<FeatureLevel, RaiseError> {
     replica.raise_level(OPERATOR, in_seconds(10)).await
 }
 
-/// Every file, byte for byte.
+/// Returns the contents of every file.
 fn content(disk: &MemoryDisk) -> BTreeMap<String, Vec<u8>> {
     let mut files = BTreeMap::new();
     for directory in ["node", "log", "journal", "checkpoints"] {
@@ -78,7 +78,7 @@ async fn nodes_are_upgraded_in_turn_and_back_until_the_level_is_raised() {
     world.assert_nothing_fatal();
 }
 
-/// Whether the level stands in the log or in a checkpoint.
+/// Covers a level recorded in the log and one recorded in a checkpoint.
 #[tokio::test(start_paused = true)]
 async fn an_older_program_refuses_newer_data_and_leaves_them_as_they_are() {
     let mut world = World::new(3).await;

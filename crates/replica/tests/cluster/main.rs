@@ -1,5 +1,5 @@
-//! Replicas of one process over a network and disks in memory, in simulated time: what a cluster
-//! promises, through the public interface alone.
+//! Tests the cluster's guarantees through the public interface, with in-process replicas, an
+//! in-memory network and disks, and simulated time.
 
 #[cfg(test)]
 mod agreement;

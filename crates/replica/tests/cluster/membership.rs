@@ -1,4 +1,4 @@
-//! Who takes part: joining, replacing, and who is not let in.
+//! Membership: joining, replacing, and rejected nodes.
 
 use crate::world::{PACT, World, in_seconds, member, pause, propose};
 use ledger::model::Revision;
@@ -23,7 +23,7 @@ async fn a_node_joins_after_the_log_was_purged() {
     pause(1_000).await;
     let mut watch = world.node(4).watch(Revision(0)).unwrap();
     assert_eq!(watch.next().await.unwrap().events[0].revision, Revision(1));
-    // Asking again changes nothing.
+    // Joining is idempotent.
     world.node(follower).join(member(4)).await.unwrap();
 }
 
@@ -83,19 +83,19 @@ async fn a_voter_that_lost_its_disk_needs_a_new_id() {
     world.mesh.set_cut(lost, true);
     world.start(lost).await;
     let leader = world.leader().await;
-    // Asked before it hears of its old cluster again.
+    // Try to join before the old cluster contacts the node.
     world.mesh.set_cut(lost, false);
     let error = world.node(leader).join(member(lost)).await.unwrap_err();
     assert!(matches!(error, MembershipError::Duplicate { .. }), "{error}");
     pause(2_000).await;
-    // The others called it, and it did not answer as the one it was.
+    // The peers have called it, and it detected that its data is lost.
     let fatal = world.fatal.lock().unwrap().clone();
     let told = Fatal::Lost { node: NodeId(lost) };
     assert!(!fatal.is_empty() && fatal.iter().all(|end| *end == (lost, told.clone())), "{fatal:?}");
     assert!(told.to_string().contains("rejoin under a new id with `cupo cluster replace`"));
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last, status.members.len()), (0, 0, 0), "{status:?}");
-    // Its process has ended; the same machine comes back as another node.
+    // Its process has exited; the same machine returns as a new node.
     world.stop(lost).await;
     world.start(4).await;
     world.node(leader).replace(NodeId(lost), member(4)).await.unwrap();
@@ -114,13 +114,13 @@ async fn a_voter_that_lost_its_disk_elects_nobody() {
     world.crash(lost).await;
     world.disks.remove(&lost);
     world.start(lost).await;
-    // The third has a log and asks for votes; with that of the lost one it would lead.
+    // The third node has a log and requests votes; the wiped node's vote would make it leader.
     pause(10_000).await;
     assert_ne!(world.node(third).status().role, Role::Leader);
     let status = world.node(lost).status();
     assert_eq!((status.term, status.log.last), (0, 0), "{status:?}");
     assert!(world.fatal.lock().unwrap().contains(&(lost, Fatal::Lost { node: NodeId(lost) })));
-    // With the disk of the other one there is a quorum again, and nothing is lost.
+    // The old leader's disk restores the quorum, and nothing is lost.
     world.start(leader).await;
     world.leader().await;
     world.put(third).await;
@@ -147,7 +147,7 @@ async fn a_member_with_its_data_may_have_a_new_address() {
     world.assert_nothing_fatal();
 }
 
-/// It has forgotten what it had acknowledged, and the leader that knows it goes on.
+/// The node has lost entries that it acknowledged. The leader detects this and carries on.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_went_back_to_an_older_copy_is_found_out() {
     let mut world = World::new(3).await;
@@ -167,17 +167,17 @@ async fn a_disk_that_went_back_to_an_older_copy_is_found_out() {
     world.start(old).await;
     pause(2_000).await;
     let fatal = world.fatal.lock().unwrap().clone();
-    // A process would have ended at the first one.
+    // A real process would have exited at the first fatal error.
     let told = |end: &(u64, Fatal)| end.0 == old && matches!(end.1, Fatal::WentBack { .. });
     assert!(!fatal.is_empty() && fatal.iter().all(told), "{fatal:?}");
-    // It has neither voted nor taken anything.
+    // It has neither voted nor accepted entries.
     let status = world.node(old).status();
     assert!(status.log.last < world.node(leader).status().log.last, "{status:?}");
     assert_eq!((world.leader().await, world.node(leader).status().term), (leader, term));
     world.put(leader).await;
 }
 
-/// Such a disk names no members, so its node has nobody to ask.
+/// Such a disk lists no members, so its node has no peer to query.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_went_back_to_before_its_node_joined_is_found_out() {
     let mut world = World::new(3).await;
@@ -197,7 +197,7 @@ async fn a_disk_that_went_back_to_before_its_node_joined_is_found_out() {
     world.put(1).await;
 }
 
-/// A node whose disk is its own is told nothing of the sort, however often it starts.
+/// A node with an intact disk never reports a rollback, however often it restarts.
 #[tokio::test(start_paused = true)]
 async fn a_node_that_starts_again_goes_on() {
     let mut world = World::new(3).await;
@@ -213,7 +213,7 @@ async fn a_node_that_starts_again_goes_on() {
     world.assert_nothing_fatal();
 }
 
-/// One CURP would become two people.
+/// With different keys, one CURP would map to two people.
 #[tokio::test(start_paused = true)]
 async fn a_node_with_other_identity_keys_is_not_let_in_and_does_not_return() {
     let mut world = World::tuned(3, |settings| settings.identity_keys = [(1, 7)].into()).await;

@@ -53,7 +53,7 @@ async fn a_node_that_is_cut_off_reads_only_what_is_fresh_enough() {
     node.read(stale(60), in_seconds(1)).await.unwrap();
 }
 
-/// Whoever asks whether it is ready is sent elsewhere at once.
+/// This lets readiness checks redirect clients promptly.
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_is_left_alone_soon_knows_of_no_leader() {
     let mut world = World::new(3).await;
@@ -91,12 +91,12 @@ async fn watchers_are_told_everything_once_and_resume() {
 #[tokio::test(start_paused = true)]
 async fn what_left_the_ring_comes_from_the_journal() {
     let mut world = World::tuned(1, |settings| settings.ring.events = 4).await;
-    // More than is read of the journal at once.
+    // More entries than one journal read returns.
     let last = RECALLED_ENTRIES as u64 + 40;
     for _ in 0..last {
         world.put(1).await;
     }
-    // The journal shows what is durable.
+    // The journal exposes only durable entries.
     pause(1_000).await;
     let mut watch = world.node(1).watch(Revision(3)).unwrap();
     let mut told = Vec::new();
@@ -139,7 +139,8 @@ async fn a_clock_that_is_far_off_misleads_nobody() {
     world.put(1).await;
     for hours in [6, -6] {
         world.clocks[&1].wrong_millis.store(hours * 3_600_000, Ordering::Relaxed);
-        // What its peers said counts at once, what it said itself until it is forgotten.
+        // Peers' clock readings count immediately; the node's own earlier ones count until they
+        // expire.
         pause(20_000).await;
         let [own, other] = [1, 2].map(|id| world.node(id).clock().now().micros());
         assert!(own.abs_diff(other) < 1_000_000, "{own} {other}");

@@ -1,4 +1,4 @@
-//! Clusters that lost their disks, and go on from what is left.
+//! Disaster recovery: restoring a cluster from the surviving disks and backups.
 
 use crate::world::{PACT, World, in_seconds, member, pause};
 use ledger::model::{FeatureLevel, Moment, Revision};
@@ -9,10 +9,10 @@ use store::checkpoint::Checkpoints;
 use store::disk::{Disk, MemoryDisk};
 use store::identity::{Identity, claim_identity};
 
-/// What the new incarnation agrees under.
+/// The cluster identity of the new incarnation.
 const NEXT: Pact = Pact { cluster: 8, ..PACT };
 
-/// The cluster's number at an incarnation.
+/// Returns the cluster id of an incarnation.
 fn cluster_of(incarnation: u64) -> u128 {
     PACT.cluster - 1 + u128::from(incarnation)
 }
@@ -27,7 +27,7 @@ fn copy(disk: &MemoryDisk) -> Remains {
     Remains { name: String::from("copies"), disk, kind: RemainsKind::Copy("copy") }
 }
 
-/// A copy of a node's newest checkpoint.
+/// Returns a backup of a node's newest checkpoint.
 async fn save(replica: &Replica) -> MemoryDisk {
     replica.checkpoint_now().await.unwrap();
     let copied = replica.checkpoint_to_keep().await.unwrap().unwrap();
@@ -42,7 +42,7 @@ async fn save(replica: &Replica) -> MemoryDisk {
     disk
 }
 
-/// Thirty institutions' names, a copy, twenty more, and then the power goes everywhere.
+/// Applies 30 commands, takes a backup, applies 20 more, and then cuts power to all nodes.
 async fn lost() -> (World, MemoryDisk) {
     let mut world = World::new(3).await;
     for _ in 0..30 {
@@ -60,8 +60,8 @@ async fn lost() -> (World, MemoryDisk) {
     (world, copies)
 }
 
-/// Founds the next incarnation, lets two empty nodes join, and asks it what somebody may who saw
-/// the lost one.
+/// Bootstraps the next incarnation, joins two empty nodes, and checks the requests that a client of
+/// the lost incarnation might send.
 async fn goes_on(mut world: World, recovery: Recovery, seen: Revision) {
     let (found, digest) = (recovery.found_in().clone(), recovery.ledger().journal());
     let disk = MemoryDisk::new(50);
@@ -83,7 +83,7 @@ async fn goes_on(mut world: World, recovery: Recovery, seen: Revision) {
         world.start(id).await;
         world.node(1).join(member(id)).await.unwrap();
     }
-    // What was asked for before the restoration would only be answered.
+    // Requests dated before the restore would get a response but not be applied.
     pause(200_000).await;
     let put = world.put(2).await.revision;
     assert!(put.0 >= restoration.first && put.0 < restoration.first + 10, "{put}");
@@ -100,7 +100,7 @@ async fn goes_on(mut world: World, recovery: Recovery, seen: Revision) {
         let watched = node.watch(seen).err();
         assert_eq!(watched, Some(WatchError::Compacted { first: Revision(restoration.first) }));
         assert!(node.watch(Revision(restoration.first - 1)).is_ok());
-        // The tree takes in the journal of both incarnations.
+        // The Merkle tree covers the journals of both incarnations.
         let standing = node.tree(|tree| tree.standing(tree.size())).unwrap().unwrap();
         assert_eq!(standing.revision, node.view().revision());
         assert_eq!(standing.events, digest.events + 1);
@@ -128,7 +128,8 @@ async fn a_copy_alone_brings_back_what_it_has() {
     goes_on(world, recovery, Revision(50)).await;
 }
 
-/// Whatever is left beyond the copy is put on top of it: a log first, or else a journal.
+/// Surviving data newer than the backup is replayed onto it: from a log if possible, otherwise from
+/// a journal.
 #[tokio::test(start_paused = true)]
 async fn what_continues_a_copy_is_put_on_top_of_it() {
     let (world, copies) = lost().await;
@@ -138,7 +139,7 @@ async fn what_continues_a_copy_is_put_on_top_of_it() {
             disk.remove(&format!("{directory}/{name}")).unwrap();
         }
     };
-    // (what is gone, revisions that only the journal told of)
+    // (removed directories, revisions recovered from the journal only)
     let rows: [(&[&str], u64); 3] =
         [(&["checkpoints"], 0), (&["checkpoints", "log"], 20), (&["checkpoints", "journal"], 0)];
     for (gone, from_journal) in rows {
@@ -172,7 +173,7 @@ async fn what_is_not_to_be_relied_upon_is_refused_and_stays_as_it_is() {
     let refused = recover(vec![copy(&damaged)], &cluster_of).err();
     assert!(matches!(refused, Some(RecoveryError::Damaged { .. })), "{refused:?}");
 
-    // A disk that is read is not written to.
+    // Recovery does not write to its source disk.
     let disk = world.disks[&1].fork(1);
     let contents = |disk: &MemoryDisk| -> Vec<_> {
         let files = ["log", "journal", "checkpoints"].into_iter().flat_map(|directory| {

@@ -1,4 +1,5 @@
-//! The journal is kept as long as policy says, by the log's own time, and not for ever.
+//! The journal is retained for as long as the policy specifies, measured in log time, and then
+//! pruned.
 
 use crate::world::{World, in_seconds, member, pause, propose};
 use ledger::model::{
@@ -21,7 +22,7 @@ fn small(settings: &mut Settings) {
     settings.segment_bytes = SEGMENT_BYTES;
 }
 
-/// Puts a policy that has the journal kept for so many days.
+/// Sets a policy that retains the journal for `days` days.
 async fn keep(world: &mut World, days: u16, replaces: Option<u32>) {
     let policy = Policy {
         source: Text::new("NOM-004-SSA3-2012, 5.4").unwrap(),
@@ -51,7 +52,7 @@ async fn keep(world: &mut World, days: u16, replaces: Option<u32>) {
     assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
 }
 
-/// Time passes while nobody runs.
+/// Advances time while all nodes are down.
 async fn sleep_for(world: &mut World, days: i64) {
     let nodes = world.nodes();
     for id in &nodes {
@@ -69,7 +70,7 @@ async fn sleep_for(world: &mut World, days: i64) {
 async fn fill(world: &mut World, puts: usize) {
     let leader = world.leader().await;
     for _ in 0..puts {
-        // Known by what it does, and not by a number that names the day it was asked on.
+        // No request id, because an id embeds the date of the request.
         let Command { act, .. } = world.command();
         let applied = propose(&world.node(leader), vec![Command::natural(act)]).await.unwrap();
         assert!(matches!(applied[0].outcome, Outcome::Done(_)), "{applied:?}");
@@ -102,7 +103,7 @@ async fn what_is_older_than_policy_says_leaves_every_node_and_nobody_misses_it()
     fill(&mut world, 59).await;
     let (home, leader) = (world.nodes(), world.leader().await);
 
-    // Old, but nobody said that it may go; then said, but not old enough.
+    // First old entries without a policy, then a policy under which they are not yet old enough.
     sleep_for(&mut world, 1_900).await;
     fill(&mut world, 60).await;
     pause(130_000).await;
@@ -123,7 +124,7 @@ async fn what_is_older_than_policy_says_leaves_every_node_and_nobody_misses_it()
         assert_eq!(standing(&world, *id), standing(&world, leader));
     }
 
-    // A restart finds it as it was left, and says what it does not have.
+    // After a restart the journal is still pruned, and watches report the compaction.
     world.crash(leader).await;
     world.start(leader).await;
     world.converge().await;
@@ -137,8 +138,8 @@ async fn what_is_older_than_policy_says_leaves_every_node_and_nobody_misses_it()
     assert_eq!(told.events[0].revision, kept);
     assert!(world.node(leader).look_through().is_sound());
 
-    // Who was away begins where the others do, and so does who comes anew; also after the power
-    // was cut in the middle of that.
+    // A returning node and a new node start their journals where the others do, even after a power
+    // cut partway through.
     let disk: Arc<dyn Disk> = Arc::new(world.disks[&away].clone());
     let options = JournalOptions { segment_bytes: SEGMENT_BYTES };
     let mut journal = Journal::open(disk, "journal", &options).unwrap();

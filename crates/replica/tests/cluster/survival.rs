@@ -1,4 +1,4 @@
-//! Restarts, power cuts, checkpoints, nodes that are far behind.
+//! Restarts, power cuts, checkpoints and lagging nodes.
 
 use crate::world::{World, in_seconds, pause, propose};
 use ledger::model::Revision;
@@ -47,7 +47,7 @@ async fn a_restart_begins_with_the_checkpoint_and_the_journal_goes_on() {
     let view = world.node(1).read(Consistency::Linearizable, in_seconds(5)).await.unwrap();
     assert_eq!(view.digest(), before.digest);
     assert_eq!(view.revision(), Revision(60));
-    // The journal leads through it all without a gap.
+    // The journal covers all revisions without a gap.
     pause(1_000).await;
     let mut watch = world.node(1).watch(Revision(0)).unwrap();
     let mut told = Vec::new();
@@ -83,7 +83,7 @@ async fn a_node_that_is_far_behind_gets_a_checkpoint_and_the_journal() {
         told.extend(watch.next().await.unwrap().events.iter().map(|event| event.revision.0));
     }
     assert_eq!(told, (1..=56).collect::<Vec<_>>());
-    // It is a full member again, also after a power cut right now.
+    // It is a full member again, even after an immediate power cut.
     world.crash(behind).await;
     world.start(behind).await;
     world.converge().await;
@@ -146,13 +146,13 @@ async fn a_leader_without_room_leaves_it_to_those_that_have_some() {
     let second = world.leader().await;
     assert_ne!(second, first, "it leads on");
     world.put(second).await;
-    // It does not stand for election either, while another with room may.
+    // It also does not run for election while a node with free space can.
     let third = (1..=3).find(|id| ![first, second].contains(id)).expect("there are three");
     world.crash(second).await;
     pause(3_000).await;
     assert_eq!(world.leader().await, third);
     world.put(third).await;
-    // Where nobody has room there is a leader all the same, for those who read.
+    // If all disks are full, a leader is still elected to serve reads.
     world.start(second).await;
     (1..=3).for_each(|id| fill(&world, id));
     pause(3_000).await;
@@ -167,7 +167,7 @@ async fn a_leader_without_room_leaves_it_to_those_that_have_some() {
 
 #[tokio::test(start_paused = true)]
 async fn a_node_whose_state_differs_from_the_majoritys_is_told_to_end() {
-    // Another incarnation stands for whatever might make a ledger differ.
+    // A different incarnation simulates any cause of divergence.
     let differ = |settings: &mut replica::Settings| {
         settings.incarnation = if settings.node.0 == 3 { 2 } else { 1 };
     };

@@ -1,4 +1,4 @@
-//! A cluster in one process: its network, its disks, its time.
+//! An in-process test cluster with a simulated network, disks and clocks.
 
 use bytes::Bytes;
 use ledger::model::{Institution, InstitutionCode, Moment, RequestId, Text};
@@ -18,10 +18,10 @@ use store::identity::{Identity, claim_identity};
 
 pub const PACT: Pact = Pact { cluster: 7, fingerprint: [3; 32] };
 
-/// Some day in 2027.
+/// A date in 2027.
 const START_SECONDS: u64 = 1_800_000_000;
 
-/// Who can reach whom.
+/// The in-memory network and its partitions.
 #[derive(Default)]
 pub struct Mesh {
     nodes: Mutex<BTreeMap<u64, (u64, Replica)>>,
@@ -38,7 +38,7 @@ struct Link {
 }
 
 impl Mesh {
-    /// Separates a node from all others, or brings it back.
+    /// Isolates a node from all others, or reconnects it.
     pub fn set_cut(&self, node: u64, cut: bool) {
         let mut cuts = self.cut.lock().unwrap();
         if cut {
@@ -91,7 +91,7 @@ impl Network for Link {
     }
 }
 
-/// A node's clock: simulated time, plus how wrong it is.
+/// A node's clock: simulated time plus a configurable skew.
 pub struct SimulatedClock {
     start: Instant,
     pub wrong_millis: AtomicI64,
@@ -109,7 +109,7 @@ impl Clock for SimulatedClock {
     }
 }
 
-/// A cluster.
+/// A test cluster.
 pub struct World {
     pub mesh: Arc<Mesh>,
     pub disks: BTreeMap<u64, MemoryDisk>,
@@ -122,12 +122,12 @@ pub struct World {
 }
 
 impl World {
-    /// A cluster of these many nodes that has begun.
+    /// Starts and bootstraps a cluster of `nodes` nodes.
     pub async fn new(nodes: u64) -> Self {
         Self::tuned(nodes, |_| {}).await
     }
 
-    /// The same with other settings.
+    /// Like `new`, with `tune` applied to each node's settings.
     pub async fn tuned(nodes: u64, tune: fn(&mut Settings)) -> Self {
         let mut world = Self {
             mesh: Arc::default(),
@@ -148,7 +148,7 @@ impl World {
         world
     }
 
-    /// The settings of its nodes.
+    /// Returns the settings for a node.
     pub fn settings(&self, id: u64) -> Settings {
         let mut settings = Settings::new(NodeId(id), PACT, 1, 0);
         settings.election = Election {
@@ -174,12 +174,12 @@ impl World {
         self.start_with(id, settings).await
     }
 
-    /// Starts a node from its disk with settings of its own.
+    /// Starts a node from its disk with the given settings.
     pub async fn start_with(&mut self, id: u64, settings: Settings) -> Replica {
         self.try_start_with(id, settings).await.unwrap()
     }
 
-    /// The same, where it may be refused.
+    /// Like `start_with`, but returns the start error.
     pub async fn try_start_with(
         &mut self,
         id: u64,
@@ -212,18 +212,18 @@ impl World {
         Ok(replica)
     }
 
-    /// The power of a node goes. What its disk has is what was synced, and some of the rest.
+    /// Cuts a node's power. Its disk retains all synced data and some unsynced data.
     pub async fn crash(&mut self, id: u64) {
         let (_, old) = self.mesh.nodes.lock().unwrap().remove(&id).unwrap();
         self.seeds += 1;
         let disk = self.disks[&id].fork(self.seeds);
         disk.power_cut();
         self.disks.insert(id, disk);
-        // Its tasks go on upon the old disk, which nobody looks at, until they are told to end.
+        // Its tasks keep running on the old, discarded disk until they are stopped.
         old.stop().await;
     }
 
-    /// A node stops as planned.
+    /// Stops a node gracefully.
     pub async fn stop(&mut self, id: u64) {
         let node = self.node(id);
         node.stop().await;
@@ -252,7 +252,7 @@ impl World {
         panic!("no leader in 20 s");
     }
 
-    /// A node that does not lead.
+    /// Returns a follower that is not cut off.
     pub async fn follower(&self) -> u64 {
         let leader = self.leader().await;
         self.nodes().into_iter().find(|id| *id != leader && !self.mesh.is_cut(*id)).unwrap()
@@ -266,12 +266,12 @@ impl World {
         RequestId::Unique(uuid)
     }
 
-    /// A command that is carried out whenever it comes.
+    /// Returns a command that succeeds in any state.
     pub fn command(&mut self) -> Command {
         command(self.request(), self.requests)
     }
 
-    /// Proposes one command at a node and expects its outcome.
+    /// Proposes one command at a node and returns its outcome.
     pub async fn put(&mut self, id: u64) -> Applied {
         let command = self.command();
         propose(&self.node(id), vec![command]).await.unwrap().remove(0)

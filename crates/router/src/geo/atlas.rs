@@ -1,4 +1,4 @@
-//! The services of the catalogue by position, prepared for searches.
+//! A spatial index of the catalogue's services.
 
 use crate::geo::ground::{Ground, Standing};
 use crate::geo::sphere::{self, Point};
@@ -11,15 +11,15 @@ use ledger::model::{
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The positions of open services. It follows the catalogue, which changes rarely; free places are
-/// read from the view.
+/// An index of open services by class and position. It depends only on the catalogue, which rarely
+/// changes; availability is read from the view.
 #[derive(Debug, Default)]
 pub struct Atlas {
     revision: Revision,
     classes: BTreeMap<ServiceClass, Ground<Spot>>,
-    /// Every open service, by its number.
+    /// Every open service, by ID.
     spots: Vec<Option<Spot>>,
-    /// Services that were closed when the atlas was built, by class.
+    /// The number of services that were closed when the index was built, by class.
     closed: BTreeMap<ServiceClass, u32>,
     measured: Arc<MeasuredWays>,
     /// The positions of facilities, to find the municipality where a journey begins; empty without
@@ -40,7 +40,7 @@ impl Standing for Town {
     }
 }
 
-/// A service in the atlas.
+/// An indexed service.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Spot {
     at: Point,
@@ -65,7 +65,7 @@ impl Spot {
         }
     }
 
-    /// How far away it is, in metres.
+    /// Returns the distance from `point` in metres.
     pub fn metres_from(&self, point: &Point) -> u32 {
         sphere::metres(sphere::chord_squared(&self.at, point))
     }
@@ -78,7 +78,7 @@ impl Standing for Spot {
 }
 
 impl Atlas {
-    /// Builds the atlas of a view's catalogue.
+    /// Builds the index from a view's catalogue.
     #[must_use]
     pub fn draw(view: &View) -> Self {
         let mut classes: BTreeMap<ServiceClass, Vec<Spot>> = BTreeMap::new();
@@ -109,7 +109,7 @@ impl Atlas {
         }
     }
 
-    /// The same atlas, with measured travel times where they are known.
+    /// Adds measured travel times to the index.
     #[must_use]
     pub fn with_measured(self, measured: Arc<MeasuredWays>) -> Self {
         if measured.is_empty() {
@@ -122,13 +122,13 @@ impl Atlas {
         Self { measured, towns: Ground::from(Vec::from_iter(towns.into_values())), ..self }
     }
 
-    /// The catalogue's revision it was built from. Build it again when the view's differs.
+    /// The catalogue revision that it was built from. Rebuild the index when the view's differs.
     #[must_use]
     pub const fn revision(&self) -> Revision {
         self.revision
     }
 
-    /// Looks at services of a class, nearest first: see [`Ground::nearest`].
+    /// Visits the services of a class, nearest first: see [`Ground::nearest`].
     pub(crate) fn nearest<'a, F: Copy>(
         &'a self,
         class: ServiceClass,
@@ -139,35 +139,36 @@ impl Atlas {
         spots.into_iter().flatten()
     }
 
-    /// The nearest facility with services of a class, with or without room.
+    /// Returns the nearest facility with a service of this class, regardless of availability.
     #[must_use]
     pub fn nearest_facility(&self, class: ServiceClass, near: Position) -> Option<FacilityId> {
         let mut nearest = self.nearest(class, near, |spot, _| Some(spot.facility));
         nearest.find_map(|(_, facility)| facility)
     }
 
-    /// A service in the atlas; none if it was closed or added later.
+    /// Returns an indexed service, or `None` if it was closed or added later.
     pub(crate) fn spot(&self, id: ServiceId) -> Option<&Spot> {
         self.spots.get(id.0 as usize)?.as_ref()
     }
 
-    /// Whether any service is of the kind that a need asks for, with or without room.
+    /// Whether any open service is of the kind that a need requires, regardless of availability.
     pub(crate) fn has(&self, need: &Need) -> bool {
         self.open(need.kind.class()) > 0
             && self.spots.iter().flatten().any(|spot| need.suits_kind(spot.kind))
     }
 
-    /// The number of services of a class in the atlas.
+    /// Returns the number of open services of a class.
     pub(crate) fn open(&self, class: ServiceClass) -> usize {
         self.classes.get(&class).map_or(0, Ground::len)
     }
 
-    /// Services of a class that were closed.
+    /// Returns the number of closed services of a class.
     pub(crate) fn closed(&self, class: ServiceClass) -> u32 {
         self.closed.get(&class).copied().unwrap_or_default()
     }
 
-    /// The measured travel times from a place: those of the nearest facility's municipality.
+    /// Returns the measured travel times and the origin municipality, which is that of the nearest
+    /// facility.
     pub(crate) fn ways_from(&self, near: Option<Position>) -> Option<(&MeasuredWays, u16)> {
         let mut towns = self.towns.nearest(sphere::point(near?), |town, _| Some(town.municipality));
         Some((&self.measured, towns.find_map(|(_, municipality)| municipality)?))

@@ -1,31 +1,31 @@
-//! Finds the nearest things on the globe.
+//! Nearest-neighbour search on the globe.
 //!
-//! A k-d tree in an array: the list is halved repeatedly across its longest side, down to buckets
-//! of a few things that lie together in memory. The position of a part follows from its number,
-//! without pointers. Tree libraries sort every single thing by distance; here a search asks about a
-//! whole bucket at once and sorts only the few that may have room.
+//! This is a k-d tree stored in an array: the items are repeatedly halved along their longest axis,
+//! down to small contiguous buckets. A node's position follows from its index, so there are no
+//! pointers. Tree libraries sort every item by distance; here a search filters a whole bucket at
+//! once and sorts only the few items that may be available.
 
 use crate::geo::sphere::{Point, chord_squared};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Things in one bucket at most: looking at these costs no more than halving them once more.
+/// Maximum items per bucket. Scanning this many costs no more than another split.
 const PLOT: usize = 16;
 
-/// Initial capacity of a usual search's queue.
+/// Initial capacity of a search's priority queue.
 const AHEAD: usize = 64;
 
-/// Something with a position.
+/// An item with a position.
 pub trait Standing {
-    /// Where.
+    /// Returns its position.
     fn at(&self) -> &Point;
 }
 
-/// Things by position.
+/// A k-d tree of items by position.
 #[derive(Debug)]
 pub struct Ground<T> {
     things: Vec<T>,
-    /// The bounds of every part: the whole first, then its halves, then theirs, and so on.
+    /// The bounding box of each node, in breadth-first order.
     parts: Vec<Bounds>,
 }
 
@@ -55,16 +55,17 @@ impl<T: Standing> From<Vec<T>> for Ground<T> {
 }
 
 impl<T: Standing> Ground<T> {
-    /// How many things there are.
+    /// Returns the number of items.
     pub const fn len(&self) -> usize {
         self.things.len()
     }
 
-    /// Calls `look` on things and yields its results nearest first, with the squared distance. In
-    /// between it yields the minimum distance of everything else, so that a search can stop.
+    /// Calls `look` on items and yields its results nearest first, with the squared distance. In
+    /// between, it yields lower bounds for the remaining distances, so that the caller can stop
+    /// early.
     ///
-    /// `look` is called once for each thing in the buckets that the search reaches, in no
-    /// particular order.
+    /// `look` is called once for each item in the buckets that the search reaches, in no particular
+    /// order.
     pub fn nearest<'a, F: Copy>(
         &'a self,
         from: Point,
@@ -73,7 +74,7 @@ impl<T: Standing> Ground<T> {
         let mut ahead: BinaryHeap<Ahead> = BinaryHeap::with_capacity(AHEAD);
         let mut found: Vec<F> = Vec::with_capacity(AHEAD);
         ahead.extend((!self.parts.is_empty()).then_some(Reverse((0, 0))));
-        // A part stays ahead until the search comes back for what follows it.
+        // A yielded node stays in the queue and is expanded on the next call.
         let mut entered = None;
         std::iter::from_fn(move || {
             match entered.take().map(|part| self.within(part)) {
@@ -82,8 +83,8 @@ impl<T: Standing> Ground<T> {
                     let [one, other] = halves.map(|half| {
                         Reverse((self.parts[half].chord_squared(&from).to_bits(), half))
                     });
-                    // The nearer half is most often where the search goes on: there it need not be
-                    // put among the others.
+                    // The nearer half is usually visited next, so it replaces the top of the heap
+                    // in place.
                     if let Some(mut part) = ahead.peek_mut() {
                         *part = one.max(other);
                     }
@@ -121,26 +122,26 @@ impl<T: Standing> Ground<T> {
     }
 }
 
-/// What a part consists of.
+/// The contents of a node.
 enum Within<'a, T> {
-    /// Two parts, by their numbers.
+    /// The indexes of its two children.
     Halves([usize; 2]),
-    /// A bucket's things.
+    /// The items of a bucket.
     Things(&'a [T]),
 }
 
-/// The squared distance to a part or a result, and its number; results are numbered after the
-/// parts. Distances are never negative, so they are ordered by their bits.
+/// A queue entry: the squared distance and index of a node or result. Results are numbered after
+/// the nodes. Distances are non-negative, so their bit patterns sort correctly.
 type Ahead = Reverse<(u64, usize)>;
 
-/// Where the things of a part are among so many.
+/// Returns the range of items that a node covers, given the total number of items.
 const fn range(part: usize, things: usize) -> (usize, usize) {
     let halvings = (part + 1).ilog2();
     let place = part + 1 - (1 << halvings);
     ((things * place) >> halvings, (things * (place + 1)) >> halvings)
 }
 
-/// A box around points.
+/// An axis-aligned bounding box.
 #[derive(Clone, Copy, Debug)]
 struct Bounds {
     least: Point,
@@ -161,8 +162,8 @@ impl Bounds {
         (0..3).max_by(|a, b| length(a).total_cmp(&length(b))).unwrap_or_default()
     }
 
-    /// The squared distance to the nearest point of the box. It is computed exactly like that to a
-    /// thing, so that rounding never puts a thing before its box.
+    /// Returns the squared distance to the nearest point of the box. It uses the same formula as
+    /// for an item, so rounding never puts an item before its box.
     fn chord_squared(&self, from: &Point) -> f64 {
         let nearest = [0, 1, 2].map(|axis| from[axis].max(self.least[axis]).min(self.most[axis]));
         chord_squared(&nearest, from)
@@ -183,7 +184,7 @@ mod tests {
     }
 
     fn point() -> impl Strategy<Value = Point> {
-        // Few places, so that many things stand at the same.
+        // Use few distinct positions, so that many items coincide.
         let position = (-9_i32..=9, -18_i32..=18).prop_map(|(latitude, longitude)| Position {
             latitude_e6: latitude * 10_000_000,
             longitude_e6: longitude * 10_000_000,

@@ -6,10 +6,10 @@ use ledger::model::Position;
 /// The mean radius of the earth (IUGG), in metres.
 const EARTH_METRES: f64 = 6_371_008.8;
 
-/// A point of the unit sphere.
+/// A point on the unit sphere.
 pub type Point = [f64; 3];
 
-/// The point of a position.
+/// Converts a position to a point on the unit sphere.
 pub fn point(position: Position) -> Point {
     let (latitude, longitude) = (radians(position.latitude_e6), radians(position.longitude_e6));
     let (cosine, sine) = (libm::cos(latitude), libm::sin(latitude));
@@ -20,24 +20,25 @@ fn radians(degrees_e6: i32) -> f64 {
     (f64::from(degrees_e6) / 1e6).to_radians()
 }
 
-/// Up to here (127 km) the first terms of the series give the arc sine to the last bit or the one
-/// before.
+/// Below this half-chord (127 km), the first terms of the series give the arcsine to within the
+/// last two bits.
 const NEAR: f64 = 0.01;
 
-/// Metres along the surface for the square of a straight line through the sphere.
+/// Converts a squared chord length to the surface distance in metres.
 pub fn metres(chord_squared: f64) -> u32 {
     let half = (chord_squared.max(0.0).sqrt() / 2.0).min(1.0);
     let angle = if half < NEAR { near_asin(half) } else { libm::asin(half) };
     (2.0 * angle * EARTH_METRES + 0.5) as u32
 }
 
-/// A search computes hundreds of distances, most of them short.
+/// Approximates the arcsine of a small value. A search computes hundreds of distances, most of them
+/// short.
 fn near_asin(x: f64) -> f64 {
     let squared = x * x;
     x + x * squared * (1.0 / 6.0 + squared * (3.0 / 40.0 + squared * (15.0 / 336.0)))
 }
 
-/// The square of the straight line through the sphere between two points.
+/// Returns the squared chord length between two points.
 pub fn chord_squared(a: &Point, b: &Point) -> f64 {
     a.iter().zip(b).map(|(a, b)| (a - b) * (a - b)).sum()
 }
@@ -59,16 +60,16 @@ mod tests {
         // Mexico City to Guadalajara, and to Tijuana.
         check((19_432_608, -99_133_208), (20_666_820, -103_391_820), 464_500, 5_000);
         check((19_432_608, -99_133_208), (32_533_489, -117_018_204), 2_304_000, 10_000);
-        // Across the date line it is near.
+        // Points on either side of the date line are close.
         check((0, 179_999_000), (0, -179_999_000), 222, 2);
-        // Nothing jumps where the reckoning changes.
+        // The result is continuous where the formula changes.
         for step in -50..50_i32 {
             let half = NEAR + f64::from(step) * 1e-9;
             let exact = 2.0 * libm::asin(half) * EARTH_METRES;
             let found = f64::from(metres(4.0 * half * half));
             assert!((found - exact).abs() <= 0.500_001, "{found} {exact}");
         }
-        // The other side of the earth.
+        // Antipodal points.
         check((0, 0), (0, 180_000_000), 20_015_115, 100);
     }
 }

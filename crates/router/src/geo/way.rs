@@ -1,18 +1,18 @@
-//! Estimates travel times, in whole seconds: the straight line, lengthened by region, at three
-//! speeds, slower at night.
+//! Estimates travel times in whole seconds: the straight-line distance times a regional detour
+//! factor, driven at three speeds, and slower at night.
 
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, ARRIVAL_SECONDS_MAX};
 use ledger::model::{Moment, Position, Routing};
 use std::collections::BTreeMap;
 
-/// Road driven at a town's speed, in metres.
+/// The first part of a trip, driven at town speed, in metres.
 const TOWN_METRES: u64 = 10_000;
 
-/// Road driven at a country road's speed after that, in metres.
+/// The next part of a trip, driven at country-road speed, in metres.
 const COUNTRY_METRES: u64 = 50_000;
 
-/// How long a bed waits for a patient at this travel time, in seconds: the default, or one and a
-/// half times the travel time if that is longer.
+/// Returns how many seconds a bed stays reserved for a patient with this travel time: the default,
+/// or the travel time plus half the default if that is longer, up to the maximum.
 pub(crate) fn arrival_seconds(way_seconds: u32) -> u32 {
     let half = ARRIVAL_SECONDS_DEFAULT / 2;
     way_seconds.max(half).saturating_add(half).min(ARRIVAL_SECONDS_MAX)
@@ -23,13 +23,13 @@ pub(crate) fn arrival_seconds(way_seconds: u32) -> u32 {
 pub struct MeasuredWays(BTreeMap<(u16, u16), u32>);
 
 impl MeasuredWays {
-    /// How many are known.
+    /// Returns the number of measured travel times.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether none is.
+    /// Returns whether there are no measured travel times.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -37,23 +37,25 @@ impl MeasuredWays {
 }
 
 impl FromIterator<((u16, u16), u32)> for MeasuredWays {
-    /// From pairs of municipalities (INEGI's codes, from and to) and seconds by day.
+    /// Collects pairs of municipalities (INEGI codes, origin and destination) with their daytime
+    /// travel time in seconds.
     fn from_iter<I: IntoIterator<Item = ((u16, u16), u32)>>(ways: I) -> Self {
         Self(ways.into_iter().collect())
     }
 }
 
-/// Travel times from one place at one moment.
+/// Estimates travel times from one position at one time.
 pub(crate) struct Roads<'a> {
     routing: &'a Routing,
     measured: Option<(&'a MeasuredWays, u16)>,
     night: bool,
-    /// The minimum ratio of a road to the straight line, in thousandths.
+    /// The minimum ratio of road distance to straight-line distance, in thousandths.
     least_permille: u16,
 }
 
 impl<'a> Roads<'a> {
-    /// Travel times with these weights, and with the measured times from this municipality.
+    /// Creates an estimator from the routing weights and, if given, the measured times from the
+    /// origin's municipality.
     pub fn new(
         routing: &'a Routing,
         measured: Option<(&'a MeasuredWays, u16)>,
@@ -66,20 +68,21 @@ impl<'a> Roads<'a> {
         Self { routing, measured, night, least_permille }
     }
 
-    /// Travel time to a facility in this municipality at this distance.
+    /// Returns the travel time to a facility at this distance in this municipality.
     pub fn seconds(&self, metres: u32, municipality: u16) -> u32 {
         let detour = self.routing.detour(u8::try_from(municipality / 1_000).unwrap_or_default());
         let measured = self.measured.and_then(|(ways, from)| ways.0.get(&(from, municipality)));
         let by_day = match measured {
-            // A facility may stand at the far end of a municipality: nobody flies there.
+            // A facility may be at the far end of its municipality, so the straight line at highway
+            // speed is a lower bound.
             Some(seconds) => u64::from(*seconds).max(self.flight(metres)),
             None => self.drive(metres, detour),
         };
         narrow(self.by_night(by_day))
     }
 
-    /// The minimum travel time for this distance, in any direction. It grows with the distance, so
-    /// that a search can stop.
+    /// Returns a lower bound on the travel time for this distance, in any direction. It is
+    /// monotonic in the distance, so that a search can stop early.
     pub fn least_seconds(&self, metres: u32) -> u32 {
         let by_day = if self.measured.is_some() {
             self.flight(metres)
@@ -99,7 +102,7 @@ impl<'a> Roads<'a> {
             + seconds_at(highway, self.routing.highway_kmh)
     }
 
-    /// The straight line at the greatest speed.
+    /// Returns the travel time in a straight line at highway speed.
     fn flight(&self, metres: u32) -> u64 {
         seconds_at(metres.into(), self.routing.highway_kmh)
     }
@@ -117,7 +120,8 @@ fn narrow(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
-/// Whether it is between 20:00 and 06:00 solar time, which follows daylight and not the legal time.
+/// Returns whether it is between 20:00 and 06:00 solar time, which follows daylight rather than the
+/// time zone.
 fn is_night(near: Position, now: Moment) -> bool {
     const DAY: i64 = 86_400;
     let sun = i64::from(near.longitude_e6) * DAY / 360_000_000;
@@ -144,7 +148,7 @@ mod tests {
             let roads = Roads::new(&routing, None, Some(MEXICO_CITY), at(hour));
             assert_eq!(roads.seconds(metres, municipality), expected);
         }
-        // 18 h in Greenwich is noon in Mexico City; 8 h is two in the morning.
+        // 18:00 UTC is noon in Mexico City, and 08:00 UTC is 02:00.
         check(0, 9_001, 18, 0);
         check(1_000, 9_001, 18, 162);
         check(10_000, 9_001, 18, 1_200 + 210);

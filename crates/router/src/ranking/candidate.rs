@@ -3,33 +3,33 @@
 use crate::ranking::cost::{Cost, Facts};
 use ledger::model::{BasisKind, FacilityId, Moment, Place, ServiceId};
 
-/// A place that has room.
+/// A place with free capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Candidate {
-    /// The place: a bed, or the first slot with room.
+    /// The place: a bed, or the first slot with free capacity.
     pub place: Place,
     /// The service it belongs to.
     pub service: ServiceId,
     /// The facility that offers it.
     pub facility: FacilityId,
-    /// Metres from the search's position; none without one.
+    /// Distance from the query's position, in metres. `None` if the query has no position.
     pub distance_metres: Option<u32>,
-    /// What is known of it.
+    /// The inputs of its cost.
     pub facts: Facts,
-    /// What it costs.
+    /// Its cost, by component.
     pub cost: Cost,
-    /// The legal basis, if it is another institution than the person's.
+    /// The legal basis, if the place belongs to an institution other than the patient's.
     pub basis: Option<BasisKind>,
-    /// Places free there, counted up to [`FREE_COUNTED_MAX`].
+    /// The number of free places at the service, counted up to [`FREE_COUNTED_MAX`].
     pub free: u32,
-    /// When the ward last reported; none for a slot.
+    /// The time of the ward's last report. `None` for a slot.
     pub heard: Option<Moment>,
-    /// Whether that report is old.
+    /// Whether that report is stale.
     pub aged: bool,
 }
 
 impl Candidate {
-    /// The sort key of candidates: the cost, then the number, so that the order is always the same.
+    /// Returns the sort key: the cost, then the service ID, so that the order is deterministic.
     pub(crate) fn key(&self) -> (u32, ServiceId) {
         (self.cost.total(), self.service)
     }

@@ -1,9 +1,9 @@
-//! What candidates are ranked by: travel time plus penalties, in whole seconds. It is computed from
-//! whole numbers only, so the same facts give the same sum years later.
+//! The cost by which candidates are ranked: travel time plus penalties, in whole seconds. Only
+//! integers are used, so the same inputs give the same cost years later.
 
 use ledger::model::Routing;
 
-/// What is known of a candidate when it is ranked.
+/// The inputs to a candidate's cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// Distance in a straight line, in metres.
@@ -12,14 +12,14 @@ pub struct Facts {
     pub way_seconds: u32,
     /// How long until a slot begins, in seconds; 0 for a bed.
     pub wait_seconds: u32,
-    /// How full the ward is, in thousandths; a ward with isolation that is not needed counts as
-    /// full; 0 for a slot.
+    /// The ward's occupancy in thousandths. A ward with unneeded isolation counts as full; 0 for a
+    /// slot.
     pub load_permille: u16,
     /// Seconds since the ward's last report; 0 for a slot.
     pub heard_seconds: u32,
-    /// Offers it recently refused or left unanswered although it had reported free beds.
+    /// Offers that it recently declined or ignored despite reporting free beds.
     pub broken: u16,
-    /// Beds claimed or promised beyond those registered, and arrived patients that its last report
+    /// Beds reported or committed beyond those registered, and arrivals that its last report
     /// contradicts.
     pub divergence: u32,
     /// Whether it is at another institution than the person's.
@@ -28,30 +28,30 @@ pub struct Facts {
     pub newcomer: bool,
 }
 
-/// A candidate's cost, part by part, in seconds.
+/// The components of a candidate's cost, in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cost {
     /// Travel time.
     pub way: u32,
-    /// For waiting until the slot.
+    /// The penalty for waiting until the slot.
     pub wait: u32,
-    /// For a full ward.
+    /// The penalty for the ward's occupancy.
     pub load: u32,
-    /// For the age of its last report.
+    /// The penalty for the age of its last report.
     pub age: u32,
-    /// For offers refused or left unanswered although beds were reported free.
+    /// The penalty for offers declined or ignored despite reported free beds.
     pub broken: u32,
-    /// For beds beyond those registered, and miscounted patients.
+    /// The penalty for beds beyond those registered, and miscounted patients.
     pub divergence: u32,
-    /// For using another institution than the person's.
+    /// The penalty for an institution other than the patient's.
     pub crossing: u32,
-    /// For being new to the facility.
+    /// The penalty for a facility where the patient is not known yet.
     pub newcomer: u32,
 }
 
 impl Cost {
-    /// The cost of these facts. In an emergency only travel time counts: the nearest hospital that
-    /// can treat the patient, whatever its institution or load (LGS art. 55).
+    /// Computes the cost. In an emergency only travel time counts, so the nearest hospital that can
+    /// treat the patient wins regardless of institution or load (LGS art. 55).
     #[must_use]
     pub fn of(facts: &Facts, routing: &Routing, emergency: bool) -> Self {
         let way = facts.way_seconds;

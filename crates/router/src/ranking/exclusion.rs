@@ -1,19 +1,19 @@
-//! Why services were left out, counted.
+//! The reasons for excluding services from a ranking, and their counts.
 
 use ledger::Refusal;
 
-/// Why a service that was looked at was left out. The numbers are in the journal's decisions, and
-/// those of the published `ExclusionReason`.
+/// The reason why a service was excluded. The numbers are stored in journalled decisions and match
+/// the public `ExclusionReason`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u16)]
 pub enum Exclusion {
     /// It, or its facility, is closed.
     Closed = 1,
-    /// It belongs to an institution that was not asked for.
+    /// It belongs to an institution that was not requested.
     OtherInstitution = 2,
-    /// Its beds are not of the type asked for.
+    /// Its beds are not of the requested type.
     OtherType = 3,
-    /// Nobody has confirmed how many beds it has.
+    /// No operator has confirmed its number of beds.
     Unconfirmed = 4,
     /// It has never reported.
     NeverReported = 5,
@@ -27,15 +27,15 @@ pub enum Exclusion {
     LowerLevel = 9,
     /// It is for the other sex.
     OtherSex = 10,
-    /// It is farther away than asked.
+    /// It is outside the requested radius.
     TooFar = 11,
-    /// It refused already, or did not answer.
+    /// It already declined an offer or did not answer.
     Passed = 12,
     /// Its last places are reserved for its own institution's patients.
     Reserved = 13,
-    /// It has room but needs the person's consent: they can be asked.
+    /// It has capacity but needs the patient's consent, which can be requested.
     NeedsPermission = 14,
-    /// It has room, but the legal basis is not valid yet, or no longer, or not for long enough.
+    /// It has capacity, but the legal basis is not valid yet, has expired, or ends too early.
     NotPermitted = 15,
 }
 
@@ -59,7 +59,7 @@ impl Exclusion {
         Self::NotPermitted,
     ];
 
-    /// The reason that corresponds to a refusal of the ledger.
+    /// Returns the reason that corresponds to a ledger rejection.
     pub(crate) const fn of(refusal: &Refusal) -> Self {
         match refusal {
             Refusal::NeedsPermission { .. } => Self::NeedsPermission,
@@ -73,7 +73,7 @@ impl Exclusion {
     }
 }
 
-/// How many services were left out, by reason.
+/// The number of excluded services per reason.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Excluded([u32; Exclusion::ALL.len() + 1]);
 
@@ -83,13 +83,13 @@ impl Excluded {
         *count = count.saturating_add(services);
     }
 
-    /// How many were left out for this reason.
+    /// Returns the number of services excluded for this reason.
     #[must_use]
     pub const fn count(&self, why: Exclusion) -> u32 {
         self.0[why as usize]
     }
 
-    /// Every reason for which services were left out, and how many.
+    /// Returns each reason that occurred, with its count.
     pub fn iter(&self) -> impl Iterator<Item = (Exclusion, u32)> + '_ {
         Exclusion::ALL.into_iter().map(|why| (why, self.count(why))).filter(|(_, count)| *count > 0)
     }

@@ -14,14 +14,15 @@ use ledger::model::{
 };
 use ledger::{Crossroad, Seeker, View};
 
-/// A first check by the catalogue and a summary of the service: most services need no closer look.
+/// A cheap first filter that uses only the catalogue and the availability summary. It excludes most
+/// services.
 #[derive(Clone, Copy)]
 pub(crate) struct Glance<'a> {
     pub view: &'a View,
     pub query: &'a Query,
 }
 
-/// A query at one moment, with what is the same for all services.
+/// Evaluates services for one query at one time, and caches what they have in common.
 pub(crate) struct Judge<'a> {
     pub view: &'a View,
     pub query: &'a Query,
@@ -35,12 +36,11 @@ pub(crate) struct Judge<'a> {
     verdicts: Vec<(InstitutionCode, Verdict)>,
 }
 
-/// Whether a place of an institution may be held now.
+/// The legal basis for holding a place at an institution now, or the reason why there is none.
 type Verdict = Result<Option<Basis>, Exclusion>;
 
 impl Glance<'_> {
-    /// The minimum load of a service that is worth a closer look, in thousandths; or why it is
-    /// excluded.
+    /// Returns a lower bound of the service's load in thousandths, or the reason for excluding it.
     pub fn at(&self, spot: &Spot) -> Result<u16, Exclusion> {
         let asked = &self.query.institutions;
         if !asked.is_empty() && !asked.contains(&spot.institution) {
@@ -76,7 +76,7 @@ impl<'a> Judge<'a> {
         Self { view, query, now, routing, roads, emergency, lawless, verdicts }
     }
 
-    /// The candidate for a service at this distance that passed the [`Glance`].
+    /// Builds the candidate for a service at this distance that passed the [`Glance`].
     pub fn judge(&mut self, spot: &Spot, metres: Option<u32>) -> Result<Candidate, Exclusion> {
         let service = self.view.service(spot.service).ok_or(Exclusion::Closed)?;
         if !self.query.need.suits_intake(service.intake) {
@@ -103,8 +103,8 @@ impl<'a> Judge<'a> {
         })
     }
 
-    /// The minimum cost of a service at this distance, with this minimum load and without a free
-    /// slot before some moment; its record is not read.
+    /// Returns a lower bound of a service's cost from its distance, minimum load and earliest
+    /// opening, without reading its record.
     pub fn least_cost(&self, metres: Option<u32>, load_permille: u16, opens: Moment) -> u32 {
         let way = metres.filter(|_| !self.query.is_remote());
         let way_seconds = way.map_or(0, |way| self.roads.least_seconds(way));
@@ -113,12 +113,13 @@ impl<'a> Judge<'a> {
         Cost::of(&facts, self.routing, self.emergency).total()
     }
 
-    /// A moment before which a service has no free slot. Its own counter may have tickets earlier.
+    /// Returns a lower bound for a service's next free slot. There is no bound for its own counter,
+    /// which can also book walk-in slots.
     pub fn opens(&self, service: ServiceId, at: FacilityId) -> Moment {
         if self.query.booker.counter == Some(at) { Moment::ZERO } else { self.view.opens(service) }
     }
 
-    /// The bed, or the first slot with room and when it begins.
+    /// Returns the bed, or the first available slot and its start time.
     fn place(
         &self,
         id: ServiceId,
@@ -136,7 +137,7 @@ impl<'a> Judge<'a> {
                 Ok((place, None))
             }
             NeedKind::Slot { earliest, latest, .. } => {
-                // A slot that begins now has begun.
+                // A slot that starts exactly now counts as started.
                 let next = Moment::from_micros(self.now.micros().saturating_add(1));
                 let window = [earliest.max(next), latest];
                 let (slot, start) = if self.query.also.is_empty() {
@@ -149,13 +150,13 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// Whether what is left of a place is for others, who were invited and go before.
+    /// Whether a place's remaining capacity is reserved for higher-priority invitations.
     fn is_promised(&self, place: Place) -> bool {
         let person = self.query.seeker.person;
         self.query.turn.is_some_and(|turn| self.view.is_promised(place, person, turn, self.now))
     }
 
-    /// The first slot with room of those that begin within these stretches.
+    /// Returns the first available slot that starts within these intervals.
     pub fn first_slot(
         &self,
         service: &Service,
@@ -200,7 +201,7 @@ impl<'a> Judge<'a> {
     ) -> Facts {
         let ward = service.ward.as_ref();
         let known_at = self.query.known_at;
-        // Whoever is seen at a distance travels nowhere.
+        // A teleconsultation involves no travel.
         let way = metres.filter(|_| !self.query.is_remote());
         Facts {
             metres: metres.unwrap_or_default(),
@@ -218,8 +219,8 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// The legal basis. A place reserved for the institution's own patients is given to others only
-    /// in an emergency or by judicial order.
+    /// Returns the legal basis. A place reserved for the institution's own patients is given to
+    /// others only in an emergency or by judicial order.
     fn permit(
         &mut self,
         spot: &Spot,
@@ -241,8 +242,8 @@ impl<'a> Judge<'a> {
             self.verdicts.push((institution, verdict));
             verdict
         };
-        // What permits it today may end before the visit, or before a patient who has far to go is
-        // there; and their own institution may answer for them no longer on that day.
+        // Today's basis may end before the visit or before a distant patient arrives, and the
+        // patient's coverage may end before that day.
         let arrival = now.plus_seconds(arrival_seconds(way_seconds).into());
         let visit = |start| Crossroad { begins: start, through: start, ..at };
         let known = self.query.seeker.person.is_some();
@@ -272,7 +273,7 @@ impl<'a> Judge<'a> {
         if self.query.browsing && self.query.seeker.person.is_none() {
             return Ok(None);
         }
-        // Nobody can be asked on a day to come.
+        // Consent can be requested only for the present.
         let asks = self.query.seeker.asks && at.now == self.now;
         let asks = asks && !self.query.declined.contains(&at.institution);
         let found = self.view.may_hold(&Seeker { asks, ..self.query.seeker }, at);
@@ -284,7 +285,7 @@ impl<'a> Judge<'a> {
 }
 
 /// Whether a ward has isolation that is not needed. It then counts as full, so that it stays free
-/// for those who need it.
+/// for patients who need it.
 const fn spares(service: ServiceKind, need: NeedKind) -> bool {
     match (service, need) {
         (ServiceKind::Bed(bed), NeedKind::Bed { isolation, .. }) => bed.isolation && !isolation,
@@ -292,8 +293,8 @@ const fn spares(service: ServiceKind, need: NeedKind) -> bool {
     }
 }
 
-/// How far a ward's report differs from what else is known: beds claimed or promised beyond those
-/// registered, and arrived patients that it contradicts.
+/// Counts a ward's discrepancies: beds reported or committed beyond those registered, and arrivals
+/// that its report contradicts.
 fn divergence(ward: &Ward) -> u32 {
     let Registered::Confirmed(beds) = ward.registered else { return 0 };
     let claimed = ward.claim.map_or(0, |claim| claim.beds.saturating_sub(beds));
@@ -305,7 +306,7 @@ fn narrow(seconds: u64) -> u32 {
     u32::try_from(seconds).unwrap_or(u32::MAX)
 }
 
-/// The agendas of a service, in no order of time.
+/// Returns the agendas of a service, not sorted by time.
 pub(crate) fn agendas<'a>(
     view: &'a View,
     service: &'a Service,
@@ -313,7 +314,7 @@ pub(crate) fn agendas<'a>(
     service.agendas.iter().filter_map(|id| Some((*id, view.agenda(*id)?)))
 }
 
-/// Those of these stretches in which an agenda has a slot.
+/// Returns those of the intervals in which an agenda has a slot.
 pub(crate) fn met<'a>(
     agenda: &'a Agenda,
     mut stretches: &'a [(Moment, Moment)],

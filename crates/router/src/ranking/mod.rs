@@ -1,4 +1,4 @@
-//! Places for a need, best first.
+//! Ranks places for a need, best first.
 
 pub(crate) mod candidate;
 pub(crate) mod cost;
@@ -20,32 +20,32 @@ use ledger::View;
 use ledger::model::{Moment, Need, NeedKind, Position, Routing, ServiceId};
 use std::cell::Cell;
 
-/// Initial capacity for what a usual search looks at.
+/// Initial capacity of the list of skipped services, sized for a typical search.
 const PASSED: usize = 256;
 
-/// Places for a need, and what was left out.
+/// The ranked places for a need, and the exclusion counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ranking {
-    /// Best first.
+    /// The candidates, best first.
     pub candidates: Vec<Candidate>,
-    /// For each of them the places of [`Query::also`]; empty where none were asked for.
+    /// For each candidate, the places for [`Query::also`]. Empty if the query has none.
     pub also: Vec<Vec<Candidate>>,
-    /// Services that were left out, by reason, as far as the search reached.
+    /// Counts of excluded services by reason, within the area searched.
     pub excluded: Excluded,
 }
 
-/// Ranks places for a query at this moment, lowest cost first.
+/// Ranks places for a query at time `now`, lowest cost first.
 ///
-/// The first has the lowest cost in the whole country, and so on. The search goes outward from the
-/// position and stops when nothing farther away could be better; rare services are searched among
-/// the few that may have room. It looks no farther than necessary, so the reasons for exclusion
-/// cover only the services it looked at.
+/// The order is exact for the whole country. The search expands outward from the position and stops
+/// when no farther service could be better. For scarce services, it scans only the few that may
+/// have free capacity. Because the search stops early, the exclusion counts cover only the services
+/// that it visited.
 #[must_use]
 pub fn rank(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Ranking {
     search(atlas, view, query, now, false)
 }
 
-/// The same; `lawless` ignores the legal basis.
+/// Like [`rank`], but skips the legal basis check if `lawless` is set.
 pub(crate) fn search(
     atlas: &Atlas,
     view: &View,
@@ -83,7 +83,7 @@ pub(crate) fn search(
     Ranking { candidates, also, excluded: search.excluded }
 }
 
-/// Whether a service is suitable for this query at this moment.
+/// Returns whether a service is suitable for the query at time `now`.
 pub(crate) fn suits(
     atlas: &Atlas,
     view: &View,
@@ -102,7 +102,8 @@ pub(crate) fn suits(
     })
 }
 
-/// Travel time to a service; none for a teleconsultation.
+/// Returns the travel time to a service in seconds, or `None` if the need has no position or the
+/// service is not indexed.
 pub(crate) fn way_seconds(
     atlas: &Atlas,
     view: &View,
@@ -119,11 +120,12 @@ pub(crate) fn way_seconds(
 
 struct Search<'a> {
     judge: Judge<'a>,
-    /// The best so far, in order.
+    /// The best candidates so far, sorted.
     best: Vec<Candidate>,
     limit: usize,
     excluded: Excluded,
-    /// No service that is still ahead and could be among the best has a free slot before this.
+    /// A lower bound on the first free slot of any unvisited service that could still rank among
+    /// the best.
     soonest: Moment,
 }
 
@@ -132,12 +134,12 @@ impl<'a> Search<'a> {
         let query = self.judge.query;
         let class = query.need.kind.class();
         let Some(near) = query.need.near.filter(|_| !query.is_remote()) else {
-            // Nowhere is nearer than elsewhere: every service that may have room is looked at.
+            // Distance is irrelevant, so scan every service that may have free capacity.
             self.look_at_roomy(atlas);
             return;
         };
-        // Outward from here it takes about so many services to find enough with room; if those
-        // with room are fewer than that, they are looked at themselves.
+        // Estimate how many services an outward search visits before it finds enough with free
+        // capacity. If fewer services than that have free capacity, scan those directly.
         let roomy = self.judge.view.roomy_count(class);
         let outward = atlas.open(class).saturating_mul(self.limit) / roomy.max(1);
         if roomy < outward && !query.full {
@@ -148,7 +150,7 @@ impl<'a> Search<'a> {
         self.go_outward(atlas, near);
     }
 
-    /// Looks at services outward from the position, until none could be among the best any more.
+    /// Visits services outward from the position until no farther one could rank among the best.
     fn go_outward(&mut self, atlas: &Atlas, near: Position) {
         let (class, glance) = (self.judge.query.need.kind.class(), self.glance());
         let mut passed = Vec::with_capacity(PASSED);
@@ -161,7 +163,8 @@ impl<'a> Search<'a> {
         });
         let (first, ahead) = self.first(ahead);
         let (mut by_time, from) = (glance.view.soonest(class).peekable(), sphere::point(near));
-        // The tickets of the searcher's own counter are in no such list: it is passed first.
+        // Tickets reserved for the requester's own counter are not in the list by earliest slot, so
+        // that list is used only beyond that facility.
         let counter = glance.query.booker.counter.and_then(|id| glance.view.facility(id));
         let counter =
             counter.map(|own| sphere::chord_squared(&sphere::point(own.profile.position), &from));
@@ -170,8 +173,9 @@ impl<'a> Search<'a> {
                 continue;
             }
             let metres = sphere::metres(squared);
-            // Where all wait for weeks, a place hours away could still be better. So each step
-            // outward is also one through the soonest of the country, past those that cannot be.
+            // If all nearby services have waits of weeks, a place hours away could still be better.
+            // So each step outward also advances through the national list by earliest slot, past
+            // the services that cannot rank among the best.
             if let NeedKind::Slot { earliest, .. } = glance.query.need.kind
                 && counter.is_none_or(|own| sphere::metres(own) < metres)
             {
@@ -195,8 +199,8 @@ impl<'a> Search<'a> {
         self.count(&passed, |search, metres| search.is_beyond(metres));
     }
 
-    /// The first services that may have room, as many as are wanted, and the rest. Without a limit
-    /// all of the first will be read, so they are prefetched together.
+    /// Splits off the first `limit` services that may have free capacity, and returns them with the
+    /// rest. Without a distance limit all of them will be read, so they are prefetched together.
     fn first<'b, I>(&self, mut ahead: I) -> (Vec<I::Item>, I)
     where
         I: Iterator<Item = (f64, Option<(&'b Spot, u16)>)>,
@@ -211,9 +215,10 @@ impl<'a> Search<'a> {
         (first, ahead)
     }
 
-    /// Counts skipped services within a distance.
+    /// Adds the skipped services within range to the exclusion counts.
     fn count(&mut self, passed: &[(f64, Exclusion)], is_beyond: impl Fn(&Self, u32) -> bool) {
-        // What is nearer than something within is within itself: few distances need be reckoned.
+        // Anything nearer than a service in range is also in range, so few distances need to be
+        // computed.
         let (mut within, mut beyond) = (f64::NEG_INFINITY, f64::INFINITY);
         for (squared, why) in passed.iter().copied() {
             if within < squared && squared < beyond {
@@ -231,8 +236,8 @@ impl<'a> Search<'a> {
         Glance { view: self.judge.view, query: self.judge.query }
     }
 
-    /// Compares a service with the best so far. If its travel time and minimum load already rule it
-    /// out, its record is not read.
+    /// Compares a service with the best candidates so far. Does not read its record if its travel
+    /// time and minimum load already rule it out.
     fn look_at(&mut self, spot: &Spot, metres: Option<u32>, load_permille: u16) {
         let opens = match self.judge.query.need.kind {
             NeedKind::Bed { .. } => Moment::ZERO,
@@ -256,33 +261,34 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether enough candidates cost less than this.
+    /// Returns whether there are already enough candidates with a lower cost.
     fn is_behind(&self, cost: impl FnOnce(&Judge<'_>) -> u32) -> bool {
         self.best.len() >= self.limit
             && self.best.last().is_none_or(|worst| cost(&self.judge) > worst.cost.total())
     }
 
-    /// Whether the search can stop at some distance: there is a limit, or enough was found.
+    /// Returns whether the search can stop early: it has a distance limit, or has found enough
+    /// candidates.
     fn may_end(&self) -> bool {
         self.judge.query.is_bounded() || self.best.len() >= self.limit
     }
 
-    /// Whether the search can stop at this distance.
+    /// Returns whether the search can stop at this distance.
     fn is_beyond(&self, metres: u32) -> bool {
         self.may_end() && (self.too_far(metres) || self.could_not_be_better(metres))
     }
 
-    /// Whether everything at this distance exceeds the limits, by any road.
+    /// Returns whether every service at this distance exceeds the query's limits, by any road.
     fn too_far(&self, metres: u32) -> bool {
         let query = self.judge.query;
         let Query { radius_metres, way_seconds, .. } = *query;
-        // Whoever is seen at a distance travels nowhere.
+        // A teleconsultation involves no travel.
         let travels = way_seconds > 0 && !query.is_remote();
         (radius_metres > 0 && metres > radius_metres)
             || (travels && self.judge.roads.least_seconds(metres) > way_seconds)
     }
 
-    /// Whether nothing at this distance could be among the best any more.
+    /// Returns whether no service at this distance could still rank among the best.
     fn could_not_be_better(&self, metres: u32) -> bool {
         self.is_behind(|judge| judge.least_cost(Some(metres), 0, self.soonest))
     }
@@ -291,7 +297,7 @@ impl<'a> Search<'a> {
         let (view, query, glance) = (self.judge.view, self.judge.query, self.glance());
         let from = query.need.near.map(sphere::point);
         for id in view.roomy(query.need.kind.class()) {
-            // What came after the map was drawn is found when it is drawn again.
+            // A service added after the index was built is found after the next rebuild.
             let Some(spot) = atlas.spot(id) else { continue };
             let metres = from.map(|from| spot.metres_from(&from));
             if metres.is_some_and(|metres| self.too_far(metres)) {
@@ -305,8 +311,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Counts the reasons for services up to the last candidate that the search skipped because
-    /// they have no room.
+    /// Counts exclusion reasons for the services, up to the last candidate, that the search skipped
+    /// because they have no free capacity.
     fn survey(&mut self, atlas: &Atlas, near: Position) {
         if !self.judge.query.survey {
             return;
@@ -326,7 +332,7 @@ impl<'a> Search<'a> {
             passed.extend(why.map(|why| (squared, why)));
             None::<()>
         });
-        // Everything nearer than where this ends was looked at.
+        // Every service nearer than `end` has been visited.
         let mut ahead = ahead.map(|(squared, _)| sphere::metres(squared));
         let end = ahead.find(|metres| looked_at.get() >= SURVEYED_MAX || is_beyond(self, *metres));
         drop(ahead);
@@ -336,7 +342,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// The number of free places at a candidate's service.
+/// Returns the number of free places at a candidate's service.
 fn free(view: &View, query: &Query, found: &Candidate, now: Moment) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = query.need.kind else {
         return found.free;

@@ -1,4 +1,4 @@
-//! A search: what is needed, and for whom.
+//! Search queries: the need and the requester.
 
 use ledger::model::{
     Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Service, ServiceId,
@@ -8,30 +8,31 @@ use ledger::{Seeker, View};
 use std::fmt::Debug;
 use std::sync::Arc;
 
-/// When slots suit somebody, by the clocks of the place where they are.
+/// The times at which a patient can attend, in the facility's local time.
 pub trait Suits: Debug + Send + Sync {
-    /// The stretches of a window in which slots of a zone may begin: a day each, in order.
+    /// Returns the intervals of a window in which slots in time zone `zone` may start: one per day,
+    /// in order.
     fn stretches(&self, zone: &str, earliest: Moment, latest: Moment) -> Arc<[(Moment, Moment)]>;
 }
 
-/// A search: what is needed, and for whom.
+/// A search query: the need and the requester.
 #[derive(Clone, Debug)]
 pub struct Query {
-    /// What is needed.
+    /// The bed or appointment that is needed.
     pub need: Need,
-    /// For whom, as far as the legal basis depends on it.
+    /// The requester's details that determine the legal basis.
     pub seeker: Seeker,
-    /// Whether this only shows availability. Such a search needs no person, even if the policy
-    /// requires one for a booking.
+    /// Whether the search only shows availability. Such a search needs no person, even if the
+    /// policy requires one for a booking.
     pub browsing: bool,
-    /// Who would book: slots of other quotas are left out.
+    /// The caller who would book. Slots of other quotas are excluded.
     pub booker: Booker,
-    /// Whose turn it is, if a place is taken at once: one to which somebody was invited who goes
-    /// before is full.
+    /// The requester's queue priority, if the place would be taken immediately. A place counts as
+    /// full if a higher-priority patient is invited to it.
     pub turn: Option<Turn>,
-    /// When slots suit; at any time without it.
+    /// The acceptable times for slots. `None` accepts any time.
     pub suits: Option<Arc<dyn Suits>>,
-    /// Further visits that are wanted at the same facility, within the same stretch that suits.
+    /// Additional visits needed at the same facility, within the same acceptable interval.
     pub also: Vec<ServiceKind>,
     /// Maximum distance in a straight line, in metres; 0 for any.
     pub radius_metres: u32,
@@ -39,25 +40,26 @@ pub struct Query {
     pub way_seconds: u32,
     /// Only facilities of these institutions; empty for all.
     pub institutions: Vec<InstitutionCode>,
-    /// Where the person is already known.
+    /// The facility where the patient is already known.
     pub known_at: Option<FacilityId>,
-    /// Services that have refused already, in order.
+    /// Services that have already declined, sorted.
     pub passed: Vec<ServiceId>,
-    /// Institutions for which the person already refused consent: they are not asked again.
+    /// Institutions for which the patient has already denied consent. Consent is not requested for
+    /// them again.
     pub declined: Vec<InstitutionCode>,
     /// Whether full wards are included, as far as the policy allows.
     pub full: bool,
-    /// Whether to count the reasons for services that the search skipped.
+    /// Whether to count exclusion reasons for the services that the search skipped.
     pub survey: bool,
-    /// Whether to count each candidate's free slots; else it has 1.
+    /// Whether to count each candidate's free slots. If not, the count is 1.
     pub counts: bool,
-    /// How many candidates are wanted; at most [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX)
-    /// are given.
+    /// The number of candidates to return, capped at
+    /// [`CANDIDATES_MAX`](crate::limits::CANDIDATES_MAX).
     pub limit: usize,
 }
 
 impl Query {
-    /// This need, anywhere and for no particular person.
+    /// Returns a query for `need` with no distance limit and no specific patient.
     #[must_use]
     pub fn of(need: Need, limit: usize) -> Self {
         Self {
@@ -83,12 +85,12 @@ impl Query {
 }
 
 impl Query {
-    /// Whether there is a maximum distance.
+    /// Returns whether the query limits distance or travel time.
     pub(crate) const fn is_bounded(&self) -> bool {
         self.radius_metres > 0 || self.way_seconds > 0
     }
 
-    /// The stretches between two moments in which a service's slots may begin, in order.
+    /// Returns the intervals between two times in which a service's slots may start, in order.
     pub(crate) fn stretches(
         &self,
         view: &View,
@@ -102,13 +104,13 @@ impl Query {
         })
     }
 
-    /// Whether it is for a teleconsultation.
+    /// Returns whether the query is for a teleconsultation.
     pub(crate) const fn is_remote(&self) -> bool {
         matches!(self.need.kind, NeedKind::Slot { remote: true, .. })
     }
 }
 
-/// Whether a facility's level of care is sufficient.
+/// Returns whether a facility's level of care is sufficient.
 pub(crate) const fn level_fits(need: &Need, level: Level) -> bool {
     level as u8 >= need.level as u8
 }

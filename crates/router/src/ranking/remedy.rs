@@ -1,4 +1,4 @@
-//! Finds what would lead to a better place.
+//! Finds search relaxations: changes to a query that would yield a better place.
 
 use crate::geo::atlas::{Atlas, Spot};
 use crate::limits::SURVEYED_MAX;
@@ -10,32 +10,32 @@ use ledger::View;
 use ledger::model::{Moment, Need, NeedKind, ServiceId, Vacancy};
 use std::mem::take;
 
-/// How much later slots are searched, in seconds: sixty days.
+/// The extension of the time window when searching for later slots: 60 days, in seconds.
 const LATER_SECONDS: u64 = 60 * 86_400;
 
-/// Better places that a change of the query would give.
+/// The better places that relaxing the query would yield.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Remedies {
-    /// With the person's consent.
+    /// The best place if the patient gave consent.
     pub permitted: Option<Candidate>,
-    /// Farther away than was asked.
+    /// The best place beyond the requested radius.
     pub farther: Option<Candidate>,
-    /// Later than was asked.
+    /// The best slot after the requested window.
     pub later: Option<Candidate>,
-    /// Without isolation, where nothing was found.
+    /// The best bed without isolation, if the search found nothing.
     pub without_isolation: Option<Candidate>,
-    /// Without a ventilator, where nothing was found.
+    /// The best bed without a ventilator, if the search found nothing.
     pub without_ventilator: Option<Candidate>,
-    /// Without both, where neither alone would do.
+    /// The best bed with neither isolation nor a ventilator, if dropping only one is not enough.
     pub without_both: Option<Candidate>,
-    /// Whether no facility has such a place, free or taken.
+    /// Whether no facility has such a place at all, free or occupied.
     pub nowhere: bool,
-    /// The nearest service to wait for, where no appointment was found.
+    /// The nearest service whose waiting list the patient can join, if no appointment was found.
     pub waiting_list: Option<ServiceId>,
 }
 
-/// The best place with each change of the query, if it is better than the best one found, or if
-/// none was found.
+/// Returns the best place for each relaxation of the query, if it beats the best one found or none
+/// was found.
 #[must_use]
 pub fn remedies(
     atlas: &Atlas,
@@ -60,10 +60,12 @@ pub fn remedies(
         }
         NeedKind::Bed { .. } => None,
     };
-    // Whatever is better than the best was looked at: if the law was against none, it changes none.
+    // The search visited every service that could beat the best. If none was excluded for lack of a
+    // legal basis, consent changes nothing.
     let denied = [Exclusion::NeedsPermission, Exclusion::NotPermitted];
     let denied = denied.into_iter().any(|why| found.excluded.count(why) > 0);
-    // Who needs less than was asked for decides that themself: nothing is booked that does not fit.
+    // These are only suggestions for the requester to decide on. A place that does not meet the
+    // need is never booked.
     let without = |drop: fn(&mut NeedKind) -> bool| {
         let mut kind = one.need.kind;
         let drops = best.is_none() && drop(&mut kind);
@@ -97,7 +99,8 @@ pub fn remedies(
     }
 }
 
-/// The nearest service with appointments of this kind that has hours, and that the person may use.
+/// Returns the nearest service that offers this kind of appointment, has a schedule, and that the
+/// patient may use.
 fn to_wait_for(atlas: &Atlas, view: &View, query: &Query, now: Moment) -> Option<ServiceId> {
     let NeedKind::Slot { .. } = query.need.kind else { return None };
     let asked = |spot: &Spot| {

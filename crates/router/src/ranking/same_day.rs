@@ -1,4 +1,4 @@
-//! Several visits at one facility on one day, so that people travel once.
+//! Finds several visits at one facility on the same day, so that the patient travels only once.
 
 use crate::limits::SAME_DAY_APART_SECONDS;
 use crate::ranking::candidate::Candidate;
@@ -6,11 +6,12 @@ use crate::ranking::exclusion::Exclusion;
 use crate::ranking::judge::Judge;
 use ledger::model::{Moment, NeedKind, Place, Service, ServiceStatus, SlotId};
 
-/// A slot, and when it begins.
+/// A slot and its start time.
 type Visit = (SlotId, Moment);
 
 impl Judge<'_> {
-    /// A slot of this service and one of each further kind, on the first day that has them all.
+    /// Returns a slot of this service and one for each extra visit, on the first day that has them
+    /// all.
     pub fn same_day(
         &self,
         service: &Service,
@@ -30,7 +31,7 @@ impl Judge<'_> {
         let days = self.query.stretches(self.view, service, window);
         let mut days = &days[..];
         loop {
-            // No day will do before the one on which the last of them first has room.
+            // Skip to the first day by which every kind of visit has had a free slot.
             let mut soonest = Moment::ZERO;
             for rooms in &wanted {
                 soonest = soonest.max(self.first_of(rooms, days).ok_or(Exclusion::Full)?.1);
@@ -44,7 +45,7 @@ impl Judge<'_> {
         }
     }
 
-    /// The further visits of a candidate.
+    /// Returns the extra visits that go with a candidate.
     pub fn others(&self, found: &Candidate) -> Vec<Candidate> {
         let NeedKind::Slot { earliest, latest, .. } = self.query.need.kind else { return vec![] };
         let next = Moment::from_micros(self.now.micros().saturating_add(1));
@@ -62,7 +63,8 @@ impl Judge<'_> {
         found.min_by_key(|(_, start)| *start)
     }
 
-    /// One visit for each that is wanted, in their order here; in time they follow in any order.
+    /// Returns one visit for each entry of `wanted`, in the same order. Their times may be in any
+    /// order.
     fn in_any_order(&self, wanted: &[Vec<&Service>], day: (Moment, Moment)) -> Option<Vec<Visit>> {
         if wanted.is_empty() {
             return Some(Vec::new());

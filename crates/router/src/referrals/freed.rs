@@ -1,7 +1,7 @@
-//! Finds who is next for a place that has just become free.
+//! Finds the next referral for a place that has just become free.
 //!
-//! This does not slow down bookings: the leader's worker looks at the commitments that ended since
-//! its last pass, and only at places that somebody waits for.
+//! This does not slow down bookings: the leader's worker scans the commitments that ended since its
+//! last pass, and only for places that a referral is waiting for.
 
 use crate::geo::atlas::Atlas;
 use crate::referrals::rivals::could_take;
@@ -9,24 +9,24 @@ use ledger::View;
 use ledger::model::{CommitmentId, Moment, Place, ReferralId, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Ended commitments looked at in one pass, the newest. If more end between two passes, the regular
-/// search finds who is next for the others.
+/// Maximum ended commitments scanned per pass, keeping the newest. The regular search covers any
+/// others.
 const ENDED_MAX: u64 = 1_024;
 
-/// Waiting referrals looked at for a service in one pass, in the order of the queue.
+/// Maximum waiting referrals scanned per service and pass, in queue order.
 const LOOKED_AT_MAX: usize = 256;
 
-/// Waiting referrals checked in one pass, at some microseconds each.
+/// Maximum waiting referrals checked per pass, at a few microseconds each.
 const ASKED_MAX: usize = 1_024;
 
-/// Up to where ended commitments were looked at; none at first, when all referrals are considered
-/// anyway.
+/// The scan position in the queue of ended commitments. It is `None` before the first pass, which
+/// considers all referrals anyway.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Freed(Option<u64>);
 
 impl Freed {
-    /// For each place that became free since the last call: the referral that could use it and has
-    /// waited longest, except those already `served`.
+    /// For each place freed since the last call, returns the first queued referral that could use
+    /// it, skipping those already `served`.
     pub fn whose(
         &mut self,
         atlas: &Atlas,
@@ -56,7 +56,8 @@ impl Freed {
     }
 }
 
-/// The service where an ended commitment left room, if somebody is waiting for its kind.
+/// Returns the service where an ended commitment freed a place, if a referral is waiting for its
+/// class.
 fn left(view: &View, id: CommitmentId, now: Moment) -> Option<ServiceId> {
     let place: Place = view.commitment(id)?.place;
     let (service, known) = view.service_of(place)?;

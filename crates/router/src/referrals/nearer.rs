@@ -10,8 +10,9 @@ use ledger::model::{
 };
 use ledger::operations::{Advice, Offering, TriageReferral};
 
-/// The bed to book at once if the patient is now an emergency: one that is nearer than the bed held
-/// for them. None if there is no nearer one, or if no bed is held: then the normal search applies.
+/// Returns the bed to book immediately if the patient is now an emergency: one nearer than the bed
+/// held for them. The advice is empty if there is no nearer bed, or if no bed is held, in which
+/// case the normal search applies.
 #[must_use]
 pub fn nearer(
     atlas: &Atlas,
@@ -33,8 +34,8 @@ pub fn nearer(
     }))
 }
 
-/// The places found for a referral, without those that are no nearer than one the person already
-/// has. None if only such were found.
+/// For an emergency that needs a bed, drops the candidates that are no nearer than a bed the
+/// patient already has. Returns `None` if that drops all of them.
 pub(crate) fn only_nearer(
     atlas: &Atlas,
     view: &View,
@@ -56,7 +57,8 @@ pub(crate) fn only_nearer(
     let Some(has) = theirs.filter_map(way).min().filter(|_| !found.candidates.is_empty()) else {
         return Some(found);
     };
-    // A full ward must be nearer by as much as for anybody who could have a free bed.
+    // A full ward must be nearer by the same margin that applies to any patient who could have a
+    // free bed.
     let policy = times(view).and_then(|times| times.overcapacity.0.as_ref());
     let beyond = policy.filter(|_| found.overcapacity.is_some());
     let gained = beyond.map_or(0, |policy| policy.way_seconds);
@@ -66,7 +68,7 @@ pub(crate) fn only_nearer(
     (nearer > 0).then_some(found)
 }
 
-/// The place held for a referral while its facility is asked.
+/// Returns the hold that reserves a place for the referral while its offer is open.
 fn kept(referral: &Referral) -> Option<CommitmentId> {
     referral.open_offers().find_map(|offer| match offer.kind {
         OfferKind::Held(hold) => Some(hold),

@@ -19,7 +19,7 @@ use ledger::model::{Moment, NeedKind, Referral, ReferralTimes, Stage};
 use ledger::operations::{OfferMode, Offering};
 use std::sync::Arc;
 
-/// The query for a referral that is searching, within its present reach.
+/// Returns the query for a searching referral, limited to its current search radius.
 pub(crate) fn sought(view: &View, referral: &Referral, now: Moment) -> Option<Query> {
     let triage = referral.urgency().filter(|_| referral.stage == Stage::Searching)?;
     let query = query(view, referral, triage, view.is_emergency(triage));
@@ -39,7 +39,7 @@ pub(crate) fn search(
     let times = times(view).unwrap_or(&usual);
     let answer = times.answer.of(triage);
     let emergency = view.is_emergency(triage);
-    // In danger a full ward may do as well.
+    // In an emergency, a full ward may also be acceptable.
     let in_danger = emergency && matches!(referral.need.kind, NeedKind::Bed { .. });
     let policy = times.overcapacity.0.as_ref().filter(|_| in_danger);
     let crowding = policy.map(|policy| Crowding { policy, origin: referral.origin });
@@ -58,7 +58,7 @@ pub(crate) fn search(
     let way = query.way_seconds;
     let mut widened = false;
     if ranking.candidates.is_empty() && way == 0 && may_widen(referral, &ranking, answer, now) {
-        // Whoever refused is asked again before nobody is.
+        // As a last resort, include the services that declined earlier.
         query.passed.clear();
         ranking = rank(atlas, view, &query, now);
         overcapacity = settle(&query, &mut ranking);
@@ -73,7 +73,8 @@ pub(crate) fn search(
         OfferMode::Held | OfferMode::Notified => CONSIDERED,
     };
     let chosen = ranking.candidates.iter().take(most.max(1));
-    // Of the others the first alone is asked, or another where it is full by then.
+    // In the other modes only the first candidate gets an offer, or the next one if the first is
+    // full by then.
     let asked = if mode == OfferMode::Invited { most.max(1) } else { 1 };
     Some(Offering {
         mode,
@@ -90,7 +91,7 @@ pub(crate) fn times(view: &View) -> Option<&ReferralTimes> {
     view.policy().map(|(_, policy)| &*policy.referral)
 }
 
-/// How far to search; none for the whole country.
+/// Returns the search radius, or `None` for the whole country.
 fn horizon(
     view: &View,
     referral: &Referral,
@@ -111,7 +112,8 @@ const fn mode(triage: Triage, emergency: bool) -> OfferMode {
     }
 }
 
-/// How long a bed waits for the patient, long enough for each of these places; 0 for the default.
+/// Returns how many seconds a bed must stay reserved for the patient to reach any of these places,
+/// or 0 for the default.
 fn arrival_seconds<'a>(asked: impl Iterator<Item = &'a Candidate>) -> u32 {
     let beds = asked.filter(|one| matches!(one.place, Place::Bed(_)));
     let way = beds.map(|one| one.facts.way_seconds).max().unwrap_or(0);
@@ -130,9 +132,9 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
     let invited = times(view).map_or(0, |times| usize::from(times.invitations));
     let considered = CONSIDERED.max(invited).min(DECISION_ROWS_MAX);
     Query {
-        // Who has no time to wait is not made to wait for an answer either.
+        // An emergency does not wait for a consent request to be answered.
         seeker: Seeker { person: referral.person, triage: Some(triage), asks: !emergency },
-        // Among those who are invited their ward decides.
+        // A ward chooses among its invitations itself, so they need no queue priority.
         turn: (mode(triage, emergency) != OfferMode::Invited).then(|| referral.turn()),
         passed,
         declined: declined.filter_map(institution).collect(),
@@ -141,16 +143,16 @@ fn query(view: &View, referral: &Referral, triage: Triage, emergency: bool) -> Q
     }
 }
 
-/// Whether facilities that refused or did not answer may be asked again: there is no other, and
-/// enough time has passed.
+/// Returns whether facilities that declined or did not answer may get another offer: there is at
+/// least one, and the answer timeout has elapsed since the last decision.
 fn may_widen(referral: &Referral, ranking: &Ranking, answer: u64, now: Moment) -> bool {
     let last = referral.decision.as_ref().map_or(Moment::ZERO, |decision| decision.moment);
     ranking.excluded.count(Exclusion::Passed) > 0 && now.seconds_since(last) >= answer
 }
 
-/// Whether it was recently recorded that there is no place within this travel time (0 for the whole
-/// country). Facilities that refused are asked again after that time, so until then there is no new
-/// decision.
+/// Returns whether a recent decision found no place within this travel time (0 for the whole
+/// country). No new decision is needed until that one is old enough for facilities that declined to
+/// get another offer.
 fn is_known(referral: &Referral, way: u32, answer: u64, now: Moment) -> bool {
     let repeated = NOTHING_REPEATED_SECONDS.max(answer);
     referral.decision.as_ref().is_some_and(|decision| {

@@ -1,4 +1,4 @@
-//! Giving back the room of what no checkpoint needs any more.
+//! Garbage collection of chunks that no checkpoint needs.
 
 use super::manifest::Hash;
 use super::pack::pack_file;
@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 impl Checkpoints {
-    /// Removes all but the newest two checkpoints, then the packs without a needed chunk, and
-    /// rewrites those of which less than half is needed. Chunks of checkpoints that somebody
-    /// still holds, and of an install under way, stay. Returns how many bytes left.
+    /// Removes all but the newest two checkpoints, deletes packs without live chunks, and rewrites
+    /// packs that are less than half live. Retains the chunks of checkpoints that a reader holds
+    /// and of an install in progress. Returns the number of bytes freed.
     pub fn collect(&mut self) -> Result<u64, StoreError> {
         self.check_usable()?;
         let before = self.packed_bytes();
@@ -26,7 +26,8 @@ impl Checkpoints {
             .map(|(p, _)| *p)
             .collect();
         self.move_live_chunks(&sparse)?;
-        // Packs of empty chunks alone count no bytes: they go once nothing refers to them.
+        // A pack with only empty chunks has no bytes to count, so it is removed once it is
+        // unreferenced.
         let referenced = self.referenced_packs();
         let dead: Vec<u64> =
             self.shared.read().packs.keys().copied().filter(|p| !referenced.contains(p)).collect();
@@ -38,7 +39,7 @@ impl Checkpoints {
         self.shared.read().packs.values().sum()
     }
 
-    /// Takes the manifests beyond the newest two out of the directory, durably.
+    /// Durably removes all but the newest two manifests.
     fn retire_old(&mut self) -> Result<(), StoreError> {
         let checkpoints = self.shared.read().checkpoints.clone();
         let surplus = checkpoints.len().saturating_sub(CHECKPOINTS_KEPT);
@@ -50,12 +51,12 @@ impl Checkpoints {
         }
         drop(checkpoints);
         self.retired.retain(|retired| retired.strong_count() > 0);
-        // No pack leaves before the manifests that referred to it are gone for good.
+        // A pack may be deleted only after the manifests that refer to it are durably removed.
         let synced = self.disk.sync_directory(&self.directory);
         self.noting_failure(synced)
     }
 
-    /// The hashes that must stay.
+    /// Returns the hashes of the chunks that must be retained.
     fn live_chunks(&self) -> BTreeSet<Hash> {
         let retired = self.retired.iter().filter_map(|retired| retired.upgrade());
         let kept = self.shared.read().checkpoints.clone();
@@ -69,7 +70,7 @@ impl Checkpoints {
         live
     }
 
-    /// Needed bytes in each pack.
+    /// Returns the number of live bytes in each pack.
     fn live_bytes(&self) -> BTreeMap<u64, u64> {
         let live = self.live_chunks();
         let mut bytes: BTreeMap<u64, u64> = BTreeMap::new();
@@ -88,7 +89,7 @@ impl Checkpoints {
         places.map(|(_, place)| place.pack).collect()
     }
 
-    /// Copies what is needed of these packs into a new one, durably.
+    /// Durably copies the live chunks of these packs into a new pack.
     fn move_live_chunks(&mut self, packs: &BTreeSet<u64>) -> Result<(), StoreError> {
         let live = self.live_chunks();
         let moving: Vec<Hash> = {

@@ -1,4 +1,4 @@
-//! Taking over a checkpoint from a peer, chunk by chunk; after a crash it goes on where it was.
+//! Installs a checkpoint from a peer chunk by chunk, resuming after a crash.
 
 use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
 use super::pack::PackWriter;
@@ -11,18 +11,18 @@ use std::sync::Arc;
 /// A checkpoint being received.
 pub(super) struct Install {
     pub(super) manifest: Manifest,
-    /// Hash and length of the chunks still to come.
+    /// The hash and length of each chunk not yet received.
     missing: BTreeMap<Hash, u32>,
     pack: Option<PackWriter>,
 }
 
 impl Checkpoints {
-    /// Begins, or after a crash resumes, taking over the checkpoint of this encoded manifest.
-    /// Returns the hashes of the chunks that are not here yet. An install that was under way is
-    /// given up, but what it received is kept for this one.
+    /// Starts installing the checkpoint with this encoded manifest, or resumes after a crash.
+    /// Returns the hashes of the missing chunks. An install in progress is abandoned, but the
+    /// chunks it received are reused.
     ///
     /// # Errors
-    /// [`InstallError::ContentMismatch`] when the bytes are no sound manifest.
+    /// [`InstallError::ContentMismatch`] if the bytes are not a valid manifest.
     pub fn begin_install(&mut self, manifest: &[u8]) -> Result<Vec<Hash>, InstallError> {
         self.check_usable()?;
         let decoded = Manifest::decode(manifest).map_err(|reason| {
@@ -42,23 +42,24 @@ impl Checkpoints {
         Ok(self.missing_chunks())
     }
 
-    /// The hashes of the chunks that the install under way still needs; none without one.
+    /// Returns the hashes of the chunks that the current install still needs. Empty if there is no
+    /// install.
     pub fn missing_chunks(&self) -> Vec<Hash> {
         let install = self.install.iter();
         install.flat_map(|install| install.missing.keys().copied()).collect()
     }
 
-    /// What the checkpoint being taken in consists of: its free-form part and its chunks.
+    /// Returns the metadata and chunks of the checkpoint being installed.
     pub fn installing(&self) -> Option<(&[u8], &[Chunk])> {
         let install = self.install.as_ref()?;
         Some((&install.manifest.meta, &install.manifest.chunks))
     }
 
-    /// Takes in one missing chunk.
+    /// Stores one missing chunk.
     ///
     /// # Errors
-    /// [`InstallError::ContentMismatch`] when the bytes do not have this hash,
-    /// [`InstallError::NotExpected`] when it is not missing.
+    /// [`InstallError::ContentMismatch`] if the bytes do not have this hash,
+    /// [`InstallError::NotExpected`] if the chunk is not missing.
     pub fn accept_chunk(&mut self, hash: &Hash, bytes: &[u8]) -> Result<(), InstallError> {
         self.check_usable()?;
         let what = || "a chunk".to_owned();
@@ -86,7 +87,7 @@ impl Checkpoints {
     /// Makes the received checkpoint durable and the newest.
     ///
     /// # Errors
-    /// [`InstallError::Incomplete`] while chunks are missing.
+    /// [`InstallError::Incomplete`] if chunks are missing.
     pub fn finish_install(&mut self) -> Result<Arc<Checkpoint>, InstallError> {
         self.check_usable()?;
         let what = || "the end of an install".to_owned();
@@ -101,7 +102,7 @@ impl Checkpoints {
         if let Some(pack) = &mut install.pack
             && let Err(error) = self.seal(pack)
         {
-            // Kept, so that the call can be repeated once there is room.
+            // Keep the install, so that the call can be retried once there is free space.
             self.install = Some(install);
             return Err(error.into());
         }

@@ -1,4 +1,4 @@
-//! What a checkpoint consists of, as bytes that are equal on every node.
+//! The manifest: a checkpoint's list of chunks, encoded identically on every node.
 
 use crate::error::StoreError;
 use crate::limits::{CHUNK_BYTES_MAX, CHUNK_NAME_BYTES_MAX, CHUNKS_MAX, META_BYTES_MAX};
@@ -6,7 +6,7 @@ use crate::log::Payload;
 use crate::segments::array;
 use sha2::{Digest, Sha256};
 
-/// A SHA-256.
+/// A SHA-256 hash.
 pub type Hash = [u8; 32];
 
 const MAGIC: [u8; 8] = *b"CUPOMAN\n";
@@ -15,24 +15,24 @@ const FORMAT: u32 = 1;
 /// One named part of a checkpoint.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Chunk {
-    /// What the part is called inside its checkpoint.
+    /// The chunk's name within its checkpoint.
     pub name: String,
-    /// SHA-256 of its bytes.
+    /// The SHA-256 of the chunk's bytes.
     pub hash: Hash,
-    /// How many bytes it has.
+    /// The chunk's length in bytes.
     pub length: u32,
 }
 
 /// A finished checkpoint.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Checkpoint {
-    /// Counts the checkpoints of this directory; says nothing to other nodes.
+    /// The checkpoint's sequence number in this directory. It has no meaning on other nodes.
     pub number: u64,
-    /// The free-form part, as it was given.
+    /// Opaque metadata supplied by the writer.
     pub meta: Payload,
     /// The chunks, in the order in which they were added.
     pub chunks: Vec<Chunk>,
-    /// The encoded manifest: what a peer needs to begin an install.
+    /// The encoded manifest, which a peer needs to start an install.
     pub manifest: Payload,
 }
 
@@ -43,7 +43,7 @@ impl Checkpoint {
     }
 }
 
-/// A checkpoint's content before it has a number.
+/// A checkpoint's content, without its local number.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Manifest {
     pub(super) meta: Vec<u8>,
@@ -76,7 +76,7 @@ impl Manifest {
         bytes
     }
 
-    /// Reads a manifest; an error says what is wrong with it.
+    /// Decodes a manifest. The error describes what is invalid.
     pub(super) fn decode(bytes: &[u8]) -> Result<Self, &'static str> {
         let (body, seal) = bytes.split_last_chunk::<32>().ok_or("the manifest is cut short")?;
         if Sha256::digest(body)[..] != seal[..] {
@@ -108,8 +108,8 @@ impl Manifest {
     }
 }
 
-/// The format of a manifest, whichever it is; none where it does not verify. Every later format
-/// keeps the hash at its end and the place of this number.
+/// Returns a manifest's format version, even an unsupported one, or `None` if it fails
+/// verification. Every future format must keep the trailing hash and the position of this number.
 pub(crate) fn manifest_format(bytes: &[u8]) -> Option<u32> {
     let (body, seal) = bytes.split_last_chunk::<32>()?;
     let sound = body.len() >= 12 && body[..8] == MAGIC && Sha256::digest(body)[..] == seal[..];
@@ -168,7 +168,7 @@ mod tests {
             mut bytes in prop::collection::vec(any::<u8>(), 0..120),
             keep in 0_usize..40,
         ) {
-            // A valid beginning and a valid seal lead the reader as deep as it goes.
+            // A valid prefix and a valid checksum take the decoder as deep as possible.
             let valid = manifest().encode();
             bytes.splice(0..0, valid[..keep.min(valid.len())].iter().copied());
             prop_assert!(Manifest::decode(&bytes).is_err());

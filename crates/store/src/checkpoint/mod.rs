@@ -1,9 +1,9 @@
-//! Checkpoints: a state as an ordered list of named chunks, each known by its SHA-256.
+//! Checkpoints: a state stored as an ordered list of named chunks, each addressed by its SHA-256.
 //!
-//! A chunk that is already on disk is referenced, not written again; new chunks of a checkpoint
-//! go into one pack file. A checkpoint exists once its manifest has its name, and by then all it
-//! refers to is durable. The newest two are kept. A manifest says nothing about packs, so it is
-//! the same on every node and tells a peer what to ask for.
+//! A chunk that is already on disk is referenced instead of rewritten. A checkpoint's new chunks go
+//! into one pack file. A checkpoint exists once its manifest has its final name, and by then
+//! everything it refers to is durable. The newest two are retained. A manifest does not mention
+//! packs, so it is the same on every node and tells a peer which chunks to request.
 
 mod collect;
 mod install;
@@ -26,7 +26,7 @@ use pack::{PackWriter, salvage, scan_pack};
 use reader::{Shared, State};
 use std::sync::{Arc, Weak};
 
-/// The checkpoints of one directory; one thread at a time writes them.
+/// The checkpoints in one directory. Only one thread writes them at a time.
 pub struct Checkpoints {
     disk: Arc<dyn Disk>,
     directory: String,
@@ -34,25 +34,26 @@ pub struct Checkpoints {
     next_pack: u64,
     next_checkpoint: u64,
     install: Option<Install>,
-    /// Checkpoints no longer kept that a reader may still hold: their chunks stay meanwhile.
+    /// Removed checkpoints that a reader may still hold. Their chunks are retained until it drops
+    /// them.
     retired: Vec<Weak<Checkpoint>>,
-    /// The file whose sync failed; set once, then nothing is written any more.
+    /// The file whose sync failed. Once set, all writes are rejected.
     failed: Option<String>,
 }
 
 impl Checkpoints {
-    /// Opens the checkpoints in `directory`. Chunks of an interrupted install are kept as far as
-    /// they verify; what else was left unfinished is removed.
+    /// Opens the checkpoints in `directory`. Keeps the valid chunks of an interrupted install, and
+    /// removes other unfinished files.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] when a manifest does not verify or refers to an absent chunk.
+    /// [`StoreError::Damaged`] if a manifest fails verification or refers to a missing chunk.
     pub fn open(disk: Arc<dyn Disk>, directory: &str) -> Result<Self, StoreError> {
         disk.create_directory(directory)?;
         let mut state = State::default();
         let (mut next_pack, mut next_checkpoint) = (1, 1);
         let mut manifests = Vec::new();
         let names = disk.list(directory)?;
-        // First of all: salvaging what comes before it uses such a name itself.
+        // Remove temporary files first, because salvaging a pack uses such names too.
         let (unfinished, names): (Vec<_>, Vec<_>) =
             names.into_iter().partition(|name| name.ends_with(".tmp"));
         for name in unfinished {
@@ -68,7 +69,7 @@ impl Checkpoints {
                 next_pack = next_pack.max(number + 1);
             } else if let Some(number) = number_of(&name, ".part") {
                 if state.packs.contains_key(&number) {
-                    // Its chunks were salvaged, and then the power was cut.
+                    // The pack was salvaged, but power was lost before this file was removed.
                     disk.remove(&file)?;
                     continue;
                 }
@@ -94,11 +95,11 @@ impl Checkpoints {
         Ok(Self { disk, directory, shared, next_pack, next_checkpoint, install, retired, failed })
     }
 
-    /// The newest checkpoint in `directory`, without changing anything there; its chunks may not
-    /// all be there. None before the first.
+    /// Returns the newest checkpoint in `directory`, if any, without modifying the directory. Some
+    /// of its chunks may be missing.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] when its manifest does not verify.
+    /// [`StoreError::Damaged`] if its manifest fails verification.
     pub fn newest(disk: &dyn Disk, directory: &str) -> Result<Option<Checkpoint>, StoreError> {
         let names = match disk.list(directory) {
             Err(StoreError::Missing { .. }) => return Ok(None),
@@ -108,15 +109,15 @@ impl Checkpoints {
         number.map(|number| read_manifest(disk, directory, number)).transpose()
     }
 
-    /// A handle for reading beside the writer.
+    /// Returns a handle for reading concurrently with the writer.
     pub fn reader(&self) -> CheckpointReader {
         CheckpointReader::new(self.shared.clone())
     }
 
-    /// Whether these checkpoints still take anything.
+    /// Checks that writes are still accepted.
     ///
     /// # Errors
-    /// [`StoreError::SyncFailed`] once a sync has failed, for as long as the process lives.
+    /// [`StoreError::SyncFailed`] after a failed sync, until the process restarts.
     pub fn check_usable(&self) -> Result<(), StoreError> {
         match &self.failed {
             Some(file) => Err(StoreError::SyncFailed { file: file.clone() }),
@@ -124,7 +125,7 @@ impl Checkpoints {
         }
     }
 
-    /// Begins a checkpoint. Nothing of it shows before [`CheckpointWriter::finish`].
+    /// Starts a checkpoint. It is not visible until [`CheckpointWriter::finish`].
     pub fn write(&mut self) -> Result<CheckpointWriter<'_>, StoreError> {
         self.check_usable()?;
         Ok(CheckpointWriter::new(self))
@@ -153,7 +154,7 @@ impl Checkpoints {
         Ok(pack)
     }
 
-    /// Makes a pack durable and its chunks findable.
+    /// Makes a pack durable and indexes its chunks.
     fn seal(&mut self, pack: &mut PackWriter) -> Result<(), StoreError> {
         let sealed = pack.seal(&*self.disk, &self.directory);
         let frames = self.noting_failure(sealed)?;
@@ -169,7 +170,7 @@ impl Checkpoints {
     }
 }
 
-/// The number in a name like `00000012.pack`; none for other names.
+/// Parses the number in a name like `00000012.pack`. Returns `None` for other names.
 fn number_of(name: &str, suffix: &str) -> Option<u64> {
     let number: u64 = name.strip_suffix(suffix)?.parse().ok()?;
     (format!("{number:08}{suffix}") == name && number < u64::MAX).then_some(number)

@@ -1,7 +1,8 @@
 //! A pack: many chunks in one file, so that one sync makes them all durable.
 //!
-//! While it grows it is called `.part`; it becomes a `.pack` once everything in it is durable.
-//! So whatever is called `.pack` must verify, and of a `.part` the whole chunks may be kept.
+//! The file is named `.part` while it is written, and renamed to `.pack` once all of it is durable.
+//! So a `.pack` must pass verification, while a `.part` may be torn and only its intact chunks are
+//! kept.
 
 use super::manifest::Hash;
 use crate::disk::{Disk, DiskFile, join};
@@ -19,12 +20,12 @@ const FRAME_BYTES: usize = 40;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Frame {
     pub(super) hash: Hash,
-    /// Where the chunk's bytes begin in the file.
+    /// The file offset of the chunk's bytes.
     pub(super) offset: u64,
     pub(super) length: u32,
 }
 
-/// A pack that grows.
+/// A pack being written.
 pub(super) struct PackWriter {
     number: u64,
     file: Box<dyn DiskFile>,
@@ -48,7 +49,7 @@ impl PackWriter {
         self.number
     }
 
-    /// Adds a chunk. A refusal by the disk comes before anything is added.
+    /// Adds a chunk. On a disk error, the chunk is not added.
     pub(super) fn add(&mut self, hash: Hash, bytes: &[u8]) -> Result<(), StoreError> {
         assert!(bytes.len() as u64 <= CHUNK_BYTES_MAX, "callers bound their chunks");
         if self.buffer.len() >= BUFFER_BYTES {
@@ -64,7 +65,7 @@ impl PackWriter {
 
     fn write(&mut self) -> Result<(), StoreError> {
         if let Err(error) = self.file.append(&self.buffer) {
-            // With a part of the buffer in the file, what it holds is unknown from now on.
+            // If a partial write cannot be undone, the file's content is unknown.
             let unknown = |_| StoreError::SyncFailed { file: format!("pack {}", self.number) };
             self.file.truncate(self.written).map_err(unknown)?;
             return Err(error);
@@ -74,7 +75,7 @@ impl PackWriter {
         Ok(())
     }
 
-    /// Makes everything durable and gives the pack its final name. May be repeated after
+    /// Makes the pack durable and gives it its final name. May be retried after
     /// [`StoreError::Full`].
     pub(super) fn seal(
         &mut self,
@@ -97,7 +98,7 @@ pub(super) fn part_file(directory: &str, number: u64) -> String {
     join(directory, &format!("{number:08}.part"))
 }
 
-/// The chunks of a finished pack. Their content is verified when it is read.
+/// Returns the chunks of a finished pack. Their content is verified when it is read.
 pub(super) fn scan_pack(
     disk: &dyn Disk,
     file: &str,
@@ -111,11 +112,11 @@ pub(super) fn scan_pack(
     Ok(frames)
 }
 
-/// Turns what is whole of an unfinished pack into a finished one, and returns its chunks.
+/// Turns the intact part of an unfinished pack into a finished pack, and returns its chunks.
 ///
-/// The bytes are written anew: where a sync of the unfinished pack had failed, the system goes on
-/// showing what never reached the disk, and another sync would not write it either (as when a
-/// segment is opened). Where there is no room for that, the chunks are fetched once more.
+/// The bytes are rewritten because, after a failed sync, the OS keeps serving data that never
+/// reached the disk, and another sync would not write it. (Opening a segment does the same.) If
+/// there is no space for the rewrite, the chunks are fetched again.
 pub(super) fn salvage(
     disk: &dyn Disk,
     directory: &str,
@@ -146,14 +147,14 @@ pub(super) fn salvage(
     Ok(frames)
 }
 
-/// Writes the first `size` bytes of `file` under another name, durably.
+/// Durably copies the first `size` bytes of `file` to the file `to`.
 fn write_anew(disk: &dyn Disk, file: &str, size: u64, to: &str) -> Result<(), StoreError> {
     let mut handle = disk.create(to)?;
     for_each_block(disk, file, size, &mut |block| handle.append(block))?;
     handle.sync()
 }
 
-/// Walks the frames up to the first that does not verify, and says where that is.
+/// Reads frames up to the first invalid one, and returns them with the offset where they end.
 fn scan(
     disk: &dyn Disk,
     file: &str,
@@ -185,7 +186,7 @@ fn scan(
     Ok((frames, offset))
 }
 
-/// The bytes of a chunk; none when they are not what its hash says.
+/// Returns a chunk's bytes, or `None` if they do not match its hash.
 pub(super) fn read_chunk(
     disk: &dyn Disk,
     file: &str,
@@ -207,7 +208,7 @@ fn encode_header(number: u64) -> [u8; HEADER_BYTES] {
     bytes
 }
 
-/// A frame's header is sealed together with its place, like a segment's records.
+/// Encodes a frame header. As for a segment's records, the checksum also covers its position.
 fn encode_frame(number: u64, offset: u64, length: u32, hash: &Hash) -> [u8; FRAME_BYTES] {
     let mut bytes = [0; FRAME_BYTES];
     bytes[..4].copy_from_slice(&length.to_le_bytes());

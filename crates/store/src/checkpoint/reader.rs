@@ -1,4 +1,4 @@
-//! Reading checkpoints beside their writer, and the table of where each chunk lies.
+//! Reads checkpoints concurrently with the writer, and tracks the location of each chunk.
 
 use super::manifest::{Checkpoint, Chunk, Hash};
 use super::pack::{Frame, pack_file, read_chunk};
@@ -7,7 +7,7 @@ use crate::error::StoreError;
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
-/// The writer's and the readers' common ground.
+/// State shared by the writer and the readers.
 pub(super) struct Shared {
     disk: Arc<dyn Disk>,
     directory: String,
@@ -35,7 +35,7 @@ impl Shared {
             let place = place.ok_or(StoreError::Missing { file: format!("chunk {shown}") })?;
             let file = pack_file(&self.directory, place.pack);
             match read_chunk(&*self.disk, &file, &place.frame) {
-                // Garbage collection moved the chunk meanwhile; the table knows where to.
+                // Garbage collection moved the chunk. Retry with its new location.
                 Err(StoreError::Missing { .. }) if self.read().places.get(hash) != Some(&place) => {
                 }
                 Err(error) => return Err(error),
@@ -49,17 +49,17 @@ impl Shared {
     }
 }
 
-/// What is on disk.
+/// The in-memory index of the chunks, packs and checkpoints on disk.
 #[derive(Debug, Default)]
 pub(super) struct State {
     pub(super) places: BTreeMap<Hash, ChunkPlace>,
-    /// Chunk bytes in each pack, referenced or not.
+    /// The total size of the chunks in each pack, referenced or not, in bytes.
     pub(super) packs: BTreeMap<u64, u64>,
-    /// Oldest first.
+    /// The retained checkpoints, oldest first.
     pub(super) checkpoints: Vec<Arc<Checkpoint>>,
 }
 
-/// Where a chunk lies.
+/// The location of a chunk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct ChunkPlace {
     pub(super) pack: u64,
@@ -76,14 +76,14 @@ impl State {
         self.places.extend(places);
     }
 
-    /// Whether the chunk is durable here.
+    /// Returns whether the chunk is durably stored.
     pub(super) fn holds(&self, chunk: &Chunk) -> bool {
         self.places.get(&chunk.hash).is_some_and(|place| place.frame.length == chunk.length)
     }
 }
 
-/// A handle for reading from any thread; clones are cheap. As long as a checkpoint is held, its
-/// chunks stay readable, even after newer ones have taken its place.
+/// A handle for reading from any thread; clones are cheap. While a checkpoint is held, its chunks
+/// stay readable, even after newer checkpoints replace it.
 #[derive(Clone)]
 pub struct CheckpointReader {
     shared: Arc<Shared>,
@@ -94,22 +94,22 @@ impl CheckpointReader {
         Self { shared }
     }
 
-    /// The newest checkpoint.
+    /// Returns the newest checkpoint.
     pub fn latest(&self) -> Option<Arc<Checkpoint>> {
         self.shared.read().checkpoints.last().cloned()
     }
 
-    /// The bytes of the chunk with this hash, verified.
+    /// Reads and verifies the chunk with this hash.
     ///
     /// # Errors
-    /// [`StoreError::Missing`] when no checkpoint refers to it any more,
-    /// [`StoreError::Damaged`] when its bytes are not what its hash says.
+    /// [`StoreError::Missing`] if no checkpoint refers to it any more, [`StoreError::Damaged`] if
+    /// its bytes do not match its hash.
     pub fn chunk(&self, hash: &Hash) -> Result<Vec<u8>, StoreError> {
         self.shared.chunk(hash)
     }
 
-    /// Reads and verifies every chunk of every checkpoint kept; the error names the first bad
-    /// place. Returns how many bytes were read.
+    /// Verifies every chunk of every retained checkpoint, and returns the number of bytes read. An
+    /// error gives the location of the first corruption.
     pub fn verify(&self) -> Result<u64, StoreError> {
         let checkpoints = self.shared.read().checkpoints.clone();
         let mut bytes = 0;

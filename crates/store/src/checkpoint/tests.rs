@@ -1,4 +1,4 @@
-//! What a checkpoint keeps, shares, refuses and survives.
+//! Tests checkpoint retention, chunk sharing, validation and crash recovery.
 
 use super::{Checkpoint, Checkpoints, Hash};
 use crate::disk::{Disk, MemoryDisk};
@@ -111,7 +111,7 @@ fn an_install_fetches_only_what_is_missing_and_resumes() {
     received(&source, &mut target, &missing[..1]);
     let incomplete = target.finish_install().err();
     assert!(matches!(incomplete, Some(InstallError::Incomplete { missing: 2 })));
-    // Begun again in the same process: what was received counts.
+    // Restarting the install in the same process keeps the chunks already received.
     let missing = target.begin_install(&wanted.manifest).expect("sound");
     assert_eq!(missing.len(), 2);
     target.collect().expect("the disk works");
@@ -152,7 +152,8 @@ fn an_install_resumes_after_a_crash_with_what_survived() {
 fn of_an_unfinished_pack_only_whole_chunks_are_kept() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
     let wanted = write(&mut source, &[1, 2, 3]).expect("there is room");
-    // (byte to turn, chunks that are then missing): 24 bytes of header, 40 before each chunk.
+    // (offset to corrupt, chunks missing afterwards). The header has 24 bytes, and each chunk is
+    // preceded by 40.
     let rows = [(None, 0), (Some(900), 1), (Some(500), 2), (Some(100), 3), (Some(30), 3)];
     for (offset, missing) in rows {
         let disk = MemoryDisk::new(1);
@@ -172,8 +173,8 @@ fn of_an_unfinished_pack_only_whole_chunks_are_kept() {
     }
 }
 
-/// The system drops the pages of a failed sync and shows them all the same: what a process that
-/// starts again takes over from an unfinished pack must not be lost to the next power cut.
+/// After a failed sync, the OS marks the pages clean but still serves them. Chunks that a restarted
+/// process salvages from an unfinished pack must survive the next power cut.
 #[test]
 fn what_a_failed_sync_left_of_a_pack_survives_the_next_power_cut_or_is_fetched_again() {
     let mut source = open(&MemoryDisk::new(1)).expect("an empty disk opens");
@@ -222,7 +223,7 @@ fn what_a_peer_sends_is_checked() {
 
 #[test]
 fn damage_is_found() {
-    // (name, file, byte, found when opened rather than when verified)
+    // (name, file, offset, whether opening detects it rather than verification)
     let rows = [
         ("manifest", "checkpoint/00000001.manifest", 30, true),
         ("pack header", "checkpoint/00000001.pack", 3, true),

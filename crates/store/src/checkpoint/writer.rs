@@ -1,4 +1,4 @@
-//! Writing one checkpoint.
+//! Writes one checkpoint.
 
 use super::Checkpoints;
 use super::manifest::{Checkpoint, Chunk, Hash, Manifest};
@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A checkpoint being written. Dropped unfinished, it leaves nothing behind.
+/// A checkpoint being written. If it is dropped unfinished, its files are removed.
 pub struct CheckpointWriter<'a> {
     checkpoints: &'a mut Checkpoints,
     manifest: Manifest,
@@ -23,11 +23,11 @@ impl<'a> CheckpointWriter<'a> {
         Self { checkpoints, manifest, pack: None, packed: BTreeSet::new() }
     }
 
-    /// Adds the next chunk under `name` and returns its hash. Bytes that are already on disk
-    /// are not written again.
+    /// Adds the next chunk under `name` and returns its hash. A chunk that is already on disk is
+    /// not rewritten.
     ///
     /// # Errors
-    /// [`StoreError::TooLarge`] for a name, a chunk or a number of chunks above its bound.
+    /// [`StoreError::TooLarge`] if the name, the chunk or the number of chunks exceeds its limit.
     pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<Hash, StoreError> {
         StoreError::check_bound("a chunk", bytes.len() as u64, CHUNK_BYTES_MAX)?;
         StoreError::check_bound("a chunk's name", name.len() as u64, CHUNK_NAME_BYTES_MAX)?;

@@ -1,9 +1,10 @@
-//! All access to files: every byte of the log, the journal and the checkpoints goes through it.
+//! The file system abstraction. All I/O of the log, the journal and the checkpoints goes through
+//! it.
 //!
-//! Names are relative, `/`-separated and never leave the disk's root. Two promises matter:
-//! bytes are durable once [`DiskFile::sync`] returned, and the creation, renaming or removal of
-//! a file is durable once [`Disk::sync_directory`] of its directory returned; before that,
-//! a power cut may keep or lose each of them separately.
+//! Paths are relative, `/`-separated and never leave the disk's root. There are two durability
+//! guarantees. File contents are durable once [`DiskFile::sync`] returns. Creating, renaming or
+//! removing a file is durable once [`Disk::sync_directory`] returns for its directory. Until then,
+//! a power cut may keep or lose each change independently.
 
 mod memory;
 mod overlay;
@@ -19,59 +20,60 @@ use crate::error::StoreError;
 
 /// A directory tree of files.
 pub trait Disk: Send + Sync {
-    /// Creates `directory` and its parents where absent; durable on return.
+    /// Durably creates `directory` and any missing parents.
     fn create_directory(&self, directory: &str) -> Result<(), StoreError>;
 
-    /// The names of the files directly in `directory`, sorted by bytes.
+    /// Returns the names of the files directly in `directory`, sorted bytewise.
     fn list(&self, directory: &str) -> Result<Vec<String>, StoreError>;
 
-    /// Creates `file` empty, replacing a former file of that name, open for writing.
+    /// Creates an empty `file` and opens it for writing, replacing any existing file.
     fn create(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError>;
 
     /// Opens the existing `file` for writing.
     fn open(&self, file: &str) -> Result<Box<dyn DiskFile>, StoreError>;
 
-    /// Reads into `buffer` from byte `offset` of `file`; fewer bytes only at the file's end.
+    /// Reads into `buffer` from byte `offset` of `file`. A short read occurs only at the end of the
+    /// file.
     fn read_at(&self, file: &str, offset: u64, buffer: &mut [u8]) -> Result<usize, StoreError>;
 
-    /// The length of `file` in bytes.
+    /// Returns the length of `file` in bytes.
     fn size(&self, file: &str) -> Result<u64, StoreError>;
 
-    /// Gives `from` the name `to`, replacing a former file of that name, in one step.
+    /// Atomically renames `from` to `to`, replacing any existing file.
     fn rename(&self, from: &str, to: &str) -> Result<(), StoreError>;
 
     /// Removes `file`.
     fn remove(&self, file: &str) -> Result<(), StoreError>;
 
-    /// Makes the names in `directory` durable.
+    /// Makes the entries of `directory` durable.
     fn sync_directory(&self, directory: &str) -> Result<(), StoreError>;
 
-    /// Bytes that can still be written.
+    /// Returns the free space in bytes.
     fn free_bytes(&self) -> Result<u64, StoreError>;
 }
 
 /// A file open for writing. Dropping it closes it without a sync.
 pub trait DiskFile: Send {
-    /// Adds `bytes` at the end. After an error a part of them may be there.
+    /// Appends `bytes`. After an error, some of them may have been written.
     fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError>;
 
-    /// Writes `bytes` from byte `offset` on, which is no further than the end: over what is there,
-    /// then beyond it. After an error a part of them may be there.
+    /// Writes `bytes` at `offset`, which must not be past the end, extending the file if needed.
+    /// After an error, some of them may have been written.
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> Result<(), StoreError>;
 
-    /// Makes the content and the length durable. After an error nothing unsynced may be trusted.
+    /// Makes the content and the length durable. After an error, unsynced data cannot be trusted.
     fn sync(&mut self) -> Result<(), StoreError>;
 
-    /// Cuts the file down to `size` bytes.
+    /// Truncates the file to `size` bytes.
     fn truncate(&mut self, size: u64) -> Result<(), StoreError>;
 }
 
-/// The name of `name` inside `directory`, which is empty for the disk's root.
+/// Joins a directory and a file name. An empty `directory` is the disk's root.
 pub(crate) fn join(directory: &str, name: &str) -> String {
     if directory.is_empty() { name.to_owned() } else { format!("{directory}/{name}") }
 }
 
-/// Reads the whole of `file`, refusing more than `bytes_max`.
+/// Reads all of `file`, failing if it is larger than `bytes_max`.
 pub(crate) fn read_whole(
     disk: &dyn Disk,
     file: &str,
@@ -85,8 +87,7 @@ pub(crate) fn read_whole(
     Ok(bytes)
 }
 
-/// Writes a file that is either wholly there or not at all, durably: the bytes go to a
-/// temporary name, are synced, and only then take their own name.
+/// Writes a file atomically and durably: writes a temporary file, syncs it, then renames it.
 pub(crate) fn write_atomically(
     disk: &dyn Disk,
     directory: &str,
@@ -98,7 +99,7 @@ pub(crate) fn write_atomically(
     let mut handle = disk.create(&temporary)?;
     if let Err(error) = handle.append(bytes) {
         drop(handle);
-        // The half-written temporary only takes room; openers remove what stays behind.
+        // A leftover temporary file only wastes space, and is removed on the next open.
         disk.remove(&temporary).unwrap_or_else(|error| {
             tracing::warn!(%error, "a temporary file stays behind until the next start");
         });

@@ -1,4 +1,4 @@
-//! A disk that is read and stays as it is: what is written over it lies in memory.
+//! A copy-on-write disk: reads fall through to another disk, and writes stay in memory.
 
 use super::{Disk, DiskFile, MemoryDisk, join};
 use crate::error::StoreError;
@@ -6,17 +6,17 @@ use crate::limits::BLOCK_BYTES;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Another disk's files, to be opened as if they were one's own: opening cuts off torn ends and
-/// removes what was left unfinished, which must not happen to the data of a lost cluster.
+/// Opens another disk's files without modifying them. Opening a store truncates torn tails and
+/// removes unfinished files, which must not happen to the data of a lost cluster.
 pub struct OverlayDisk {
     below: Arc<dyn Disk>,
     above: MemoryDisk,
-    /// Files below that were replaced, renamed or removed.
+    /// Files of the lower disk that were replaced, renamed or removed.
     hidden: Mutex<BTreeSet<String>>,
 }
 
 impl OverlayDisk {
-    /// Lies over `below`, which nothing is written to.
+    /// Creates an overlay on `below`, which is never written to.
     pub fn new(below: Arc<dyn Disk>) -> Self {
         Self { below, above: MemoryDisk::new(0), hidden: Mutex::default() }
     }
@@ -29,7 +29,7 @@ impl OverlayDisk {
         self.above.size(file).is_ok()
     }
 
-    /// The disk on which a file lies.
+    /// Returns the layer that holds a file.
     fn holder(&self, file: &str) -> Result<&dyn Disk, StoreError> {
         if self.is_above(file) {
             Ok(&self.above)
@@ -40,7 +40,7 @@ impl OverlayDisk {
         }
     }
 
-    /// Brings a file into memory, where it can be changed.
+    /// Copies a file into the in-memory layer, where it can be modified.
     fn lift(&self, file: &str) -> Result<(), StoreError> {
         if self.is_above(file) {
             return Ok(());
@@ -158,7 +158,7 @@ mod tests {
         for gone in ["a/two", "a/three"] {
             assert!(whole(&disk, gone).is_err() && disk.remove(gone).is_err(), "{gone}");
         }
-        // A name that was removed may be used again.
+        // A removed name can be reused.
         disk.create("a/three").unwrap().append(b"again").unwrap();
         assert_eq!(whole(&disk, "a/three").unwrap(), b"again");
         assert_eq!(below.list("a").unwrap(), ["one", "three", "two"]);

@@ -1,4 +1,4 @@
-//! The disk of the machine, rooted at one directory.
+//! A `Disk` backed by the real file system, rooted at one directory.
 
 use super::{Disk, DiskFile};
 use crate::error::StoreError;
@@ -7,14 +7,14 @@ use std::io::{Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
-/// Files below one directory of the machine's file system.
+/// The files under one directory of the real file system.
 #[derive(Debug, Clone)]
 pub struct RealDisk {
     root: PathBuf,
 }
 
 impl RealDisk {
-    /// Takes `root` as the disk's root, creating it where absent.
+    /// Opens a disk rooted at `root`, creating the directory if needed.
     pub fn open(root: &Path) -> Result<Self, StoreError> {
         let disk = Self { root: root.to_owned() };
         create_durably(root)
@@ -31,7 +31,8 @@ impl RealDisk {
         self.root.join(name).display().to_string()
     }
 
-    /// Not opened for appending: the system would put every write at the end, whatever its place.
+    /// Opens a file for writing. Append mode is not used, because the OS would then ignore write
+    /// offsets.
     fn writing_handle(&self, file: &str, create: bool) -> Result<Box<dyn DiskFile>, StoreError> {
         let mut options = OpenOptions::new();
         let opened = options.write(true).create(create).truncate(create).open(self.path(file));
@@ -143,7 +144,7 @@ impl DiskFile for RealFile {
     }
 }
 
-/// Creates a directory and its parents, each made durable in its own parent.
+/// Creates a directory and its parents, syncing each new entry in its parent.
 fn create_durably(directory: &Path) -> std::io::Result<()> {
     if directory.is_dir() {
         return Ok(());

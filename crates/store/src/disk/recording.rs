@@ -1,5 +1,5 @@
-//! A disk that writes down everything done to it, so that the image at any earlier instant can
-//! be rebuilt as a power cut would have left it.
+//! A disk that records every change, so that its state after a power cut at any earlier point can
+//! be reconstructed.
 
 use super::{Disk, DiskFile, MemoryDisk};
 use crate::error::StoreError;
@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 #[derive(Clone)]
 pub struct RecordingDisk {
     inner: Arc<dyn Disk>,
-    /// What the disk held when the recording began.
+    /// The disk's content when recording started.
     base: MemoryDisk,
     record: Arc<Mutex<Record>>,
 }
@@ -36,32 +36,33 @@ enum Step {
 }
 
 impl RecordingDisk {
-    /// Records over `inner`, which must be empty.
+    /// Wraps `inner`, which must be empty.
     pub fn new(inner: Arc<dyn Disk>) -> Self {
         Self { inner, base: MemoryDisk::new(0), record: Arc::default() }
     }
 
-    /// Records over a memory disk that may already hold files, durable or not: the image after
-    /// a cut, when the recovery itself is to be cut.
+    /// Wraps a memory disk that may already hold files, durable or not. Used on a crash image, to
+    /// cut power again during recovery.
     pub fn over(memory: &MemoryDisk) -> Self {
         let inner = Arc::new(memory.clone());
         Self { inner, base: memory.fork(0), record: Arc::default() }
     }
 
-    /// How many changes have been recorded: a cut point lies between 0 and this.
+    /// Returns the number of recorded changes, which is the maximum cut point.
     pub fn steps(&self) -> usize {
         self.record().steps.len()
     }
 
-    /// The disk as a power cut after the first `cut` changes leaves it, by the chance of `seed`.
+    /// Returns the disk as a power cut after the first `cut` changes would leave it. `seed`
+    /// determines which unsynced data survives.
     pub fn image(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.repeat(cut, seed)?;
         image.power_cut();
         Ok(image)
     }
 
-    /// The disk as the death of the process after the first `cut` changes leaves it: all there,
-    /// but not all durable, as a power cut of this image would show.
+    /// Returns the disk as a process crash after the first `cut` changes would leave it: all data
+    /// is visible, but not all of it is durable.
     pub fn image_of_kill(&self, cut: usize, seed: u64) -> Result<MemoryDisk, StoreError> {
         let image = self.repeat(cut, seed)?;
         image.process_restart();

@@ -1,4 +1,4 @@
-//! Every house of the disk keeps the same promises.
+//! Tests that every `Disk` implementation gives the same guarantees.
 
 use super::{
     Disk, MemoryDisk, Operation, RealDisk, RecordingDisk, Refusals, read_whole, write_atomically,
@@ -7,7 +7,7 @@ use crate::error::StoreError;
 use proptest::prelude::*;
 use std::sync::{Arc, Mutex};
 
-/// Runs one check against every house.
+/// Runs `check` against every implementation.
 fn every_house(check: impl Fn(&dyn Disk)) {
     let directory = tempfile::tempdir().expect("a temporary directory");
     check(&RealDisk::open(&directory.path().join("root")).expect("it is created"));

@@ -1,4 +1,4 @@
-//! Who this node's data belong to: written once, compared at every start.
+//! The identity of a node's data directory: written once, and checked at every start.
 
 use crate::disk::{Disk, join, read_whole, write_atomically};
 use crate::error::StoreError;
@@ -6,78 +6,78 @@ use crate::limits::IDENTITY_BYTES_MAX;
 use std::fs::{File, OpenOptions, TryLockError};
 use std::path::Path;
 
-/// The format of everything this room writes; another number means another layout.
+/// The version of this crate's on-disk layout.
 pub const FORMAT: u32 = 1;
 
 const NAME: &str = "identity";
 
-/// The file that whoever uses a directory has locked.
+/// The lock file held by the process that uses a directory.
 const LOCK: &str = "lock";
 
-/// What a directory of data belongs to.
+/// The cluster and node that a data directory belongs to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Identity {
-    /// The cluster, a random number.
+    /// The cluster's random ID.
     pub cluster: u128,
-    /// The node's number in it. A node that lost its data returns under a new one.
+    /// The node's ID in the cluster. A node that has lost its data rejoins under a new ID.
     pub node: u64,
-    /// A random number of this very set of data, chosen when it was begun.
+    /// A random ID of this data directory, generated when it was initialised.
     pub incarnation: u128,
-    /// Hash over all settings that must be equal on every node.
+    /// A hash of all settings that must be equal on every node.
     pub fingerprint: [u8; 32],
 }
 
-/// Why a directory was not taken.
+/// The reason why a data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
-    /// The data are another cluster's.
+    /// The data belongs to another cluster.
     #[error(
         "the data belong to cluster {found:032x}, not {given:032x}: \
          use another data directory, or join the cluster they belong to"
     )]
     OtherCluster {
-        /// The cluster in the data.
+        /// The cluster ID on disk.
         found: u128,
-        /// The cluster in the settings.
+        /// The configured cluster ID.
         given: u128,
     },
-    /// The data are another node's.
+    /// The data belongs to another node.
     #[error("the data belong to node {found}, not {given}: each node needs its own directory")]
     OtherNode {
-        /// The node in the data.
+        /// The node ID on disk.
         found: u64,
-        /// The node in the settings.
+        /// The configured node ID.
         given: u64,
     },
-    /// The settings that all nodes share are not those the data were begun with.
+    /// The cluster-wide settings differ from those that the data was initialised with.
     #[error(
         "the cluster's shared settings have the fingerprint {given}, the data were begun with \
          {found}: use the same cluster settings on every node"
     )]
     OtherFingerprint {
-        /// The fingerprint in the data, in hexadecimal.
+        /// The fingerprint on disk, in hexadecimal.
         found: String,
         /// The fingerprint of the settings, in hexadecimal.
         given: String,
     },
-    /// The data were written by another version.
+    /// The data was written in another format version.
     #[error("the data have format {found}, this program knows {FORMAT}: use a matching version")]
     OtherFormat {
-        /// The format in the data.
+        /// The format version on disk.
         found: u32,
     },
     /// Another process has the directory open.
     #[error("another process uses {directory}: stop it, or use another data directory")]
     Locked {
-        /// The contested directory.
+        /// The locked directory.
         directory: String,
     },
-    /// The disk refused, or the file is damaged.
+    /// A storage operation failed, or the identity file is corrupt.
     #[error(transparent)]
     Store(#[from] StoreError),
 }
 
-/// Reads whose data `directory` holds; none when nothing has been begun there.
+/// Reads the identity of `directory`. Returns `None` if it has not been initialised.
 pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity>, IdentityError> {
     let file = join(directory, NAME);
     match read_whole(disk, &file, IDENTITY_BYTES_MAX) {
@@ -87,11 +87,11 @@ pub fn read_identity(disk: &dyn Disk, directory: &str) -> Result<Option<Identity
     }
 }
 
-/// Takes `directory` for `given`: writes it where nothing has been begun, and otherwise compares.
-/// Returns what is on disk, whose incarnation may be older than the given one.
+/// Writes `given` as the identity of an uninitialised `directory`, or checks it against the stored
+/// one. Returns the stored identity, whose incarnation may be older than the given one.
 ///
 /// # Errors
-/// A variant of its own for each thing that differs, the cluster first.
+/// Each mismatch has its own variant. The cluster is checked first.
 pub fn claim_identity(
     disk: &dyn Disk,
     directory: &str,
@@ -110,11 +110,11 @@ pub fn claim_identity(
     Ok(found)
 }
 
-/// Has the data in `directory` go on under the shared settings of `given`: they stay the same
-/// node's of the same cluster. Returns what was on disk; none when nothing has been begun there.
+/// Replaces the stored settings fingerprint with that of `given`, keeping the cluster and node.
+/// Returns the previous identity, or `None` if the directory has not been initialised.
 ///
 /// # Errors
-/// When they are another cluster's or another node's.
+/// Fails if the data belongs to another cluster or node.
 pub fn adopt_fingerprint(
     disk: &dyn Disk,
     directory: &str,
@@ -146,16 +146,16 @@ fn write(disk: &dyn Disk, directory: &str, identity: &Identity) -> Result<(), Id
     Ok(())
 }
 
-/// The exclusive use of a directory by this process, until dropped.
+/// An exclusive lock on a directory, released on drop.
 #[derive(Debug)]
 pub struct DirectoryLock {
-    /// Held open: the operating system releases the lock with it, also when the process dies.
+    /// The open lock file. The operating system releases the lock when it is closed, including when
+    /// the process dies.
     _file: File,
 }
 
 impl DirectoryLock {
-    /// Locks a directory that is only read, and nothing in it is written. None where no process
-    /// ever locked it.
+    /// Locks a directory without writing to it. Returns `None` if it has no lock file.
     pub fn acquire_existing(directory: &Path) -> Result<Option<Self>, IdentityError> {
         let path = directory.join(LOCK);
         match File::open(&path) {
@@ -190,7 +190,8 @@ impl DirectoryLock {
     }
 }
 
-/// Text, so that an operator can read it; a checksum, so that nothing else can be mistaken for it.
+/// Encodes an identity as text, so that an operator can read it, with a checksum to detect
+/// corruption.
 fn encode(identity: &Identity) -> Vec<u8> {
     let Identity { cluster, node, incarnation, fingerprint } = identity;
     let fingerprint = hexadecimal(fingerprint);

@@ -1,4 +1,4 @@
-//! Whose a directory is, and who is refused.
+//! Tests claiming and locking a data directory.
 
 use super::{
     DirectoryLock, Identity, IdentityError, adopt_fingerprint, claim_identity, encode,

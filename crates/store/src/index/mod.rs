@@ -1,8 +1,8 @@
-//! The index: ordered keys and values that can be rebuilt from checkpoint and journal.
+//! An ordered key-value index that can be rebuilt from a checkpoint and the journal.
 //!
-//! It names the revision it stands at, together with the journal's head there. An index that
-//! does not open, is unexpectedly empty, or whose mark is not the journal's is unusable: the
-//! caller resets it and fills it again. Nothing is ever lost with it.
+//! The index stores a mark: its last revision and the journal's head at that revision. It is
+//! unusable if it fails to open, is unexpectedly empty, or its mark does not match the journal. The
+//! caller then resets and rebuilds it, so no data is lost.
 
 mod memory;
 mod sled;
@@ -14,17 +14,17 @@ use crate::error::StoreError;
 use crate::journal::{GENESIS, Head};
 use crate::limits::{INDEX_KEY_BYTES_MAX, INDEX_RANGE_MAX, INDEX_VALUE_BYTES_MAX};
 
-/// Where an index stands.
+/// The journal position up to which an index is built.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Mark {
-    /// The last revision it has taken in.
+    /// The last indexed revision.
     pub revision: u64,
     /// The journal's head at that revision.
     pub head: Head,
 }
 
 impl Mark {
-    /// Where an empty index stands.
+    /// The mark of an empty index.
     pub const GENESIS: Self = Self { revision: 0, head: GENESIS };
 
     pub(crate) fn encode(&self) -> [u8; 40] {
@@ -41,41 +41,41 @@ impl Mark {
     }
 }
 
-/// One change of an index.
+/// A change to an index.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
-    /// Gives a key a value, replacing a former one.
+    /// Inserts or replaces a key's value.
     Put {
-        /// Up to [`INDEX_KEY_BYTES_MAX`] bytes.
+        /// The key, at most [`INDEX_KEY_BYTES_MAX`] bytes.
         key: Vec<u8>,
-        /// Up to [`INDEX_VALUE_BYTES_MAX`] bytes.
+        /// The value, at most [`INDEX_VALUE_BYTES_MAX`] bytes.
         value: Vec<u8>,
     },
-    /// Removes a key; nothing happens when it is absent.
+    /// Removes a key, if it exists.
     Remove {
-        /// The key.
+        /// The key to remove.
         key: Vec<u8>,
     },
 }
 
-/// Why an index did not do as asked.
+/// A failed index operation.
 #[derive(Debug, thiserror::Error)]
 pub enum IndexError {
-    /// The index cannot be used as it is.
+    /// The index must be reset and rebuilt.
     #[error("the index is unusable ({reason}): reset it and fill it again from the journal")]
     Unusable {
-        /// What did not hold.
+        /// The check that failed.
         reason: String,
     },
     /// A batch would move the mark backwards.
     #[error("the index stands at revision {current}, a batch for {given} comes too late")]
     OutOfOrder {
-        /// Where it stands.
+        /// The index's current revision.
         current: u64,
-        /// The batch's mark.
+        /// The revision of the batch's mark.
         given: u64,
     },
-    /// A bound was exceeded, or the directory could not be worked on.
+    /// A limit was exceeded, or a file operation failed.
     #[error(transparent)]
     Store(#[from] StoreError),
 }
@@ -83,20 +83,20 @@ pub enum IndexError {
 /// A key with its value.
 pub type Pair = (Vec<u8>, Vec<u8>);
 
-/// An ordered map of bytes to bytes that knows its revision.
+/// An ordered map from bytes to bytes that tracks the revision it reflects.
 pub trait Index: Send + Sync {
-    /// Applies all changes, in order, and moves the mark; all or nothing.
+    /// Atomically applies all changes, in order, and updates the mark.
     ///
     /// # Errors
-    /// [`IndexError::OutOfOrder`] unless the mark's revision moves forward, or the mark stays the
-    /// same: what is taken out of an index does not move it.
+    /// [`IndexError::OutOfOrder`] unless the mark's revision advances or the mark is unchanged. An
+    /// unchanged mark is allowed for pruning.
     fn apply_batch(&self, changes: &[Change], mark: Mark) -> Result<(), IndexError>;
 
-    /// The value of a key.
+    /// Returns the value of a key.
     fn value(&self, key: &[u8]) -> Result<Option<Vec<u8>>, IndexError>;
 
-    /// Up to `limit` pairs whose key begins with `prefix`, in order, from the first key behind
-    /// `after` on. A `limit` above [`INDEX_RANGE_MAX`] is refused.
+    /// Returns up to `limit` pairs whose key starts with `prefix`, in order, from the first key
+    /// greater than `after`. A `limit` above [`INDEX_RANGE_MAX`] is rejected.
     fn range(
         &self,
         prefix: &[u8],
@@ -104,14 +104,14 @@ pub trait Index: Send + Sync {
         limit: u64,
     ) -> Result<Vec<Pair>, IndexError>;
 
-    /// Where the index stands.
+    /// Returns the index's current mark.
     fn mark(&self) -> Result<Mark, IndexError>;
 
-    /// Makes everything applied so far durable, where the index is kept at all.
+    /// Makes all applied changes durable, if the index is persistent.
     fn flush(&self) -> Result<(), IndexError>;
 }
 
-/// What every house checks before it changes anything.
+/// Validates a batch. Every implementation calls this before changing anything.
 fn check_batch(current: Mark, changes: &[Change], mark: Mark) -> Result<(), IndexError> {
     if mark.revision <= current.revision && mark != current {
         let (current, given) = (current.revision, mark.revision);

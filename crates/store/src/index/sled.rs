@@ -1,4 +1,4 @@
-//! The index on sled, with the habits that keep sled's failures from mattering.
+//! The sled-backed index, with workarounds for sled's failure modes.
 
 use super::{Change, Index, IndexError, Mark, Pair, check_batch, check_limit};
 use crate::error::StoreError;
@@ -10,25 +10,25 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-/// The mark's own key; every other key is stored behind [`KEY_PREFIX`]. Mark and keys share one
-/// tree, because sled's batches are atomic within a tree only.
+/// The key of the mark. All other keys are prefixed with [`KEY_PREFIX`]. They share one tree,
+/// because sled's batches are atomic only within a tree.
 const MARK_KEY: [u8; 1] = [0];
 const KEY_PREFIX: u8 = 1;
 
-/// An index in a directory of its own.
+/// An index stored in its own directory.
 pub struct SledIndex {
     database: sled::Db,
     path: PathBuf,
-    /// One batch at a time: the mark is read, compared and moved in one step.
+    /// Serialises batches, so that the mark is checked and updated atomically.
     applying: Mutex<()>,
 }
 
 impl SledIndex {
-    /// Opens the index in the directory `path`, or creates it at revision 0. `agrees` is asked
-    /// whether the journal's head at the mark's revision is the mark's.
+    /// Opens the index in the directory `path`, or creates it at revision 0. `agrees` must return
+    /// whether the mark matches the journal's head at that revision.
     ///
     /// # Errors
-    /// [`IndexError::Unusable`] whenever [`SledIndex::reset`] and filling it again is the remedy.
+    /// [`IndexError::Unusable`] if the caller must call [`SledIndex::reset`] and rebuild the index.
     pub fn open(path: &Path, agrees: &dyn Fn(&Mark) -> bool) -> Result<Self, IndexError> {
         remove_if_there(&beside(path, "new"))?;
         remove_if_there(&beside(path, "old"))?;
@@ -44,7 +44,7 @@ impl SledIndex {
         Ok(index)
     }
 
-    /// Puts the directory `path` aside, removes it and creates an empty index in its place.
+    /// Renames and deletes the directory `path`, then creates an empty index in its place.
     pub fn reset(path: &Path) -> Result<Self, IndexError> {
         let aside = beside(path, "old");
         remove_if_there(&aside)?;
@@ -101,7 +101,7 @@ impl Index for SledIndex {
 
     fn mark(&self) -> Result<Mark, IndexError> {
         let found = self.database.get(MARK_KEY).map_err(unusable)?;
-        // It is written when the index is created: an index without it has lost everything.
+        // The mark is written when the index is created, so an index without one has lost its data.
         let bytes = found.ok_or_else(|| IndexError::Unusable {
             reason: "it is unexpectedly empty".to_owned(),
         })?;
@@ -109,8 +109,8 @@ impl Index for SledIndex {
         Mark::decode(&bytes).ok_or_else(damaged)
     }
 
-    /// sled's own flush reaches the operating system only, so its file is synced as well. The
-    /// fresher it is, the less a restart has to repeat.
+    /// Also syncs sled's file, because sled's own flush only reaches the operating system. Frequent
+    /// flushes reduce the work to redo after a restart.
     fn flush(&self) -> Result<(), IndexError> {
         self.database.flush().map_err(unusable)?;
         let file = self.path.join("db");
@@ -119,7 +119,7 @@ impl Index for SledIndex {
     }
 }
 
-/// Creates an index that has its name only once its first mark is on disk.
+/// Creates an index under a temporary name, and renames it once its first mark is durable.
 fn create(path: &Path) -> Result<(), IndexError> {
     let building = beside(path, "new");
     let index = open_database(&building)?;
@@ -133,14 +133,14 @@ fn create(path: &Path) -> Result<(), IndexError> {
     Ok(synced.map_err(|error| failed(parent, "sync", error))?)
 }
 
-/// How long the lock of a database that was closed in this process may outlive it.
+/// How long to wait for the lock of a database that this process has just closed.
 const LOCK_LINGERS: Duration = Duration::from_secs(2);
 const LOCK_PAUSE: Duration = Duration::from_millis(10);
 
-/// Opens sled; whatever it does about a damaged file, the answer is an error, not a panic.
+/// Opens sled, turning any panic on a corrupt file into an error.
 ///
-/// sled's threads may hold the lock of a database for a moment after it was dropped, and `create`
-/// has just dropped this one. Nobody else can have it: the directory is locked as a whole.
+/// sled's threads may briefly hold a database's lock after it is dropped, and `create` has just
+/// dropped this one. No other process can hold it, because the whole data directory is locked.
 fn open_database(path: &Path) -> Result<SledIndex, IndexError> {
     let config = sled::Config::new()
         .path(path)
@@ -161,12 +161,12 @@ fn open_database(path: &Path) -> Result<SledIndex, IndexError> {
     Ok(SledIndex { database, path: path.to_owned(), applying: Mutex::new(()) })
 }
 
-/// sled says it in words only: its error is of the kind `Other`.
+/// Detects a lock error by its message, because sled reports it with the error kind `Other`.
 fn is_locked(error: &sled::Error) -> bool {
     matches!(error, sled::Error::Io(source) if source.to_string().contains("acquire lock"))
 }
 
-/// Values that spill into files of their own are not covered by sled's log.
+/// Fails if values have spilled into separate files, which sled's log does not cover.
 fn check_no_spilled_values(path: &Path) -> Result<(), IndexError> {
     let blobs = path.join("blobs");
     let mut entries = match fs::read_dir(&blobs) {
@@ -190,7 +190,7 @@ fn stored_key(key: &[u8]) -> Vec<u8> {
     stored
 }
 
-/// The directory next to `path` with a further ending.
+/// Returns `path` with an extension appended.
 fn beside(path: &Path, ending: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".");

@@ -1,4 +1,4 @@
-//! Every house of the index keeps the same promises.
+//! Tests that every `Index` implementation gives the same guarantees.
 
 use super::{Change, Index, IndexError, Mark, MemoryIndex, SledIndex};
 use crate::error::StoreError;
@@ -18,7 +18,7 @@ fn always(_: &Mark) -> bool {
     true
 }
 
-/// Runs one check against both houses.
+/// Runs `check` against both implementations.
 fn both(check: impl Fn(&dyn Index)) {
     check(&MemoryIndex::new());
     let directory = tempfile::tempdir().expect("a temporary directory");
@@ -71,7 +71,7 @@ fn a_refused_batch_changes_nothing() {
             assert_eq!(index.mark().expect("usable"), mark(5));
             assert_eq!(index.value(b"a").expect("usable").as_deref(), Some(&b"1"[..]));
         }
-        // What leaves an index does not move it.
+        // Pruning leaves the mark unchanged.
         index.apply_batch(&[Change::Remove { key: b"a".to_vec() }], mark(5)).expect("in place");
         assert_eq!(index.value(b"a").expect("usable"), None);
         let wide = index.range(b"", None, 10_001);

@@ -1,26 +1,27 @@
-//! One batch of the journal, and the chain that binds it to all before it.
+//! Journal batches and their hash chain.
 
 use crate::log::Payload;
 use crate::segments::array;
 use sha2::{Digest, Sha256};
 
-/// The head of a chain: a SHA-256.
+/// The head of a hash chain: a SHA-256 hash.
 pub type Head = [u8; 32];
 
 /// The head before the first batch.
 pub const GENESIS: Head = [0; 32];
 
-/// Keeps these hashes apart from every other use of SHA-256.
+/// The domain separator for chain hashes.
 const DOMAIN: &[u8; 16] = b"cupo journal 1\n\0";
 
-/// The only kind of record in a journal. The number is on disk and never changes its meaning.
+/// The only record kind in a journal. The value is stored on disk and must never change.
 pub(super) const BATCH: u8 = 1;
 
-/// Bytes before a batch's payload: first and last revision, head.
+/// The size of the prefix before a batch's payload: first revision, last revision and head.
 pub(super) const PREFIX_BYTES: usize = 8 + 8 + 32;
 
-/// The head after the batch of revisions `first..=last`: SHA-256 over the domain, `head`, both
-/// revisions as 8 little-endian bytes, and `payload`. Pure: a replica computes it without writing.
+/// Returns the head after the batch of revisions `first..=last`: the SHA-256 of the domain, `head`,
+/// both revisions as 8 little-endian bytes each, and `payload`. The function is pure, so a replica
+/// can compute a head without writing.
 pub fn chain(head: &Head, first: u64, last: u64, payload: &[u8]) -> Head {
     let mut hasher = Sha256::new();
     hasher.update(DOMAIN);
@@ -31,20 +32,20 @@ pub fn chain(head: &Head, first: u64, last: u64, payload: &[u8]) -> Head {
     hasher.finalize().into()
 }
 
-/// A batch as read back.
+/// A batch read from the journal.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Batch {
-    /// Its first revision.
+    /// The batch's first revision.
     pub first: u64,
-    /// Its last revision.
+    /// The batch's last revision.
     pub last: u64,
-    /// The head of the chain after it.
+    /// The chain head after this batch.
     pub head: Head,
-    /// Its bytes, as they were appended.
+    /// The batch's bytes, as appended.
     pub payload: Payload,
 }
 
-/// A batch still lying in the buffer it was read into.
+/// A batch that borrows from the read buffer.
 pub(super) struct RawBatch<'a> {
     pub(super) first: u64,
     pub(super) last: u64,
@@ -67,7 +68,7 @@ pub(super) fn encode_prefix(first: u64, last: u64, head: &Head) -> [u8; PREFIX_B
     bytes
 }
 
-/// Reads a record as a batch; an error says what is wrong with it.
+/// Decodes a record as a batch. The error describes what is invalid.
 pub(super) fn decode_batch(kind: u8, payload: &[u8]) -> Result<RawBatch<'_>, &'static str> {
     if kind != BATCH {
         return Err("a journal record of an unknown kind");

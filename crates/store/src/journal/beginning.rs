@@ -1,8 +1,8 @@
-//! Where a journal begins: at genesis, or later once its oldest segments have been removed.
+//! The start of a journal: genesis, or a later point once its oldest segments have been pruned.
 //!
-//! A file beside the segments says so. It is written before the first of them goes, so that a
-//! removal that was cut short is finished when the journal is opened, and segments that went
-//! without it are found missing.
+//! A file next to the segments records the start. It is written before any segment is deleted. So
+//! an interrupted pruning is completed on the next open, and segments lost in any other way are
+//! detected.
 
 use super::batch::{GENESIS, Head};
 use super::{Journal, JournalEnd};
@@ -18,21 +18,21 @@ pub(super) const FILE: &str = "beginning";
 const MAGIC: [u8; 8] = *b"CUPOBEG\n";
 const FIXED_BYTES: usize = 8 + 8 + 8 + 32 + 32 + 4;
 
-/// Where a journal begins.
+/// The start of a journal.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Beginning {
-    /// The number of its first segment, from 1.
+    /// The number of the first segment, counting from 1.
     pub segment: u64,
-    /// Where the chain stands before its first batch.
+    /// The revision and chain head before the first batch.
     pub base: JournalEnd,
     /// SHA-256 of the segment before the first one; zeros at genesis.
     pub former_digest: [u8; 32],
-    /// What its keeper has to know of what is no longer there; empty at genesis.
+    /// The caller's opaque summary of the pruned batches. Empty at genesis.
     pub note: Vec<u8>,
 }
 
 impl Beginning {
-    /// The beginning of a journal of which nothing was removed.
+    /// Returns the start of a journal that has never been pruned.
     #[must_use]
     pub const fn genesis() -> Self {
         let base = JournalEnd { revision: 0, head: GENESIS };
@@ -69,7 +69,7 @@ impl Beginning {
         (sound && segment > 0).then(|| Self { segment, base, former_digest, note: note.to_vec() })
     }
 
-    /// The beginning that a directory's file names; genesis where there is none.
+    /// Reads the start from the journal's directory. Returns genesis if the file does not exist.
     pub(super) fn read(disk: &dyn Disk, stream: &Stream) -> Result<Self, StoreError> {
         let file = join(&stream.directory, FILE);
         let size = match disk.size(&file) {
@@ -84,7 +84,7 @@ impl Beginning {
         beginning.ok_or_else(|| StoreError::damaged(&file, 0, reason))
     }
 
-    /// Makes this the beginning, durably and in one step.
+    /// Writes this start atomically and durably.
     pub(super) fn write(&self, disk: &dyn Disk, stream: &Stream) -> Result<(), StoreError> {
         let file = join(&stream.directory, FILE);
         let temporary = format!("{file}.tmp");
@@ -95,26 +95,25 @@ impl Beginning {
         disk.sync_directory(&stream.directory).map_err(|_| StoreError::SyncFailed { file })
     }
 
-    /// Removes what a removal that was cut short has left before the beginning.
+    /// Deletes the segments before the start that an interrupted pruning left behind.
     pub(super) fn finish(&self, disk: &dyn Disk, stream: &Stream) -> Result<(), StoreError> {
         remove_segments_below(disk, stream, self.segment)
     }
 }
 
 impl Journal {
-    /// Where this journal begins.
+    /// Returns the start of this journal.
     pub fn beginning(&self) -> &Beginning {
         &self.beginning
     }
 
-    /// Removes, durably and oldest first, the complete segments up to the one whose last revision
-    /// is `revision`: the journal then begins right behind it. The note tells of what went, and is
-    /// all that is left of it. A removal that is cut short is finished by the next one, or when the
-    /// journal is opened.
+    /// Durably deletes the sealed segments, oldest first, through the one that ends at `revision`.
+    /// The journal then starts right after it. `note` summarises the pruned batches and is all that
+    /// remains of them. An interrupted pruning is completed by the next one, or on the next open.
     ///
     /// # Errors
-    /// [`StoreError::OutOfOrder`] when no complete segment ends at `revision`,
-    /// [`StoreError::TooLarge`] for a note above its bound.
+    /// [`StoreError::OutOfOrder`] if no sealed segment ends at `revision`, [`StoreError::TooLarge`]
+    /// if the note exceeds its limit.
     pub fn remove_through(&mut self, revision: u64, note: Vec<u8>) -> Result<(), StoreError> {
         self.segments.check_usable()?;
         StoreError::check_bound("a journal's note", note.len() as u64, NOTE_BYTES_MAX as u64)?;
@@ -137,17 +136,18 @@ impl Journal {
         self.segments.sync()?;
         self.noting(|journal| beginning.write(&*journal.disk, &journal.stream))?;
         self.beginning = Arc::new(beginning);
-        // Readers must not look for what goes.
+        // Hide the segments from readers before deleting them.
         self.publish_places();
         self.remove_before_beginning()
     }
 
-    /// Forgets everything, durably, and begins anew behind `beginning`: what a node does whose
-    /// peers no longer keep what would follow its own journal's end. Segments may get higher
-    /// numbers than they have elsewhere, where this journal already used those.
+    /// Durably discards the whole journal and restarts it at `beginning`. A node does this when its
+    /// peers have pruned the batches that it needs next. Segments may get higher numbers than on
+    /// other nodes, if this journal has already used those numbers.
     ///
     /// # Errors
-    /// After most of them the journal is unusable, and as it was or as it shall be when opened.
+    /// After most errors the journal is unusable. When reopened, it is in either the old or the new
+    /// state.
     pub fn begin_anew(&mut self, beginning: Beginning) -> Result<(), StoreError> {
         self.segments.check_usable()?;
         let length = beginning.note.len() as u64;
@@ -179,7 +179,7 @@ impl Journal {
     }
 }
 
-/// Segments must begin where the journal does.
+/// Checks that the first segment matches the recorded start.
 pub(super) fn check(
     beginning: &Beginning,
     segments: &Segments,

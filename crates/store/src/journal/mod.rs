@@ -1,10 +1,10 @@
-//! The journal of events: append-only batches, each chained by hash to all before it.
+//! The event journal: append-only batches in a hash chain.
 //!
-//! A batch covers the revisions `first..=last` and nothing is left out between batches. A
-//! segment's header holds the head of the chain before its first batch and the SHA-256 of the
-//! whole preceding segment, so complete segments prove themselves. Nodes that append the same
-//! batches with the same segment size roll at the same revisions. The oldest complete segments may
-//! be removed: the journal then begins where its [`Beginning`] says, and is verified from there.
+//! A batch covers the revisions `first..=last`, with no gaps between batches. A segment's header
+//! holds the chain head before its first batch and the SHA-256 of the whole previous segment, so
+//! sealed segments are self-verifying. Nodes that append the same batches with the same segment
+//! size roll segments at the same revisions. The oldest sealed segments may be pruned. The journal
+//! then starts at its [`Beginning`] and is verified from there.
 
 mod batch;
 mod beginning;
@@ -24,14 +24,14 @@ use batch::{BATCH, PREFIX_BYTES, decode_batch, encode_prefix};
 use reader::{Place, Shared, View};
 use std::sync::Arc;
 
-/// The name of the stream inside each segment.
+/// The stream name stored in each segment.
 const STREAM: &str = "journal";
 
-/// What a journal may be told to do differently. Equal on all nodes of a cluster, so that their
-/// segments are cut at the same revisions.
+/// Journal settings. They must be equal on all nodes of a cluster, so that segments roll at the
+/// same revisions.
 #[derive(Debug, Clone)]
 pub struct JournalOptions {
-    /// The size at which a segment is completed, in bytes.
+    /// The size at which a segment is sealed, in bytes.
     pub segment_bytes: u64,
 }
 
@@ -41,16 +41,16 @@ impl Default for JournalOptions {
     }
 }
 
-/// Where a journal ends: its last revision and the head of its chain there.
+/// The end of a journal: its last revision and the chain head there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct JournalEnd {
-    /// The last revision of the last batch; 0 before the first.
+    /// The last revision of the last batch, or 0 if there is none.
     pub revision: u64,
     /// The head of the chain after that batch.
     pub head: Head,
 }
 
-/// The writer of a journal; one thread owns it.
+/// The writer of a journal, owned by one thread.
 pub struct Journal {
     disk: Arc<dyn Disk>,
     stream: Stream,
@@ -62,8 +62,8 @@ pub struct Journal {
 }
 
 impl Journal {
-    /// Opens the journal in `directory`, or begins one at revision 0. Only the last segment is
-    /// read through; [`JournalReader::verify`] reads everything.
+    /// Opens the journal in `directory`, or creates one at revision 0. Reads only the last segment;
+    /// [`JournalReader::verify`] reads all of them.
     pub fn open(
         disk: Arc<dyn Disk>,
         directory: &str,
@@ -109,22 +109,22 @@ impl Journal {
         Ok(journal)
     }
 
-    /// Where the journal ends, durable or not.
+    /// Returns the end of the journal, including batches that are not durable yet.
     pub fn end(&self) -> JournalEnd {
         self.end
     }
 
-    /// A handle for reading what is durable, beside this writer.
+    /// Returns a handle for reading durable batches concurrently with this writer.
     pub fn reader(&self) -> JournalReader {
         JournalReader::new(self.shared.clone())
     }
 
-    /// Adds the batch of revisions `first..=last`, durable by [`Journal::sync`], and returns the
-    /// new head. The caller bounds a batch by [`RECORD_BYTES_MAX`] less 48 bytes.
+    /// Appends the batch of revisions `first..=last` and returns the new head. The batch is durable
+    /// after [`Journal::sync`]. The payload must not exceed [`RECORD_BYTES_MAX`] minus 48 bytes.
     ///
     /// # Errors
-    /// [`StoreError::OutOfOrder`] unless `first` follows the journal's end and `last` is not
-    /// before it.
+    /// [`StoreError::OutOfOrder`] unless `first` follows the journal's end and `last` is at least
+    /// `first`.
     pub fn append(&mut self, first: u64, last: u64, payload: &[u8]) -> Result<Head, StoreError> {
         let expected = self.end.revision + 1;
         if first != expected {
@@ -153,11 +153,12 @@ impl Journal {
         Ok(())
     }
 
-    /// Forgets, durably, every batch after `revision`: a restart rewinds the journal to where
-    /// its checkpoint stands. Nothing happens when the journal ends there or before.
+    /// Durably discards every batch after `revision`. A restart uses this to rewind the journal to
+    /// its checkpoint. Does nothing if the journal ends at or before `revision`.
     ///
     /// # Errors
-    /// [`StoreError::OutOfOrder`] when `revision` lies inside a batch or before the journal.
+    /// [`StoreError::OutOfOrder`] if `revision` is inside a batch or before the start of the
+    /// journal.
     pub fn truncate_after(&mut self, revision: u64) -> Result<JournalEnd, StoreError> {
         self.segments.check_usable()?;
         if revision >= self.end.revision {
@@ -182,7 +183,8 @@ impl Journal {
         Ok(self.end)
     }
 
-    /// The offset behind the batch that ends at `revision`, which begins after `header`'s base.
+    /// Returns the offset just past the batch that ends at `revision`, within the segment of
+    /// `header`.
     fn find_end(&self, header: &Header, revision: u64) -> Result<(u64, JournalEnd), StoreError> {
         let file = self.stream.file(header.number);
         let size = self.disk.size(&file)?;
@@ -217,7 +219,7 @@ impl Journal {
         if !self.segments.is_due() {
             return self.segments.check_usable();
         }
-        // The digest of the complete segment goes into its successor's header.
+        // The digest of the sealed segment goes into the next segment's header.
         self.segments.sync()?;
         let digest = self.segments.digest().expect("the journal's stream is hashed");
         self.segments.roll(self.end.revision, tag_of(&self.end.head, &digest), &[])?;
@@ -225,7 +227,7 @@ impl Journal {
         Ok(())
     }
 
-    /// Shows readers what is durable now, after segments came or went.
+    /// Publishes the durable state to readers after segments were added or removed.
     fn publish_places(&mut self) {
         let place = |header: &Header| Place {
             number: header.number,
@@ -238,7 +240,7 @@ impl Journal {
         self.publish();
     }
 
-    /// Shows readers what is durable now, in the same segments as before.
+    /// Publishes the durable state to readers when the list of segments is unchanged.
     fn publish(&self) {
         debug_assert!(!self.segments.is_dirty());
         let (places, active_end) = (self.places.clone(), self.segments.written());
@@ -249,7 +251,7 @@ impl Journal {
 
 const REWIND: &str = "the revision to rewind to";
 
-/// Headers must tell one story: revisions never go back from segment to segment.
+/// Checks that base revisions increase from one segment to the next.
 fn check_order(segments: &Segments, stream: &Stream) -> Result<(), StoreError> {
     let headers: Vec<&Header> =
         segments.sealed().chain(std::iter::once(segments.active())).collect();

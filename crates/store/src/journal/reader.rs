@@ -1,4 +1,5 @@
-//! Reading a journal beside its writer: by revision, or whole segments for a joining node.
+//! Reads a journal concurrently with its writer: by revision, or as whole segments for a joining
+//! node.
 
 use super::batch::{Batch, decode_batch};
 use super::{Beginning, Head, JournalEnd};
@@ -8,43 +9,44 @@ use crate::segments::{HEADER_BYTES, Scanned, Scanner, Stream};
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 
-/// The writer's and the readers' common ground.
+/// State shared by the writer and the readers.
 pub(super) struct Shared {
     pub(super) disk: Arc<dyn Disk>,
     pub(super) stream: Stream,
     view: RwLock<Arc<View>>,
-    /// Where earlier readings ended, so that whoever reads on need not read the segment again.
+    /// The positions where recent reads ended, so that a reader can continue without rescanning the
+    /// segment.
     marks: Mutex<VecDeque<ReadMark>>,
 }
 
-/// A place between two batches of a segment.
+/// A position between two batches of a segment.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct ReadMark {
     segment: u64,
-    /// The last revision before it.
+    /// The last revision before this position.
     revision: u64,
     offset: u64,
 }
 
-/// How many marks are remembered: about as many as there are readers at a time.
+/// The number of cached read positions: about the number of concurrent readers.
 const MARKS_MAX: usize = 32;
 
-/// What is durable at one instant.
+/// A snapshot of the journal's durable state.
 pub(super) struct View {
-    /// Where the journal begins.
+    /// The start of the journal.
     pub(super) beginning: Arc<Beginning>,
-    /// All segments, oldest first; the last one grows.
+    /// All segments, oldest first. The last is the active one.
     pub(super) places: Arc<[Place]>,
-    /// Up to which byte the last segment is durable.
+    /// The durable length of the active segment, in bytes.
     pub(super) active_end: u64,
     /// The last durable batch.
     pub(super) end: JournalEnd,
 }
 
-/// A segment of the journal.
+/// Metadata of a journal segment.
 pub(super) struct Place {
     pub(super) number: u64,
-    /// Where the chain stands before the segment's first batch.
+    /// The revision and chain head before the segment's first batch.
     pub(super) base: JournalEnd,
     /// SHA-256 of the whole preceding segment.
     pub(super) former_digest: [u8; 32],
@@ -58,7 +60,7 @@ impl Shared {
         Self { disk, stream, view: RwLock::new(Arc::new(nothing)), marks: Mutex::default() }
     }
 
-    /// Forgets where earlier readings ended: what they read is no longer there.
+    /// Clears the cached read positions, because the data they point to was discarded.
     pub(super) fn forget_marks(&self) {
         self.marks().clear();
     }
@@ -72,7 +74,7 @@ impl Shared {
         marks.push_back(mark);
     }
 
-    /// Where to begin in a segment for the batch that holds `revision`.
+    /// Returns the offset in a segment from which to scan for the batch that contains `revision`.
     fn begin(&self, segment: u64, revision: u64) -> u64 {
         let marks = self.marks();
         let before = marks.iter().filter(|m| m.segment == segment && m.revision < revision);
@@ -83,7 +85,8 @@ impl Shared {
         self.marks.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The same error, or that segments which a reading had in view have been removed meanwhile.
+    /// Turns a missing-file error into `Removed` if segments in `view` have since been pruned.
+    /// Other errors are unchanged.
     pub(super) fn if_removed(&self, error: StoreError, view: &View) -> StoreError {
         let now = self.view().beginning.clone();
         match error {
@@ -103,22 +106,22 @@ impl Shared {
     }
 }
 
-/// A complete segment, named by its content.
+/// A sealed segment, identified by its content hash.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealedSegment {
-    /// Its place in the journal, from 1.
+    /// The segment's number in the journal, counting from 1.
     pub number: u64,
-    /// Its first revision.
+    /// The segment's first revision.
     pub first: u64,
-    /// Its last revision.
+    /// The segment's last revision.
     pub last: u64,
-    /// The head of the chain after it.
+    /// The chain head after this segment.
     pub head: Head,
     /// SHA-256 of the whole file.
     pub sha256: [u8; 32],
 }
 
-/// A handle for reading from any thread; clones are cheap. It sees what is durable.
+/// A handle for reading from any thread; clones are cheap. It sees only durable batches.
 #[derive(Clone)]
 pub struct JournalReader {
     pub(super) shared: Arc<Shared>,
@@ -129,19 +132,19 @@ impl JournalReader {
         Self { shared }
     }
 
-    /// The last durable batch.
+    /// Returns the end of the last durable batch.
     pub fn end(&self) -> JournalEnd {
         self.shared.view().end
     }
 
-    /// Where the journal begins: what is before was removed.
+    /// Returns the start of the journal. Earlier batches have been pruned.
     pub fn beginning(&self) -> Arc<Beginning> {
         self.shared.view().beginning.clone()
     }
 
-    /// The durable batches from the one that holds `revision` on, to the end as it is now;
-    /// nothing when the journal ends before. Where that batch was removed they begin with the first
-    /// one kept. One block of the file is in memory at a time.
+    /// Iterates over the durable batches, from the one that contains `revision` to the current end.
+    /// Yields nothing if the journal ends before `revision`, and starts at the first retained batch
+    /// if that one was pruned. Holds one block of the file in memory at a time.
     pub fn read_from(&self, revision: u64) -> Batches {
         let view = self.shared.view();
         let holding = view.places.partition_point(|place| place.base.revision < revision);
@@ -156,7 +159,7 @@ impl JournalReader {
         }
     }
 
-    /// The complete segments, oldest first.
+    /// Returns the sealed segments, oldest first.
     pub fn sealed(&self) -> Vec<SealedSegment> {
         let view = self.shared.view();
         let pairs = view.places.windows(2);
@@ -171,14 +174,14 @@ impl JournalReader {
     }
 }
 
-/// Batches in order, from one revision to the end at the time of the call.
+/// An iterator over batches, from one revision to the end of the journal when it was created.
 pub struct Batches {
     shared: Arc<Shared>,
     view: Arc<View>,
     next_place: usize,
     scanner: Option<(Scanner, String)>,
     from: u64,
-    /// The place behind the last batch that was handed out.
+    /// The position after the last batch returned.
     read_to: Option<ReadMark>,
 }
 
@@ -191,7 +194,7 @@ impl Drop for Batches {
 }
 
 impl Batches {
-    /// The next whole batch, wanted or not.
+    /// Returns the next batch that ends at or after `from`.
     fn advance(&mut self) -> Result<Option<Batch>, StoreError> {
         loop {
             let Some((scanner, file)) = &mut self.scanner else {
@@ -238,7 +241,7 @@ impl Iterator for Batches {
     fn next(&mut self) -> Option<Self::Item> {
         let next = self.advance().map_err(|error| self.shared.if_removed(error, &self.view));
         if next.is_err() {
-            // Nothing behind a bad place is trusted: the iteration ends with the error.
+            // Data after an error is not trusted, so the iteration ends here.
             self.scanner = None;
             self.next_place = self.view.places.len();
         }

@@ -1,4 +1,4 @@
-//! What is left of a journal of which segments are gone or damaged.
+//! Salvages a journal that has missing or corrupt segments.
 
 use super::{Beginning, Journal, JournalOptions, STREAM, base_of, beginning, former_digest_of};
 use crate::disk::Disk;
@@ -7,12 +7,12 @@ use crate::segments::{Stream, numbers_of, read_header, remove_segments_below};
 use std::sync::Arc;
 
 impl Journal {
-    /// Opens what can be read of a journal: its newest segments that follow each other. What stands
-    /// apart from them or is damaged is removed, so this is for a copy or an overlay. None where
+    /// Opens the readable part of a journal: its newest run of consecutive segments. Other segments
+    /// and corrupt ones are deleted, so use this only on a copy or an overlay. Returns `None` if
     /// nothing is left.
     ///
     /// # Errors
-    /// The disk's own.
+    /// Fails on a disk error.
     pub fn open_remains(
         disk: &Arc<dyn Disk>,
         directory: &str,
@@ -39,14 +39,14 @@ impl Journal {
             let gap = numbers.windows(2).rposition(|pair| pair[1] != pair[0] + 1);
             let first = numbers[gap.map_or(0, |gap| gap + 1)];
             if !begin_at(&**disk, &stream, first)? {
-                // Its last segment is what is damaged.
+                // The corruption is in the last segment.
                 disk.remove(&stream.file(*last))?;
             }
         }
     }
 }
 
-/// Has the journal begin with this segment. Says whether that changes anything.
+/// Makes the journal start at segment `first`. Returns whether anything changed.
 fn begin_at(disk: &dyn Disk, stream: &Stream, first: u64) -> Result<bool, StoreError> {
     let header = match read_header(disk, stream, first) {
         Err(StoreError::Damaged { .. }) => {
@@ -85,7 +85,7 @@ mod tests {
         options
     }
 
-    /// Whatever is gone, what follows it is read; what lies before a gap is not relied upon.
+    /// The segments after the last gap are read, and those before it are ignored.
     #[test]
     fn what_is_left_behind_the_last_gap_is_opened() {
         let segment = |number: u64| format!("journal/{number:08}.seg");

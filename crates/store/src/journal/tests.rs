@@ -1,4 +1,4 @@
-//! What the journal chains, rewinds, seals and finds damaged.
+//! Tests the journal's hash chain, truncation, sealing and corruption detection.
 
 use super::{Batch, Beginning, GENESIS, Journal, JournalEnd, JournalOptions, SealedSegment, chain};
 use crate::disk::{Disk, MemoryDisk};
@@ -188,7 +188,7 @@ fn remove(journal: &mut Journal, count: usize) -> Result<(), StoreError> {
     journal.remove_through(last, vec![7; count])
 }
 
-/// What is left is the journal from there on: read, verified, rewound, and written as before.
+/// After pruning, the rest of the journal can still be read, verified, truncated and appended to.
 #[test]
 fn the_oldest_segments_leave_and_the_rest_stands() {
     for count in 1..=3 {
@@ -263,7 +263,7 @@ fn a_beginning_that_went_unsaid_or_was_changed_is_damage() {
     }
 }
 
-/// Who was away for longer than others keep their journals begins where theirs do.
+/// A node that was down for longer than its peers retain their journals restarts at their start.
 #[test]
 fn a_journal_that_others_left_behind_begins_anew() {
     let mut source = open(&filled(60)).expect("sound");
@@ -284,7 +284,7 @@ fn a_journal_that_others_left_behind_begins_anew() {
             disk.power_cut();
             joining = open(&disk).expect("sound");
         }
-        // Its own checkpoint may be older: then it begins there, under numbers not used before.
+        // Its own checkpoint may be older. It then restarts there, with unused segment numbers.
         let older = JournalEnd { revision: 4, head: [4; 32] };
         let anew = Beginning { base: older, note: Vec::new(), ..beginning };
         joining.begin_anew(anew).expect("the disk has room");

@@ -1,5 +1,5 @@
-//! Proving a whole journal, as far as it is kept: every checksum, every link of the chain, every
-//! segment's digest.
+//! Verifies the whole retained journal: every checksum, every link of the chain, and every segment
+//! digest.
 
 use super::batch::{chain, decode_batch};
 use super::reader::{JournalReader, Shared, View};
@@ -10,9 +10,10 @@ use crate::segments::{HEADER_BYTES, digest_of_file, replay_segment};
 use std::sync::Arc;
 
 impl JournalReader {
-    /// Reads everything that is durable and recomputes the chain from where the journal begins. The
-    /// error names the first bad place. A writer may go on meanwhile; what it adds is not looked
-    /// at, and where it removes what was to be looked at, the reading begins again.
+    /// Reads all durable batches and recomputes the chain from the journal's start. An error gives
+    /// the location of the first corruption. The writer may run concurrently: batches that it
+    /// appends are ignored, and verification restarts if it prunes segments that were still to be
+    /// read.
     pub fn verify(&self) -> Result<JournalEnd, StoreError> {
         loop {
             let view = self.shared.view();
@@ -54,8 +55,8 @@ impl JournalReader {
     }
 }
 
-/// Follows the chain through one segment file from `base` and returns where it leads; batches
-/// after revision `stop` are not looked at.
+/// Verifies the chain through one segment file, starting at `base`, and returns its end. Ignores
+/// batches after revision `stop`.
 fn verify_segment(
     disk: &Arc<dyn Disk>,
     file: &str,
@@ -79,7 +80,7 @@ fn verify_segment(
         end = JournalEnd { revision: batch.last, head };
         Ok(())
     };
-    // A writer may be in the middle of a record behind `stop`, which looks like a torn end.
+    // The writer may be in the middle of a record after `stop`, which looks like a torn tail.
     replay_segment(disk, file, number, stop.is_some(), &mut visit)?;
     Ok(end)
 }

@@ -1,17 +1,17 @@
-//! The kinds of records of a log and their payloads.
+//! The log's record kinds and their payloads.
 
 use crate::segments::array;
 
-/// Bytes of an index before the rest of a payload.
+/// The size of the index at the start of a payload.
 pub(super) const INDEX_BYTES: u64 = 8;
 
-/// What a record says. The numbers are on disk and never change their meaning.
+/// The kind of a log record. The values are stored on disk and must never change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(super) enum Kind {
     /// Index, then the entry's bytes.
     Entry = 1,
-    /// The index from which on entries are removed.
+    /// The first index to remove.
     Truncate = 2,
     /// Index, then the mark's bytes: everything up to the index is purged.
     Purge = 3,
@@ -28,7 +28,7 @@ impl Kind {
     }
 }
 
-/// Parts a payload into its index and the rest; none when it is too short.
+/// Splits a payload into its index and the rest. Returns `None` if it is too short.
 pub(super) fn split_index(payload: &[u8]) -> Option<(u64, &[u8])> {
     let bytes = INDEX_BYTES as usize;
     if payload.len() < bytes {

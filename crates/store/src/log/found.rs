@@ -1,4 +1,4 @@
-//! A log that was read and not changed.
+//! A log that has been read but not modified.
 
 use super::reader::LogReader;
 use super::state::{Shared, State};
@@ -9,8 +9,8 @@ use crate::limits::ZEROS_BYTES;
 use crate::segments::{Found, Header, Replay, Stream};
 use std::sync::Arc;
 
-/// A log as it lies on the disk: all of it was read and verified, and nothing was changed. Whoever
-/// finds in it what they must not go on from leaves it as it is.
+/// A log that has been fully read and verified, without modifying the disk. The caller can inspect
+/// it and leave it untouched if it must not be used.
 pub struct FoundLog {
     found: Found,
     shared: Arc<Shared>,
@@ -20,7 +20,7 @@ impl FoundLog {
     /// Reads the log in `directory`.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] where durable bytes do not verify.
+    /// [`StoreError::Damaged`] if durable data fails verification.
     pub fn read(
         disk: Arc<dyn Disk>,
         directory: &str,
@@ -45,16 +45,16 @@ impl FoundLog {
         Ok(Self { found, shared: Arc::new(Shared::new(disk, stream, state)) })
     }
 
-    /// A handle for reading.
+    /// Returns a handle for reading.
     #[must_use]
     pub fn reader(&self) -> LogReader {
         LogReader::new(self.shared.clone())
     }
 
-    /// Makes it fit to grow, or begins it where there is none.
+    /// Opens the log for writing, creating it if it does not exist.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Fails on a disk error.
     pub fn open(self) -> Result<Log, StoreError> {
         Ok(Log { segments: self.found.settle(Header::first())?, shared: self.shared })
     }

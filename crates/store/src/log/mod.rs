@@ -1,10 +1,10 @@
-//! The raft log on disk: entries by index, the vote, the committed mark and the purge mark.
+//! The on-disk raft log: entries by index, the vote, the committed mark and the purge mark.
 //!
-//! Everything is a record of one append-only stream: cutting off the end is a record too. What
-//! several calls add becomes durable by one [`Log::sync`]; when to call it is the caller's
-//! choice. Each segment begins with the newest vote and marks, so that dropping older segments
-//! never drops those. A purge mark is durable before any segment leaves, and purged entries are
-//! never returned, even where their bytes are still on disk.
+//! Everything is a record in one append-only stream, including truncation. One [`Log::sync`] makes
+//! all earlier calls durable, and the caller decides when to call it. Each segment starts with the
+//! latest vote and marks, so deleting older segments never loses them. A purge mark is durable
+//! before any segment is deleted, and purged entries are never returned, even if their bytes are
+//! still on disk.
 
 mod format;
 mod found;
@@ -23,15 +23,15 @@ use format::{INDEX_BYTES, Kind};
 use state::Shared;
 use std::sync::Arc;
 
-/// Immutable bytes, cheap to clone and to hand from thread to thread.
+/// Immutable bytes that are cheap to clone and to share between threads.
 pub type Payload = Arc<[u8]>;
 
-/// What a log may be told to do differently on this machine.
+/// Log settings, which may differ between nodes.
 #[derive(Debug, Clone)]
 pub struct LogOptions {
-    /// The size at which a segment is followed by another, in bytes.
+    /// The size at which the log rolls to a new segment, in bytes.
     pub segment_bytes: u64,
-    /// Payload bytes of the newest entries kept in memory for readers.
+    /// The payload bytes of the newest entries to cache in memory for readers.
     pub tail_bytes: u64,
 }
 
@@ -41,17 +41,17 @@ impl Default for LogOptions {
     }
 }
 
-/// The writer of a log; one thread owns it.
+/// The writer of a log, owned by one thread.
 pub struct Log {
     segments: Segments,
     shared: Arc<Shared>,
 }
 
 impl Log {
-    /// Opens the log in `directory`, replaying all of it, or begins an empty one.
+    /// Opens and replays the log in `directory`, or creates an empty one.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] where durable bytes do not verify.
+    /// [`StoreError::Damaged`] if durable data fails verification.
     pub fn open(
         disk: Arc<dyn Disk>,
         directory: &str,
@@ -60,17 +60,17 @@ impl Log {
         FoundLog::read(disk, directory, options)?.open()
     }
 
-    /// A handle for reading beside this writer.
+    /// Returns a handle for reading concurrently with this writer.
     pub fn reader(&self) -> LogReader {
         LogReader::new(self.shared.clone())
     }
 
-    /// Adds entries from `first_index` on; readers see them at once, [`Log::sync`] makes them
-    /// durable. All or nothing. An entirely empty log begins at any index.
+    /// Atomically appends entries starting at `first_index`. Readers see them immediately, and
+    /// [`Log::sync`] makes them durable. A completely empty log may start at any index.
     ///
     /// # Errors
-    /// [`StoreError::OutOfOrder`] when `first_index` does not follow the last entry or the purge
-    /// mark; [`StoreError::TooLarge`] for an entry, an append or a log above its bound.
+    /// [`StoreError::OutOfOrder`] if `first_index` does not follow the last entry or the purge
+    /// mark. [`StoreError::TooLarge`] if an entry, the append or the log exceeds its limit.
     pub fn append(&mut self, first_index: u64, entries: &[Payload]) -> Result<(), StoreError> {
         let held = self.check_append(first_index, entries)?;
         let bytes_total = entries.iter().map(|entry| entry.len() as u64 + INDEX_BYTES).sum();
@@ -96,7 +96,7 @@ impl Log {
         }
         let count = state.count() + entries.len() as u64;
         StoreError::check_bound("the number of live log entries", count, LOG_ENTRIES_MAX)?;
-        // An index is never the largest number, so that there is always a next one.
+        // An index is never `u64::MAX`, so there is always a next one.
         let last = first_index.saturating_add(entries.len() as u64);
         StoreError::check_bound("a log index", last, u64::MAX - 1)?;
         for entry in entries {
@@ -106,10 +106,10 @@ impl Log {
         Ok(state.count())
     }
 
-    /// Removes the entries from `index` on. Nothing happens when there are none.
+    /// Removes the entries at and after `index`, if there are any.
     ///
     /// # Errors
-    /// [`StoreError::OutOfOrder`] when `index` is purged: those entries are committed.
+    /// [`StoreError::OutOfOrder`] if `index` is purged, because those entries are committed.
     pub fn truncate_from(&mut self, index: u64) -> Result<(), StoreError> {
         {
             let state = self.shared.read();
@@ -130,10 +130,10 @@ impl Log {
         Ok(())
     }
 
-    /// Declares everything up to and including `index` purged, `mark` being the caller's word
-    /// for that place. From now on readers no longer see those entries; their bytes leave by
-    /// [`Log::reclaim`]. An index beyond the last entry empties the log (after an install), and
-    /// one that is already purged changes nothing.
+    /// Marks all entries up to and including `index` as purged, and stores the caller's opaque
+    /// `mark` for that position. Readers stop seeing those entries immediately, and
+    /// [`Log::reclaim`] deletes their bytes. An index past the last entry empties the log (as after
+    /// a checkpoint install). An index that is already purged has no effect.
     pub fn purge_to(&mut self, index: u64, mark: &[u8]) -> Result<(), StoreError> {
         StoreError::check_bound("a purge index", index, u64::MAX - 1)?;
         StoreError::check_bound("a purge mark", mark.len() as u64, RECORD_BYTES_MAX / 2)?;
@@ -148,7 +148,7 @@ impl Log {
         Ok(())
     }
 
-    /// Replaces the stored vote. Durable, like all else, by [`Log::sync`].
+    /// Replaces the stored vote. It is durable after [`Log::sync`].
     pub fn save_vote(&mut self, vote: &[u8]) -> Result<(), StoreError> {
         StoreError::check_bound("a vote", vote.len() as u64, RECORD_BYTES_MAX / 2)?;
         self.make_room(vote.len() as u64)?;
@@ -157,7 +157,7 @@ impl Log {
         Ok(())
     }
 
-    /// Replaces the stored committed mark. Durable, like all else, by [`Log::sync`].
+    /// Replaces the stored committed mark. It is durable after [`Log::sync`].
     pub fn save_committed(&mut self, committed: &[u8]) -> Result<(), StoreError> {
         let bytes = committed.len() as u64;
         StoreError::check_bound("a committed mark", bytes, RECORD_BYTES_MAX / 2)?;
@@ -167,19 +167,19 @@ impl Log {
         Ok(())
     }
 
-    /// Makes everything before it durable: one write, one sync.
+    /// Makes all earlier changes durable, with one write and one sync.
     ///
     /// # Errors
-    /// After [`StoreError::Full`] nothing is lost from memory and the call may be repeated.
-    /// After [`StoreError::SyncFailed`] this log and its readers refuse all further work.
+    /// After [`StoreError::Full`], the changes are still in memory and the call may be retried.
+    /// After [`StoreError::SyncFailed`], this log and its readers reject all further work.
     pub fn sync(&mut self) -> Result<(), StoreError> {
         let synced = self.segments.sync();
         self.note(&synced);
         synced
     }
 
-    /// Removes the segments that hold nothing but purged or overwritten entries, and returns how
-    /// many. Syncs first if need be, so that the purge mark is durable before any byte leaves.
+    /// Deletes the segments that hold only purged or overwritten entries, and returns their number.
+    /// Syncs first if needed, so that the purge mark is durable before anything is deleted.
     pub fn reclaim(&mut self) -> Result<u64, StoreError> {
         if self.segments.is_dirty() {
             self.sync()?;
@@ -190,7 +190,7 @@ impl Log {
             let first = state.first_position();
             let needed = first.map_or(active, |position| u64::from(position.segment));
             assert!(needed <= active);
-            // Without a purge mark nothing would account for a missing head.
+            // Without a purge mark, missing leading segments would look like corruption.
             if state.purge.is_some() { needed } else { 0 }
         };
         let mut removed = 0;
@@ -204,8 +204,8 @@ impl Log {
         Ok(removed)
     }
 
-    /// Has the next records fit the buffer and the segment; the only step of a change that can
-    /// be refused by the disk, before anything has changed.
+    /// Prepares the buffer and the segment for the next records. This is the only step of a change
+    /// that can fail with a disk error, and it runs before anything is modified.
     fn make_room(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         let result = self.roll_if_due().and_then(|()| self.segments.prepare(payload_bytes));
         self.note(&result);
@@ -232,7 +232,7 @@ impl Log {
         self.segments.roll(base, [0; 64], &opening)
     }
 
-    /// Tells the readers what has reached the file, or that nothing more may be read.
+    /// Publishes the written offset to readers, or marks the log as failed.
     fn note<T>(&self, result: &Result<T, StoreError>) {
         let mut state = self.shared.write();
         if self.segments.check_usable().is_err() {

@@ -1,4 +1,4 @@
-//! Reading a log beside its writer.
+//! Reads a log concurrently with its writer.
 
 use super::Payload;
 use super::format::{Kind, split_index};
@@ -11,20 +11,20 @@ use std::sync::Arc;
 /// One entry of the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// Its index.
+    /// The entry's index.
     pub index: u64,
-    /// Its bytes, as they were appended.
+    /// The entry's bytes, as appended.
     pub payload: Payload,
 }
 
-/// What a log holds at one instant.
+/// A snapshot of a log's bounds, vote and marks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogState {
     /// Index of the first live entry.
     pub first: Option<u64>,
     /// Index of the last live entry.
     pub last: Option<u64>,
-    /// Up to where entries are purged, and the mark given with it.
+    /// The last purged index, and the mark stored with it.
     pub purge: Option<(u64, Payload)>,
     /// The newest vote.
     pub vote: Option<Payload>,
@@ -32,8 +32,8 @@ pub struct LogState {
     pub committed: Option<Payload>,
 }
 
-/// A handle for reading from any thread; clones are cheap. Reads see what was appended, whether
-/// durable or not, and never wait for a sync.
+/// A handle for reading from any thread; clones are cheap. Reads see all appended entries, durable
+/// or not, and never wait for a sync.
 #[derive(Clone)]
 pub struct LogReader {
     shared: Arc<Shared>,
@@ -44,7 +44,7 @@ impl LogReader {
         Self { shared }
     }
 
-    /// The bounds, vote and marks.
+    /// Returns the log's bounds, vote and marks.
     pub fn state(&self) -> LogState {
         let state = self.shared.read();
         LogState {
@@ -56,18 +56,18 @@ impl LogReader {
         }
     }
 
-    /// The entries of `range` from its start on, up to about `bytes_max` payload bytes, but at
-    /// least one if its start is live. Never with a gap: a range whose start is purged or not yet
-    /// written gives nothing.
+    /// Returns consecutive entries from the start of `range`, up to about `bytes_max` payload
+    /// bytes, but at least one if the start is live. Returns nothing if the start is purged or not
+    /// yet written.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] when older bytes on disk no longer verify.
+    /// [`StoreError::Damaged`] if older data on disk fails verification.
     pub fn read(&self, range: Range<u64>, bytes_max: u64) -> Result<Vec<Entry>, StoreError> {
         let (plan, stored) = loop {
             let plan = plan(&self.shared.read(), &range, bytes_max)?;
             match self.read_stored(range.start, &plan.stored) {
-                // A segment left between the plan and the read: what it held has been purged or
-                // overwritten since, and a new plan knows.
+                // A segment was deleted after planning, because its entries were purged or
+                // overwritten. Plan again.
                 Err(StoreError::Missing { .. }) if self.has_moved(range.start, &plan) => {}
                 stored => break (plan, stored?),
             }
@@ -81,14 +81,14 @@ impl LogReader {
         Ok(entries)
     }
 
-    /// Whether the entries of `plan` no longer lie where it says.
+    /// Returns whether any entry of `plan` has moved or been removed.
     fn has_moved(&self, first: u64, plan: &Plan) -> bool {
         let state = self.shared.read();
         let planned = (first..).zip(&plan.stored);
         planned.into_iter().any(|(index, position)| state.position(index) != Some(*position))
     }
 
-    /// Reads entries that lie on disk, neighbours in one go.
+    /// Reads entries from disk, with one scan for each run of adjacent entries.
     fn read_stored(&self, first: u64, positions: &[Position]) -> Result<Vec<Entry>, StoreError> {
         let mut entries = Vec::with_capacity(positions.len());
         let mut index = first;
@@ -110,7 +110,7 @@ impl LogReader {
     }
 }
 
-/// What a read takes from disk and what from memory; the latter follows the former.
+/// The entries that a read takes from disk, followed by those that it takes from the cache.
 struct Plan {
     stored: Vec<Position>,
     cached: Vec<Payload>,

@@ -1,7 +1,7 @@
-//! Rebuilding a log's state from its records, oldest first.
+//! Rebuilds a log's state from its records, oldest first.
 //!
-//! The head of the stream may be gone: then the first entries met continue nothing, and a later
-//! purge mark accounts for what is missing. Whether it does is only known at the end.
+//! The first segments may have been deleted. The first entries then have no predecessor, and a
+//! later purge mark must account for the missing ones. This can be checked only at the end.
 
 use super::Payload;
 use super::format::{Kind, split_index};
@@ -9,7 +9,7 @@ use super::state::State;
 use crate::limits::LOG_ENTRIES_MAX;
 use crate::segments::Position;
 
-/// Takes in one record; an error says what is wrong with it.
+/// Applies one record. The error describes what is invalid.
 pub(super) fn apply(
     state: &mut State,
     position: Position,
@@ -53,7 +53,7 @@ fn apply_indexed(
     Ok(())
 }
 
-/// Judges the whole once every record has been seen; `oldest` is the first segment's number.
+/// Validates the state after the last record. `oldest` is the first segment's number.
 pub(super) fn finish(state: &mut State, oldest: u64) -> Result<(), &'static str> {
     if oldest > 1 && state.purge.is_none() {
         return Err("the log's head is gone without a purge mark");

@@ -1,5 +1,5 @@
-//! What a log holds in memory: where each live entry lies, the newest entries themselves, and
-//! the vote and marks. The writer changes it, readers look; nobody waits for the disk in here.
+//! A log's in-memory state: the position of each live entry, a cache of the newest entries, and the
+//! vote and marks. The writer updates it and readers read it. Nothing here blocks on disk I/O.
 
 use super::Payload;
 use crate::disk::Disk;
@@ -7,7 +7,7 @@ use crate::segments::{Position, Stream};
 use std::collections::VecDeque;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
-/// The writer's and the readers' common ground.
+/// State shared by the writer and the readers.
 pub(super) struct Shared {
     pub(super) disk: Arc<dyn Disk>,
     pub(super) stream: Stream,
@@ -28,7 +28,7 @@ impl Shared {
     }
 }
 
-/// The live entries are `first_index ..` without gaps; the tail holds the newest of them.
+/// The live entries are `first_index ..` without gaps. `tail` caches the newest of them.
 #[derive(Debug)]
 pub(super) struct State {
     first_index: u64,
@@ -36,12 +36,12 @@ pub(super) struct State {
     tail: VecDeque<Payload>,
     tail_bytes: u64,
     tail_bytes_max: u64,
-    /// Segment and offset up to which the file can be read; what lies beyond is only in the tail.
+    /// The segment and offset up to which the file is readable. Later entries are only in the tail.
     written: (u64, u64),
     pub(super) purge: Option<(u64, Payload)>,
     pub(super) vote: Option<Payload>,
     pub(super) committed: Option<Payload>,
-    /// The file whose sync failed: nothing may be read any more.
+    /// The file whose sync failed. Once set, all reads fail.
     pub(super) failed: Option<String>,
 }
 
@@ -61,7 +61,7 @@ impl State {
         }
     }
 
-    /// How many entries are live.
+    /// Returns the number of live entries.
     pub(super) fn count(&self) -> u64 {
         self.positions.len() as u64
     }
@@ -78,7 +78,8 @@ impl State {
         self.purge.as_ref().map(|(index, _)| *index)
     }
 
-    /// The index an append must have; none when the log is entirely empty.
+    /// Returns the index that the next append must start at, or `None` if the log is completely
+    /// empty.
     pub(super) fn next_index(&self) -> Option<u64> {
         self.last().or(self.purged_to()).map(|last| last + 1)
     }
@@ -87,13 +88,13 @@ impl State {
         self.positions.front().copied()
     }
 
-    /// Where entry `index` lies, when it is live.
+    /// Returns the disk position of entry `index`, if it is live.
     pub(super) fn position(&self, index: u64) -> Option<Position> {
         let place = index.checked_sub(self.first_index)?;
         self.positions.get(usize::try_from(place).ok()?).copied()
     }
 
-    /// Entry `index`, when it is among the newest kept in memory.
+    /// Returns entry `index`, if it is cached.
     pub(super) fn cached(&self, index: u64) -> Option<Payload> {
         let tail_first = self.first_index + (self.count() - self.tail.len() as u64);
         let place = index.checked_sub(tail_first)?;
@@ -131,7 +132,7 @@ impl State {
         self.purge = Some((index, mark));
     }
 
-    /// Learns up to where the file can be read, and lets the tail shrink accordingly.
+    /// Records how far the file is readable, and shrinks the tail accordingly.
     pub(super) fn note_written(&mut self, segment: u64, offset: u64) {
         self.written = (segment, offset);
         self.shrink_tail();
@@ -153,7 +154,7 @@ impl State {
         }
     }
 
-    /// Asserts what always holds between two operations.
+    /// Asserts the invariants that hold between operations.
     pub(super) fn check(&self) {
         assert!(self.tail.len() <= self.positions.len());
         if let (Some(purged), Some(first)) = (self.purged_to(), self.first()) {

@@ -1,4 +1,4 @@
-//! What the raft log keeps, forgets and never forgets.
+//! Tests the raft log's reads, purging and durability.
 
 use super::{Log, LogOptions, LogState, Payload};
 use crate::disk::{Disk, MemoryDisk};
@@ -40,7 +40,7 @@ fn entries_are_read_from_memory_and_from_disk_alike() {
     fill(&mut log, 0..40);
     log.append(40, &[payload(40, 60), payload(41, 60)]).expect("there is room");
     let reader = log.reader();
-    // (range, most bytes, indices expected)
+    // (range, byte limit, expected indices)
     let rows = [
         (0..3, 1_000, 0..3),
         (0..42, 1_000_000, 0..42),
@@ -173,8 +173,8 @@ fn a_lost_head_is_damage() {
     }
 }
 
-/// The system drops the pages of a failed sync and shows them all the same: a process that starts
-/// again reads them, acknowledges upon them, and must not lose them to a power cut.
+/// After a failed sync, the OS marks the pages clean but still serves them. A restarted process
+/// reads and acknowledges that data, so it must survive a power cut.
 #[test]
 fn what_a_failed_sync_left_readable_survives_the_next_power_cut() {
     for seed in 0..50 {

@@ -1,4 +1,4 @@
-//! The first bytes of a segment file: what it is and what it continues.
+//! The header of a segment file, which identifies it and links it to the previous segment.
 
 use crate::error::StoreError;
 
@@ -8,22 +8,22 @@ pub(crate) const HEADER_BYTES: usize = 112;
 const MAGIC: [u8; 8] = *b"CUPOSEG\n";
 const FORMAT: u32 = 1;
 
-/// Free bytes in which a stream keeps what a reader must know before the first record.
+/// Stream-specific bytes that a reader needs before the first record.
 pub(crate) type Tag = [u8; 64];
 
-/// What a segment file says about itself.
+/// The decoded header of a segment file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Header {
-    /// Its place in the stream, from 1, without gaps.
+    /// The segment's number in the stream, counting from 1 without gaps.
     pub(crate) number: u64,
-    /// The stream's own counter just before the first record.
+    /// The stream's counter (log index or journal revision) just before the first record.
     pub(crate) base: u64,
-    /// The stream's own bytes.
+    /// Stream-specific data.
     pub(crate) tag: Tag,
 }
 
 impl Header {
-    /// Of the first segment of a stream that has nothing to say before its first record.
+    /// Returns the header of a stream's first segment, with a zero base and tag.
     pub(crate) const fn first() -> Self {
         Self { number: 1, base: 0, tag: [0; 64] }
     }
@@ -41,7 +41,7 @@ impl Header {
         bytes
     }
 
-    /// Reads the header of segment `number` of `stream`; `file` names it in the error.
+    /// Decodes the header of segment `number` of `stream`. `file` is used in error messages.
     pub(crate) fn decode(
         bytes: &[u8],
         stream: &str,
@@ -77,8 +77,9 @@ impl Header {
     }
 }
 
-/// The format of a segment, whichever it is; none where the header does not verify. Every later
-/// format keeps the header's length, its checksum, and the place of this number.
+/// Returns a segment's format version, even an unsupported one, or `None` if the header fails
+/// verification. Every future format must keep the header's length, its checksum, and the position
+/// of this number.
 pub(crate) fn segment_format(header: &[u8; HEADER_BYTES]) -> Option<u32> {
     let sound = header[..8] == MAGIC
         && crc32fast::hash(&header[..108]) == u32::from_le_bytes(array(header, 108));
@@ -92,7 +93,7 @@ fn stream_bytes(stream: &str) -> [u8; 16] {
     bytes
 }
 
-/// The `N` bytes at `offset`, which the caller knows to be there.
+/// Copies `N` bytes at `offset`, which must be in range.
 pub(crate) fn array<const N: usize>(bytes: &[u8], offset: usize) -> [u8; N] {
     let mut taken = [0; N];
     taken.copy_from_slice(&bytes[offset..offset + N]);

@@ -1,11 +1,10 @@
-//! A stream of records in numbered, append-only files: what the log and the journal stand on.
+//! A stream of records in numbered, append-only files. The log and the journal are built on it.
 //!
-//! Records gather in memory, are written together and become durable by one sync. A segment is
-//! complete and synced before its successor exists, and a segment takes its name only once its
-//! header is durable. Hence a torn record can only be the end of the last segment; anything
-//! else that does not verify is damage. Segments leave only from the head, one by one, each
-//! removal durable before the next, so that a gap in the numbers is damage as well. Behind the
-//! records of the last segment there may be zeros, preallocated for those to come.
+//! Records are buffered, written together, and made durable by one sync. A segment is sealed and
+//! synced before its successor exists, and gets its final name only once its header is durable. So
+//! a torn record can only be at the end of the last segment, and any other verification failure is
+//! corruption. Segments are deleted oldest first, each durably before the next, so a gap in the
+//! numbers is corruption too. The last segment may end in preallocated zeros.
 
 mod header;
 mod open;
@@ -29,43 +28,44 @@ use sha2::{Digest, Sha256};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// What distinguishes one stream from another.
+/// The configuration of a stream.
 #[derive(Debug, Clone)]
 pub(crate) struct Stream {
-    /// Its name inside each segment, at most 16 bytes.
+    /// The stream name stored in each segment, at most 16 bytes.
     pub(crate) name: &'static str,
-    /// The directory of its segments.
+    /// The directory that holds the segments.
     pub(crate) directory: String,
-    /// The name of a file in that directory that is no segment and stays; empty for none.
+    /// The name of one expected file in that directory that is not a segment. Empty if there is
+    /// none.
     pub(crate) beside: &'static str,
-    /// A segment is due to be followed by another once it has this size.
+    /// The size at which the stream should roll to a new segment, in bytes.
     pub(crate) segment_bytes: u64,
-    /// Whether the SHA-256 of each segment is kept up while it is written.
+    /// Whether a running SHA-256 of each segment is computed as it is written.
     pub(crate) hashed: bool,
-    /// How many bytes of zeros are preallocated at a time; 0 for none.
+    /// The number of zero bytes to preallocate at a time. 0 disables preallocation.
     pub(crate) zeros_bytes: u64,
 }
 
 impl Stream {
-    /// The file of segment `number`.
+    /// Returns the path of segment `number`.
     pub(crate) fn file(&self, number: u64) -> String {
         join(&self.directory, &file_name(number))
     }
 }
 
-/// Where a record lies.
+/// The location of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Position {
     /// The segment's number.
     pub(crate) segment: u32,
-    /// Where the record's header begins in it.
+    /// The offset of the record's header in the segment.
     pub(crate) offset: u32,
-    /// Payload bytes.
+    /// The payload length in bytes.
     pub(crate) length: u32,
 }
 
 impl Position {
-    /// The offset just behind the record.
+    /// Returns the offset just past the record.
     pub(crate) fn end(&self) -> u64 {
         u64::from(self.offset) + RECORD_HEADER_BYTES as u64 + u64::from(self.length)
     }
@@ -75,61 +75,61 @@ impl Position {
 pub(crate) struct Segments {
     disk: Arc<dyn Disk>,
     stream: Stream,
-    /// Complete segments, oldest first.
+    /// The sealed segments, oldest first.
     sealed: VecDeque<Header>,
     active: Active,
-    /// The file whose sync failed; set once, then nothing works any more.
+    /// The file whose sync failed. Once set, all operations fail.
     failed: Option<String>,
 }
 
-/// The segment that grows.
+/// The segment being appended to.
 struct Active {
     header: Header,
     file: Box<dyn DiskFile>,
-    /// Records not yet given to the operating system.
+    /// Records not yet written to the file.
     buffer: Vec<u8>,
-    /// Bytes of the file known to the operating system.
+    /// The number of bytes written to the file.
     written: u64,
-    /// Bytes of the file known to be durable.
+    /// The number of bytes known to be durable.
     synced: u64,
-    /// No zeros are laid before the records have come this far: up to here the last ones lie,
-    /// or were refused.
+    /// The end of the last attempted preallocation. No more space is preallocated until the records
+    /// reach this offset.
     zeros_due: u64,
     digest: Option<Sha256>,
 }
 
 impl Segments {
-    /// The number of the segment that grows.
+    /// Returns the header of the active segment.
     pub(crate) fn active(&self) -> &Header {
         &self.active.header
     }
 
-    /// The complete segments, oldest first.
+    /// Returns the sealed segments, oldest first.
     pub(crate) fn sealed(&self) -> impl DoubleEndedIterator<Item = &Header> {
         self.sealed.iter()
     }
 
-    /// The end of the active segment as readers of the file see it.
+    /// Returns the end of the records written to the active segment's file.
     pub(crate) fn written(&self) -> u64 {
         self.active.written
     }
 
-    /// Whether the active segment holds no record.
+    /// Returns whether the active segment has no records.
     pub(crate) fn active_is_empty(&self) -> bool {
         self.size() == HEADER_BYTES as u64
     }
 
-    /// Whether the active segment has reached its size and should be followed by another.
+    /// Returns whether the active segment has reached its size limit and should be rolled.
     pub(crate) fn is_due(&self) -> bool {
         self.size() >= self.stream.segment_bytes && !self.active_is_empty()
     }
 
-    /// Whether anything waits for a sync.
+    /// Returns whether there is unsynced data.
     pub(crate) fn is_dirty(&self) -> bool {
         self.active.synced < self.size()
     }
 
-    /// SHA-256 of the active segment's file, when the stream is hashed.
+    /// Returns the SHA-256 of the active segment's file, if the stream is hashed.
     pub(crate) fn digest(&self) -> Option<[u8; 32]> {
         debug_assert!(self.active.buffer.is_empty(), "the digest covers written bytes only");
         self.active.digest.clone().map(|digest| digest.finalize().into())
@@ -139,7 +139,7 @@ impl Segments {
         self.active.written + self.active.buffer.len() as u64
     }
 
-    /// Refuses everything after a failed sync.
+    /// Fails if an earlier sync has failed.
     pub(crate) fn check_usable(&self) -> Result<(), StoreError> {
         match &self.failed {
             Some(file) => Err(StoreError::SyncFailed { file: file.clone() }),
@@ -147,7 +147,7 @@ impl Segments {
         }
     }
 
-    /// Makes room in the buffer, so that the next append only touches memory.
+    /// Flushes the buffer if it is full, so that the next append only touches memory.
     pub(crate) fn prepare(&mut self, payload_bytes: u64) -> Result<(), StoreError> {
         self.check_usable()?;
         StoreError::check_bound("the payload of one append", payload_bytes, APPEND_BYTES_MAX)?;
@@ -157,7 +157,7 @@ impl Segments {
         Ok(())
     }
 
-    /// Adds one record to the buffer. [`Segments::prepare`] came before it in the same step.
+    /// Adds one record to the buffer. The caller must call [`Segments::prepare`] first.
     pub(crate) fn push(&mut self, kind: u8, parts: &[&[u8]]) -> Position {
         let offset = self.size();
         let active = &mut self.active;
@@ -171,8 +171,8 @@ impl Segments {
         }
     }
 
-    /// Hands the buffer to the operating system. After a refusal the buffer stays and the file
-    /// is as before, so that the same call may be repeated once there is room.
+    /// Writes the buffer to the file. On failure, the buffer and the file are unchanged, so the
+    /// call can be retried once there is free space.
     pub(crate) fn write(&mut self) -> Result<(), StoreError> {
         self.check_usable()?;
         let active = &mut self.active;
@@ -181,7 +181,8 @@ impl Segments {
         }
         if let Err(error) = active.file.write_at(active.written, &active.buffer) {
             if active.file.truncate(active.written).is_err() {
-                // What was refused may be in the file, and would show after a restart.
+                // Part of the failed write may be in the file, and would be visible after a
+                // restart.
                 self.failed = Some(self.stream.file(active.header.number));
             }
             return Err(error);
@@ -208,9 +209,9 @@ impl Segments {
         Ok(())
     }
 
-    /// Completes the active segment and begins its successor, which holds the `opening` records
-    /// from birth: it is never on disk without them. A refusal leaves the stream in its active
-    /// segment, and the call may be repeated.
+    /// Seals the active segment and starts the next one, which is created atomically with the
+    /// `opening` records. On failure, the active segment stays the same and the call may be
+    /// retried.
     pub(crate) fn roll(
         &mut self,
         base: u64,
@@ -227,7 +228,7 @@ impl Segments {
         Ok(())
     }
 
-    /// Removes the oldest complete segment, durably. False when there is none.
+    /// Durably deletes the oldest sealed segment. Returns false if there is none.
     pub(crate) fn remove_oldest(&mut self) -> Result<bool, StoreError> {
         self.check_usable()?;
         let Some(oldest) = self.sealed.front() else {
@@ -241,12 +242,13 @@ impl Segments {
         Ok(true)
     }
 
-    /// Begins the stream anew with an empty segment, whose number is above all others; those are
-    /// complete from now on.
+    /// Restarts the stream with an empty segment, whose number must be above all others. All
+    /// existing segments become sealed.
     pub(crate) fn begin_anew(&mut self, header: Header) -> Result<(), StoreError> {
         self.check_usable()?;
         assert!(header.number > self.active.header.number, "numbers are never used again");
-        // Until the new segment is there, what this stream holds is on its way out.
+        // The stream is unusable until the new segment exists, because its content is being
+        // discarded.
         self.failed = Some(self.stream.file(header.number));
         let next = create_segment(&*self.disk, &self.stream, header, &[])?;
         let former = std::mem::replace(&mut self.active, next);
@@ -255,8 +257,8 @@ impl Segments {
         Ok(())
     }
 
-    /// Cuts the stream off at byte `offset` of segment `number`, durably; later segments go
-    /// first, the last of them before the others, so that a cut in between leaves no gap.
+    /// Durably truncates the stream at byte `offset` of segment `number`. Later segments are
+    /// deleted first, newest first, so that a power cut leaves no gap.
     pub(crate) fn cut(&mut self, number: u64, offset: u64) -> Result<(), StoreError> {
         self.write()?;
         assert!(offset >= HEADER_BYTES as u64);
@@ -266,7 +268,7 @@ impl Segments {
             for later in (number + 1..=self.active.header.number).rev() {
                 self.disk.remove(&self.stream.file(later))?;
                 let synced = self.disk.sync_directory(&self.stream.directory);
-                // Should anything below fail, this stream no longer matches its files.
+                // If anything below fails, the in-memory state no longer matches the files.
                 self.failed = Some(self.stream.file(later));
                 synced?;
             }
@@ -284,7 +286,7 @@ impl Segments {
         Ok(())
     }
 
-    /// Passes a result on, and remembers a failed sync.
+    /// Returns `result` unchanged, and marks the stream as failed if it is a sync failure.
     pub(crate) fn noting_failure<T>(
         &mut self,
         result: Result<T, StoreError>,
@@ -296,7 +298,7 @@ impl Segments {
     }
 }
 
-/// Creates a segment that has its name only once its header and first records are durable.
+/// Creates a segment, which gets its final name only once its header and first records are durable.
 fn create_segment(
     disk: &dyn Disk,
     stream: &Stream,
@@ -315,7 +317,7 @@ fn create_segment(
     handle.append(&bytes)?;
     handle.sync()?;
     disk.rename(&temporary, &file)?;
-    // From here on the name may or may not survive: only a sync tells, so a failure is final.
+    // Only a directory sync guarantees that the rename survives, so a failure here is fatal.
     disk.sync_directory(&stream.directory).map_err(|_| StoreError::SyncFailed { file })?;
     let digest = stream.hashed.then(|| Sha256::new_with_prefix(&bytes));
     let size = bytes.len() as u64;
@@ -328,7 +330,7 @@ fn file_name(number: u64) -> String {
     format!("{number:08}.seg")
 }
 
-/// The number of a segment file's name; none for other names.
+/// Parses the number in a segment's file name. Returns `None` for other names.
 fn number_of(name: &str) -> Option<u64> {
     let number = name.strip_suffix(".seg")?.parse().ok()?;
     (file_name(number) == name && number > 0).then_some(number)

@@ -1,4 +1,4 @@
-//! Opening a stream: finding its segments, verifying them, cutting off a torn end.
+//! Opens a stream: finds its segments, verifies them, and truncates a torn tail.
 
 use super::header::{HEADER_BYTES, Header};
 use super::scan::{Scanned, Scanner, bytes_before_zeros, later_record_proves_damage};
@@ -19,12 +19,11 @@ pub(crate) enum Replay {
     LastSegment,
 }
 
-/// Receives each record on replay: its place, kind and payload.
+/// A callback that receives each replayed record's position, kind and payload.
 pub(crate) type Visit<'a> = dyn FnMut(Position, u8, &[u8]) -> Result<(), &'static str> + 'a;
 
 impl Segments {
-    /// Opens the stream, or begins it with a segment of header `first` where its directory holds
-    /// none.
+    /// Opens the stream. If it has no segments, creates one with the header `first`.
     pub(crate) fn open(
         disk: Arc<dyn Disk>,
         stream: Stream,
@@ -36,13 +35,13 @@ impl Segments {
     }
 }
 
-/// What a directory holds of a stream: read and verified, and nothing of it changed.
+/// A stream that has been read and verified, but not modified.
 pub(crate) struct Found {
     disk: Arc<dyn Disk>,
     stream: Stream,
-    /// The complete segments, oldest first.
+    /// The sealed segments, oldest first.
     sealed: VecDeque<Header>,
-    /// The last segment, and where its last whole record ends; none where there is no segment.
+    /// The last segment and the end of its last intact record, if there is any segment.
     last: Option<(Header, u64)>,
 }
 
@@ -74,14 +73,14 @@ impl Found {
         Ok(Self { disk, stream, sealed, last })
     }
 
-    /// The number of the oldest segment.
+    /// Returns the number of the oldest segment.
     pub(crate) fn oldest(&self) -> Option<u64> {
         let last = self.last.as_ref().map(|(header, _)| header);
         self.sealed.front().or(last).map(|header| header.number)
     }
 
-    /// Makes the stream fit to grow, or begins it with a segment of header `first`. What an
-    /// interrupted step left goes.
+    /// Opens the stream for appending, or creates a segment with the header `first` if there is
+    /// none. Deletes leftover temporary files.
     pub(crate) fn settle(self, first: Header) -> Result<Segments, StoreError> {
         let Self { disk, stream, sealed, last } = self;
         for name in disk.list(&stream.directory)? {
@@ -97,7 +96,7 @@ impl Found {
     }
 }
 
-/// The numbers of the segments that are there, in order.
+/// Returns the numbers of the existing segments, in order.
 pub(crate) fn numbers_of(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
     let names = disk.list(&stream.directory)?;
     let mut numbers: Vec<u64> = names.iter().filter_map(|name| number_of(name)).collect();
@@ -105,7 +104,7 @@ pub(crate) fn numbers_of(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, S
     Ok(numbers)
 }
 
-/// The numbers of the stream's segments, in order; none may be missing.
+/// Returns the numbers of the stream's segments, in order. Fails if there is a gap.
 fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreError> {
     let mut numbers = Vec::new();
     for name in disk.list(&stream.directory)? {
@@ -125,7 +124,7 @@ fn find_segments(disk: &dyn Disk, stream: &Stream) -> Result<Vec<u64>, StoreErro
     Ok(numbers)
 }
 
-/// Removes the segments before `number`, oldest first, each durably before the next.
+/// Deletes the segments before `number`, oldest first, each durably before the next.
 pub(crate) fn remove_segments_below(
     disk: &dyn Disk,
     stream: &Stream,
@@ -148,8 +147,8 @@ pub(crate) fn read_header(
     Header::decode(&bytes[..read], stream.name, number, &file)
 }
 
-/// Walks the records of a segment and returns where the last whole one ends. With `torn_end`
-/// an incomplete end is allowed, as long as nothing proves that it had been synced.
+/// Visits the records of a segment and returns the end of the last intact one. If `torn_end` is
+/// set, a torn tail is allowed, unless a later record shows that it had been synced.
 pub(crate) fn replay_segment(
     disk: &Arc<dyn Disk>,
     file: &str,
@@ -187,8 +186,8 @@ pub(crate) fn replay_segment(
     }
 }
 
-/// Whether a last segment just ends at `offset`, where no whole record stands: nothing follows but
-/// the preallocated zeros, or the remains of a write.
+/// Returns whether the invalid bytes at `offset` are just the end of the last segment: preallocated
+/// zeros, or a torn write.
 fn is_torn(
     disk: &dyn Disk,
     file: &str,
@@ -207,14 +206,14 @@ fn is_torn(
     Ok(torn)
 }
 
-/// Makes the last segment fit to grow: its whole records, written once more under its name.
+/// Prepares the last segment for appending by rewriting its intact records under the same name.
 ///
-/// What was read may exist in the operating system's memory alone, and it is about to be relied
-/// upon. A sync would not do: where an earlier one failed, the system holds those pages for clean
-/// and never writes them, although everybody goes on reading them (Rebello et al., "Can
-/// Applications Recover from fsync Failures?", USENIX ATC 2020). Only bytes written anew are sure
-/// to reach the disk. Where there is no room for them the stream does not open: a failed sync and a
-/// full disk often come together.
+/// The data just read may exist only in the page cache, and is about to be relied on. A sync is not
+/// enough: after an earlier failed sync, the OS considers those pages clean and never writes them,
+/// although reads still return them (Rebello et al., "Can Applications Recover from fsync
+/// Failures?", USENIX ATC 2020). Only rewritten bytes are sure to reach the disk. If there is no
+/// space for the rewrite, opening fails, because a failed sync and a full disk often occur
+/// together.
 fn settle(
     disk: &dyn Disk,
     stream: &Stream,
@@ -251,7 +250,7 @@ pub(super) fn reopen(
     Ok(Active { header, file, buffer, written, synced: 0, zeros_due: 0, digest: None })
 }
 
-/// The running SHA-256 of the first `size` bytes of `file`, for a stream that keeps one.
+/// Returns the running SHA-256 of the first `size` bytes of `file`, if the stream is hashed.
 pub(super) fn digest_of(
     disk: &dyn Disk,
     stream: &Stream,
@@ -264,7 +263,7 @@ pub(super) fn digest_of(
     hash_prefix(disk, file, size).map(Some)
 }
 
-/// SHA-256 of the whole of `file`.
+/// Returns the SHA-256 of all of `file`.
 pub(crate) fn digest_of_file(disk: &dyn Disk, file: &str) -> Result<[u8; 32], StoreError> {
     Ok(hash_prefix(disk, file, disk.size(file)?)?.finalize().into())
 }
@@ -278,7 +277,7 @@ fn hash_prefix(disk: &dyn Disk, file: &str, size: u64) -> Result<Sha256, StoreEr
     Ok(digest)
 }
 
-/// Hands the first `size` bytes of `file` to `take`, in order and in pieces.
+/// Passes the first `size` bytes of `file` to `take`, block by block.
 pub(crate) fn for_each_block(
     disk: &dyn Disk,
     file: &str,

@@ -1,10 +1,9 @@
-//! One record inside a segment: a sealed header, then the payload.
+//! A record in a segment: a checksummed header, then the payload.
 //!
-//! The header's checksum also covers the segment's number and the record's own offset, so bytes
-//! that look like a record but lie in a wrong place (a stale block, a copy inside a payload)
-//! are never taken for one. Each record further says how much of its segment was known to be
-//! durable when it was written: that is how a later record proves an earlier bad one to be
-//! damage, and not the remains of a write that the power interrupted.
+//! The header's checksum also covers the segment number and the record's offset, so valid-looking
+//! bytes in the wrong position (a stale block, a copy inside a payload) are never accepted. Each
+//! record also stores how much of its segment was durable when it was written. A later record can
+//! thus show that an earlier invalid one is corrupt, rather than torn by a power cut.
 
 use super::header::array;
 use crate::limits::RECORD_BYTES_MAX;
@@ -12,16 +11,16 @@ use crate::limits::RECORD_BYTES_MAX;
 /// Length of the encoded record header.
 pub(crate) const RECORD_HEADER_BYTES: usize = 17;
 
-/// What stands before a payload.
+/// The header that precedes each payload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct RecordHeader {
-    /// Payload bytes.
+    /// The payload length in bytes.
     pub(crate) length: u32,
     /// Bytes of the segment that had been synced when this record was written.
     pub(crate) synced: u32,
     /// Checksum of the payload.
     pub(crate) payload_crc: u32,
-    /// The stream's own kind of record.
+    /// The stream-specific record kind.
     pub(crate) kind: u8,
 }
 
@@ -37,7 +36,7 @@ impl RecordHeader {
         bytes
     }
 
-    /// The header at `offset` of segment `number`; none when these bytes are not one.
+    /// Decodes the header at `offset` of segment `number`. Returns `None` if it is invalid.
     pub(crate) fn decode(
         bytes: &[u8; RECORD_HEADER_BYTES],
         number: u64,
@@ -49,23 +48,23 @@ impl RecordHeader {
             payload_crc: u32::from_le_bytes(array(bytes, 8)),
             kind: bytes[12],
         };
-        // The cheap bounds come first: a search tries every offset of a torn tail.
+        // Do the cheap range checks first, because a scan tries every offset of a torn tail.
         let plausible =
             u64::from(header.length) <= RECORD_BYTES_MAX && u64::from(header.synced) <= offset;
-        // Zeros lie ahead of a log's records, far too many to work out a checksum for each.
+        // Skip preallocated zeros, which are too many to checksum at each offset.
         let plausible = plausible && *bytes != [0; RECORD_HEADER_BYTES];
         let crc = u32::from_le_bytes(array(bytes, 13));
         (plausible && seal(&bytes[..13], number, offset) == crc).then_some(header)
     }
 
-    /// Bytes of header and payload together.
+    /// Returns the total size of header and payload.
     pub(crate) fn bytes_total(&self) -> u64 {
         RECORD_HEADER_BYTES as u64 + u64::from(self.length)
     }
 }
 
-/// Adds a record to `bytes` for its place (segment, offset, bytes synced so far), and returns
-/// the length of its payload.
+/// Appends an encoded record to `bytes`, given its segment, offset and the bytes synced so far.
+/// Returns the payload length.
 pub(crate) fn encode_record(
     bytes: &mut Vec<u8>,
     (number, offset, synced): (u64, u64, u64),
@@ -85,7 +84,7 @@ pub(crate) fn encode_record(
     length
 }
 
-/// An offset or length inside a segment.
+/// Converts an offset or length within a segment to 32 bits.
 pub(crate) fn narrow(value: u64) -> u32 {
     u32::try_from(value).expect("segments and appends are bounded so that offsets fit 32 bits")
 }

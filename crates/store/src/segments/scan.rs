@@ -1,4 +1,4 @@
-//! Reading a segment from front to back in bounded memory.
+//! Reads a segment sequentially in bounded memory.
 
 use super::record::{RECORD_HEADER_BYTES, RecordHeader};
 use crate::disk::Disk;
@@ -6,47 +6,47 @@ use crate::error::StoreError;
 use crate::limits::BLOCK_BYTES;
 use std::sync::Arc;
 
-/// What stands at the scanner's position.
+/// The result of reading at the scanner's position.
 pub(crate) enum Scanned<'a> {
-    /// A whole record.
+    /// An intact record.
     Record(Record<'a>),
-    /// The end of what was to be read, exactly after a record.
+    /// The end of the scanned range, exactly at a record boundary.
     End,
-    /// Bytes that are no whole record.
+    /// Bytes that are not an intact record.
     Bad {
-        /// Where they begin.
+        /// The offset of the invalid bytes.
         offset: u64,
-        /// What did not hold.
+        /// The check that failed.
         reason: &'static str,
     },
 }
 
-/// A whole, verified record.
+/// A complete, verified record.
 pub(crate) struct Record<'a> {
-    /// Where its header begins in the segment.
+    /// The offset of the record's header in the segment.
     pub(crate) offset: u64,
-    /// The stream's own kind.
+    /// The stream-specific record kind.
     pub(crate) kind: u8,
-    /// What was recorded.
+    /// The record's payload.
     pub(crate) payload: &'a [u8],
 }
 
-/// Walks the records of one segment file.
+/// Iterates over the records of one segment file.
 pub(crate) struct Scanner {
     disk: Arc<dyn Disk>,
     file: String,
     number: u64,
-    /// Where the next record begins.
+    /// The offset of the next record.
     offset: u64,
-    /// Where reading stops.
+    /// The offset at which reading stops.
     end: u64,
-    /// File bytes from `block_offset` on.
+    /// Buffered file bytes, starting at `block_offset`.
     block: Vec<u8>,
     block_offset: u64,
 }
 
 impl Scanner {
-    /// Reads `file`, which is segment `number`, from `offset` up to `end`.
+    /// Creates a scanner for `file`, which is segment `number`, from `offset` to `end`.
     pub(crate) fn new(
         disk: Arc<dyn Disk>,
         file: String,
@@ -57,12 +57,12 @@ impl Scanner {
         Self { disk, file, number, offset, end, block: Vec::new(), block_offset: offset }
     }
 
-    /// Where the next record begins.
+    /// Returns the offset of the next record.
     pub(crate) fn offset(&self) -> u64 {
         self.offset
     }
 
-    /// The record at the current position, which then moves behind it.
+    /// Reads the record at the current position and moves past it.
     pub(crate) fn advance(&mut self) -> Result<Scanned<'_>, StoreError> {
         let offset = self.offset;
         if offset >= self.end {
@@ -94,7 +94,7 @@ impl Scanner {
         usize::try_from(self.offset - self.block_offset).expect("the offset lies in the block")
     }
 
-    /// Has `count` bytes from the current position in the block; false when the file ends first.
+    /// Buffers `count` bytes from the current position. Returns false if the file ends first.
     fn load(&mut self, count: usize) -> Result<bool, StoreError> {
         let start = self.start_in_block();
         if self.block.len() >= start + count {
@@ -116,8 +116,8 @@ impl Scanner {
     }
 }
 
-/// Whether any record after `bad` shows that the bytes at `bad` had once been synced. Such a
-/// record carries a sealed statement of what was durable when it was written.
+/// Returns whether a record after `bad` shows that the bytes at `bad` had been synced. Each
+/// record's header stores how much was durable when it was written.
 pub(crate) fn later_record_proves_damage(
     disk: &dyn Disk,
     file: &str,
@@ -146,7 +146,7 @@ pub(crate) fn later_record_proves_damage(
     Ok(false)
 }
 
-/// How many bytes stand between `offset` and the zeros in which `file` ends.
+/// Returns the number of bytes between `offset` and the trailing zeros of `file`.
 pub(crate) fn bytes_before_zeros(
     disk: &dyn Disk,
     file: &str,

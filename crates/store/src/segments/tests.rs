@@ -1,4 +1,4 @@
-//! Where segments end, tear and are damaged.
+//! Tests segment rolling, torn tails and corruption.
 
 use super::{HEADER_BYTES, Header, Position, RECORD_HEADER_BYTES, Replay, Segments, Stream};
 use crate::disk::{Disk, MemoryDisk};
@@ -33,7 +33,7 @@ fn push(segments: &mut Segments, payload: &[u8]) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Three groups of two records of 50 bytes each per segment, in two segments; all synced.
+/// Returns a disk with ten 50-byte records in two segments, synced in groups of two.
 fn filled() -> MemoryDisk {
     let disk = MemoryDisk::new(1);
     let (mut segments, _) = open(&disk).expect("an empty disk opens");
@@ -56,7 +56,7 @@ fn records_come_back_in_order_over_several_segments() {
     assert_eq!(segments.active().number, 2);
 }
 
-/// What a bit turned at one place makes of the stream.
+/// The result of opening a stream with one flipped bit.
 #[derive(Debug, PartialEq)]
 enum Found {
     Damaged,
@@ -193,7 +193,7 @@ proptest! {
         } else {
             disk.create("log/00000001.seg").expect("memory").append(&noise).expect("memory");
         }
-        // Either outcome is fine; what is read must then be a prefix of what was written.
+        // Opening may fail. If it succeeds, the records read must be a prefix of those written.
         if let Ok((_, seen)) = open(&disk) {
             for (index, (_, payload)) in seen.iter().enumerate() {
                 prop_assert_eq!(payload, &vec![u8::try_from(index).expect("few"); 50]);

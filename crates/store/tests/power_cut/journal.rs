@@ -1,4 +1,4 @@
-//! A journal that is appended to, rewound, shortened from its oldest end, and begun anew.
+//! Power-cut tests for a journal that is appended to, truncated, pruned and reset.
 
 use super::{Random, RecordingDisk, Subject, WORK};
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use store::journal::{Beginning, Journal, JournalEnd, JournalOptions};
 
 pub struct JournalSubject;
 
-/// The heads confirmed, by revision, and the last revision that must be there.
+/// The chain heads written at each revision, and the last revision that must survive.
 #[derive(Clone, Default)]
 pub struct JournalPromise {
     end: u64,
@@ -33,7 +33,7 @@ impl Subject for JournalSubject {
         let mut made = vec![(disk.steps(), promise.clone())];
         for _ in 0..random.below(WORK) {
             if random.below(10) == 0 {
-                // A rewind may show from the moment it begins.
+                // A truncation may take effect as soon as it starts.
                 let ends: Vec<u64> = promise.heads.keys().copied().collect();
                 let to = ends.get(random.below(ends.len() as u64) as usize).copied().unwrap_or(0);
                 promise.end = promise.end.min(to);
@@ -91,12 +91,12 @@ impl Subject for JournalSubject {
     }
 }
 
-/// What is noted of what was removed up to a revision; nothing at genesis.
+/// Returns the note for a pruning up to `revision`. It is empty at genesis.
 fn note(revision: u64) -> Vec<u8> {
     if revision == 0 { Vec::new() } else { revision.to_le_bytes().to_vec() }
 }
 
-/// Removes some of the oldest segments: what is promised about the end stands in every instant.
+/// Prunes some of the oldest segments, which never affects the confirmed end.
 fn remove_some(journal: &mut Journal, random: &mut Random) -> Result<(), StoreError> {
     let sealed = journal.reader().sealed();
     match sealed.get(random.below(sealed.len() as u64 + 1) as usize) {
@@ -105,7 +105,7 @@ fn remove_some(journal: &mut Journal, random: &mut Random) -> Result<(), StoreEr
     }
 }
 
-/// Begins behind the end, as a node does that others have left behind: the end never goes back.
+/// Resets the journal to a point past its end, as a lagging node does. The end never moves back.
 fn begin_anew(
     journal: &mut Journal,
     promise: &mut JournalPromise,

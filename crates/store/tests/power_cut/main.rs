@@ -1,8 +1,8 @@
-//! Power cuts at random instants of random work, also while recovering from an earlier one.
+//! Cuts power at random points of a random workload, including during recovery from an earlier cut.
 //!
-//! Every change is recorded; the image at a random cut point is rebuilt as a power cut leaves
-//! it, opened and compared with what had been confirmed by then. `CUPO_POWER_CUTS=N` sets the
-//! number of cuts for each structure; a failure names the seed that repeats it.
+//! Every disk change is recorded. The image at a random cut point is rebuilt as a power cut would
+//! leave it, opened, and compared with what had been confirmed by then. `CUPO_POWER_CUTS=N` sets
+//! the number of cuts per structure. A failure prints the seed that reproduces it.
 
 mod journal;
 
@@ -14,10 +14,10 @@ use store::checkpoint::Checkpoints;
 use store::disk::{Disk, MemoryDisk, RecordingDisk};
 use store::log::{Log, LogOptions, Payload};
 
-/// Cuts for each structure in the normal run; each is followed by one during recovery.
+/// The default number of cuts per structure. Each is followed by another during recovery.
 const CUTS: u64 = 200;
 
-/// Pieces of work before the power goes, at most.
+/// The maximum number of operations before a power cut.
 const WORK: u64 = 40;
 
 fn cuts() -> u64 {
@@ -25,7 +25,7 @@ fn cuts() -> u64 {
     wanted.and_then(|text| text.parse().ok()).unwrap_or(CUTS)
 }
 
-/// The same small generator as the simulated disk's, so that a seed says everything.
+/// The same RNG as the simulated disk's, so that a seed determines the whole run.
 struct Random(u64);
 
 impl Random {
@@ -38,24 +38,24 @@ impl Random {
     }
 }
 
-/// A structure under test: how to work on it, and what must hold after a cut.
+/// A structure under test: its workload, and the check after a cut.
 trait Subject {
-    /// What had been confirmed at some instant.
+    /// The data that had been confirmed durable at some point.
     type Promise: Clone + Default;
 
-    /// Opens what is on `disk`, does up to [`WORK`] random things and reports, with the number
-    /// of recorded steps, each promise as it is made.
+    /// Opens the structure on `disk` and performs up to [`WORK`] random operations. Returns each
+    /// guarantee with the number of recorded steps at which it was given.
     fn work(
         disk: &RecordingDisk,
         former: &Self::Promise,
         random: &mut Random,
     ) -> Result<Vec<(usize, Self::Promise)>, StoreError>;
 
-    /// Opens what a cut left and compares; an error says what was lost.
+    /// Opens a crash image and checks it against a guarantee. The error describes what was lost.
     fn check(disk: Arc<dyn Disk>, promise: &Self::Promise) -> Result<(), String>;
 }
 
-/// Works, cuts, recovers under a second recording, cuts that, checks, works on and cuts again.
+/// Runs rounds of: workload, power cut, recovery interrupted by further cuts, and a check.
 fn run<S: Subject>(seed: u64, syncs_lie: bool) -> Result<(), String> {
     let mut random = Random(seed);
     let empty = MemoryDisk::new(seed);
@@ -66,11 +66,11 @@ fn run<S: Subject>(seed: u64, syncs_lie: bool) -> Result<(), String> {
         let made = S::work(&disk, &promise, &mut random)
             .map_err(|error| format!("work in round {round}: {error}"))?;
         let cut = random.below(disk.steps() as u64 + 1) as usize;
-        // What had been confirmed when the power went; a cut before the first confirmation of
-        // this round leaves the former promise standing.
+        // Take the last guarantee given before the cut. If this round gave none by then, the
+        // previous one still applies.
         promise = made.into_iter().rfind(|(step, _)| *step <= cut).map_or(promise, |(_, p)| p);
         let image = disk.image(cut, random.below(u64::MAX)).map_err(|error| error.to_string())?;
-        // The recovery itself is recorded and cut, twice, before it is allowed to finish.
+        // Interrupt the recovery twice before letting it finish.
         let mut image = image;
         for _ in 0..2 {
             let recovery = RecordingDisk::over(&image);
@@ -86,7 +86,8 @@ fn run<S: Subject>(seed: u64, syncs_lie: bool) -> Result<(), String> {
     Ok(())
 }
 
-/// Mostly the power goes; sometimes only the process dies, and the power at the next occasion.
+/// Usually cuts power. Sometimes only kills the process, leaving unsynced data for the next power
+/// cut.
 fn cut_at(disk: &RecordingDisk, cut: usize, random: &mut Random) -> Result<MemoryDisk, String> {
     let (kill, seed) = (random.below(4) == 0, random.below(u64::MAX));
     let image = if kill { disk.image_of_kill(cut, seed) } else { disk.image(cut, seed) };
@@ -101,7 +102,7 @@ fn expect_no_loss<S: Subject>() {
     }
 }
 
-/// The negative control: a disk whose syncs do nothing must be seen to lose.
+/// The negative control: the test must detect data loss on a disk whose syncs do nothing.
 fn expect_loss<S: Subject>() {
     let lost = (0..40).filter(|seed| run::<S>(*seed, true).is_err()).count();
     assert!(lost >= 10, "only {lost} of 40 cuts of a lying disk were noticed");
@@ -109,18 +110,19 @@ fn expect_loss<S: Subject>() {
 
 struct LogSubject;
 
-/// What a log has confirmed. The unconfirmed may show or not, but never instead of these.
+/// The state that a log has confirmed. Unconfirmed changes may or may not survive, but never
+/// replace it.
 #[derive(Clone, Default)]
 struct LogPromise {
     entries: BTreeMap<u64, Payload>,
     purged: Option<u64>,
     vote: u64,
     committed: u64,
-    /// Everything ever written: index, then each payload that may stand there.
+    /// Every payload ever written, by index.
     written: BTreeMap<u64, Vec<Payload>>,
-    /// The index that an append must have.
+    /// The index at which the next append must start.
     next: u64,
-    /// The lowest index from which later, unconfirmed work cuts entries off.
+    /// The lowest index from which later, unconfirmed operations truncate the log.
     floor: Option<u64>,
 }
 
@@ -132,7 +134,7 @@ fn number(bytes: Option<Payload>) -> u64 {
     bytes.and_then(|bytes| bytes[..].try_into().ok()).map_or(0, u64::from_le_bytes)
 }
 
-/// What stands in the log now, as a promise.
+/// Returns the log's current content as a guarantee.
 fn log_state(log: &Log) -> Result<LogPromise, StoreError> {
     let reader = log.reader();
     let state = reader.state();
@@ -202,7 +204,7 @@ impl Subject for LogSubject {
         random: &mut Random,
     ) -> Result<Vec<(usize, LogPromise)>, StoreError> {
         let mut log = open_log(Arc::new(disk.clone()))?;
-        // What is found after a recovery counts as confirmed from here on, as it does for raft.
+        // State found after recovery counts as confirmed from then on, as it does for raft.
         let mut state = log_state(&log)?;
         state.written.clone_from(&former.written);
         let mut made = vec![(disk.steps(), state.clone())];
@@ -219,7 +221,7 @@ impl Subject for LogSubject {
                 made.push((disk.steps(), state.clone()));
             }
         }
-        // Whatever was written later may show as well: the check must know it.
+        // Later writes may also survive, so the check must know about them.
         let written = state.written;
         made.iter_mut().for_each(|(_, promise)| promise.written.clone_from(&written));
         Ok(made)
@@ -256,7 +258,7 @@ impl Subject for LogSubject {
     }
 }
 
-/// Logs that are only appended to: nothing confirmed may be missing, not one entry.
+/// An append-only log, in which every confirmed entry must survive.
 struct AppendSubject;
 
 impl Subject for AppendSubject {
@@ -299,7 +301,7 @@ impl Subject for AppendSubject {
 
 struct CheckpointSubject;
 
-/// The number in the meta of the newest confirmed checkpoint.
+/// The number stored in the metadata of the newest confirmed checkpoint.
 #[derive(Clone, Default)]
 struct CheckpointPromise {
     newest: u64,
@@ -313,7 +315,8 @@ fn newest(checkpoints: &Checkpoints) -> u64 {
     number(checkpoints.reader().latest().map(|latest| latest.meta.clone()))
 }
 
-/// The bytes of chunk `slot` in checkpoint `newest`: some change often, some hardly ever.
+/// Returns the bytes of chunk `slot` in checkpoint `newest`. Some chunks change often, others
+/// rarely.
 fn chunk(newest: u64, slot: u64) -> Vec<u8> {
     let version = newest / (slot + 1);
     let mut bytes = (version * 100 + slot).to_le_bytes().to_vec();
@@ -396,7 +399,7 @@ fn a_disk_whose_syncs_do_nothing_is_seen_to_lose() {
     expect_loss::<CheckpointSubject>();
 }
 
-/// The plain control, without any of this crate's structures: append, sync, and count bytes.
+/// A control that uses none of this crate's structures: append, sync and count bytes.
 #[test]
 fn plain_appends_lose_nothing_on_an_honest_disk_and_much_on_a_lying_one() {
     let lost = |lie: bool| {

@@ -2,16 +2,16 @@
 
 use crate::findings::{Consciousness, Findings, Measure};
 
-/// A band of values and its points: from the band before up to this value.
+/// A scoring band: its inclusive upper bound and its points. It starts above the previous band.
 pub(crate) type Band = (i16, u8);
 
-/// Points for oxygen being given.
+/// Points for supplemental oxygen.
 const OXYGEN_POINTS: u8 = 2;
 
 /// Points for not being alert.
 const NOT_ALERT_POINTS: u8 = 3;
 
-/// The points of each measure, by bands.
+/// The scoring bands of each measure.
 pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
     (Measure::RespiratoryRate, &[(8, 3), (11, 1), (20, 0), (24, 2), (i16::MAX, 3)]),
     (Measure::Systolic, &[(90, 3), (100, 2), (110, 1), (219, 0), (i16::MAX, 3)]),
@@ -19,30 +19,31 @@ pub(crate) const BANDS: [(Measure, &[Band]); 4] = [
     (Measure::TemperatureTenths, &[(350, 3), (360, 1), (380, 0), (390, 1), (i16::MAX, 2)]),
 ];
 
-/// The points of oxygen saturation: scale 1; and scale 2, where 88 to 92 % are aimed at, without
-/// and with oxygen.
+/// The scoring bands of oxygen saturation: scale 1, then scale 2 (target of 88 to 92 %) without and
+/// with oxygen.
 pub(crate) const SATURATION: [&[Band]; 3] = [
     &[(91, 3), (93, 2), (95, 1), (i16::MAX, 0)],
     &[(83, 3), (85, 2), (87, 1), (i16::MAX, 0)],
     &[(83, 3), (85, 2), (87, 1), (92, 0), (94, 1), (96, 2), (i16::MAX, 3)],
 ];
 
-/// A score: what is missing counts nothing, so an incomplete one is too low rather than too high.
+/// A NEWS2 score. Missing parameters score no points, so an incomplete score can be too low but not
+/// too high.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Score {
-    /// All points.
+    /// The sum of all points.
     pub total: u8,
-    /// The most points of one parameter.
+    /// The highest score of a single parameter.
     pub highest: u8,
-    /// Parameters that were found, of seven.
+    /// The number of parameters recorded, out of seven.
     pub found: u8,
 }
 
 impl Score {
-    /// Parameters of a whole score.
+    /// The number of parameters in a complete score.
     pub const PARAMETERS: u8 = 7;
 
-    /// The score of what was found.
+    /// Computes the score from the findings.
     pub fn of(findings: &Findings) -> Self {
         let mut score = Self::default();
         for (measure, bands) in BANDS {
@@ -60,14 +61,14 @@ impl Score {
         score
     }
 
-    /// Whether every parameter was found.
+    /// Returns whether every parameter was recorded.
     pub const fn is_whole(self) -> bool {
         self.found == Self::PARAMETERS
     }
 
     fn add(&mut self, points: Option<u8>) {
         if let Some(points) = points {
-            // Seven parameters of at most three points.
+            // Cannot overflow: there are seven parameters of at most three points.
             self.total += points;
             self.highest = self.highest.max(points);
             self.found += 1;
@@ -75,7 +76,8 @@ impl Score {
     }
 }
 
-/// The points of a value: those of the first band that reaches it; the last reaches all.
+/// Returns the points of the first band whose upper bound is at least `value`. The last band is
+/// unbounded.
 fn points(bands: &[Band], value: i16) -> u8 {
     bands.iter().find(|(to, _)| value <= *to).map_or(0, |(_, points)| *points)
 }

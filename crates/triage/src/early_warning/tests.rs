@@ -1,4 +1,4 @@
-//! Every boundary of the early warning score, as its chart prints them.
+//! Tests every boundary of the early warning score against the published chart.
 
 use crate::early_warning::Score;
 use crate::findings::{Consciousness, Findings, Measure};

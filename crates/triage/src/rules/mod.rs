@@ -7,19 +7,19 @@ use i18n::{Message, t};
 use ledger::model::Triage;
 use ledger::model::Triage::{Blue, Green, Orange, Red, Yellow};
 
-/// The version of the table: whatever changes in it, or in the bands of the early warning score,
-/// raises it. The numbers of rules belong to a version.
+/// The version of the table. Increment it for any change to the table or to the early warning
+/// bands. Rule numbers are specific to a version.
 pub const VERSION: u32 = 4;
 
-/// The first version whose numbers this one shares: what a rule said then, its words say now.
+/// The oldest version whose rule numbers have the same meaning as in this one.
 pub(crate) const NUMBERED_SINCE: u32 = 3;
 
 const ANYBODY: Who = Who::Anybody;
 const ADULT: Who = Who::Adult;
 const OBSTETRIC: Who = Who::Obstetric;
-/// Whom emergency triage of children is for.
+/// The patients covered by paediatric emergency triage.
 const CHILD: Who = Who::Child { from: 0, below: ADULT_MONTHS };
-/// Under two months, where every sign weighs more.
+/// Infants under two months. Every sign is more serious at this age.
 const YOUNG_INFANT: Who = Who::Child { from: 0, below: 2 };
 const INFANT: Who = Who::Child { from: 2, below: 12 };
 const SMALL_CHILD: Who = Who::Child { from: 12, below: 60 };
@@ -34,7 +34,8 @@ const NOT_ALERT: &[Consciousness] = &[
 const COMA: &[Consciousness] = &[Consciousness::Pain, Consciousness::Unresponsive];
 const UNRESPONSIVE: &[Consciousness] = &[Consciousness::Unresponsive];
 
-/// What a rule suggests, of whom, by whose word, and what it says in Spanish and English.
+/// Builds a rule from its level, patient group, condition, source, and Spanish and English
+/// descriptions.
 const fn rule(level: Triage, who: Who, when: When, source: Source, words: Message) -> Rule {
     // Obstetric triage has red, yellow and green; the other sources have no such levels.
     let is_reference = !matches!((source, level), (Source::ObstetricTriage, Red | Yellow));
@@ -57,7 +58,7 @@ const fn at_most(measure: Measure, to: i16) -> When {
     measured(measure, i16::MIN, to)
 }
 
-/// The rules, each by its number.
+/// The rules, indexed by number.
 #[rustfmt::skip]
 pub static RULES: [Rule; 64] = {
     use Measure::{Diastolic, HeartRate, OxygenSaturation, Pain, RespiratoryRate, Systolic};

@@ -1,8 +1,8 @@
-//! Obstetric triage and ETAT, cell by cell, beside what the table suggests.
+//! Compares each cell of the obstetric triage and ETAT charts with the rule table's suggestion.
 //!
-//! Every cell and every page here is second-hand: none was checked against the source itself. Each
-//! place says which copy shows it. A row marked `Below` or `NoFinding` is a known gap, not a wish:
-//! check it against the source before changing a rule.
+//! Every cell and page number here is second-hand: none was checked against the original. Each
+//! citation names the copy it comes from. A row marked `Below` or `NoFinding` is a known gap, not
+//! intended behaviour: check it against the original before changing a rule.
 
 use crate::findings::Consciousness::{self, Alert, Unresponsive, Voice};
 use crate::findings::Measure::{
@@ -26,8 +26,9 @@ use ledger::model::Triage::{self, Green, Orange, Red, Yellow};
 const OBSERVED: &str = "Triage obstétrico, Observación (second-hand: slides)";
 const ASKED: &str = "Triage obstétrico, Interrogatorio (second-hand: slides)";
 const VITAL: &str = "Triage obstétrico, Signos vitales (second-hand: slides)";
-/// Where the slides end or show no column: a clinic program's form with the same rows. It is weak
-/// evidence, for it adapts the table: its yellow pressure starts at 121/81, not at 131/91.
+/// A clinic application's form with the same rows, used where the slides end or show no column. It
+/// is weak evidence, because it adapts the table: its yellow blood pressure starts at 121/81, not
+/// at 131/91.
 const FORM: &str = "Triage obstétrico (second-hand: an adapted form)";
 
 /// WHO, "Emergency Triage Assessment and Treatment (ETAT). Manual for participants" (2005), as
@@ -39,16 +40,17 @@ const BOOK_6: &str = "Pocket book 2013, Chart 2, p. 6 (second-hand)";
 /// The same book, as cited in github.com/clay-good/sophiewell.com, `docs/spec-v1547.md`.
 const BOOK_2_TO_6: &str = "Pocket book 2013, pp. 2-6 (second-hand)";
 
-/// The source and the place in it, the cell, the colour of its column, and what the table does.
+/// The citation, the chart cell, the colour of its column, and the rule table's result.
 type Row = (&'static str, &'static str, Triage, Case);
 
 #[derive(Clone, Copy)]
 enum Case {
-    /// With this found, the table suggests this, which is of the cell's colour.
+    /// For these findings, the table suggests this level, which matches the cell's colour.
     Meets(&'static [Found], Option<Triage>),
-    /// With this found, the table suggests this, which is less urgent than the cell.
+    /// For these findings, the table suggests this level, which is less urgent than the cell's
+    /// colour.
     Below(&'static [Found], Option<Triage>),
-    /// Findings cannot say it.
+    /// The cell cannot be expressed as findings.
     NoFinding,
 }
 
@@ -59,12 +61,13 @@ enum Found {
     Awake(Consciousness),
 }
 
-/// Findings have no way to deny a sign, so a cell that says "absent" is tried with this.
+/// Findings cannot record that a sign is absent, so such cells are tested with an alert patient
+/// without signs.
 const NO_SIGN: Case = Meets(&[Awake(Alert)], None);
-/// One sign stands for several cells.
+/// One sign covers several cells.
 const PREECLAMPSIA: Case = Meets(&[Has(Sign::PreeclampsiaSymptoms)], Some(Red));
 
-/// A normal finding that stands under both yellow and green has one row, as green.
+/// A normal finding that is listed under both yellow and green has one row, as green.
 #[rustfmt::skip]
 const OBSTETRIC: &[Row] = &[
     (OBSERVED, "drowsy", Red, Meets(&[Awake(Voice)], Some(Red))),
@@ -76,7 +79,7 @@ const OBSTETRIC: &[Row] = &[
     (OBSERVED, "bleeding unseen or scant", Green, NO_SIGN),
     (OBSERVED, "convulsions", Red, Meets(&[Has(Sign::Convulsing)], Some(Red))),
     (OBSERVED, "no convulsions", Green, NO_SIGN),
-    // The sign is narrower than the cell: it says severe distress.
+    // The sign is narrower than the cell: it means severe distress.
     (OBSERVED, "altered breathing", Red, Meets(&[Has(Sign::RespiratoryDistress)], Some(Red))),
     (OBSERVED, "normal breathing", Green, NO_SIGN),
     (OBSERVED, "cyanotic skin", Red, Meets(&[Has(Sign::Cyanosis)], Some(Red))),
@@ -89,7 +92,7 @@ const OBSTETRIC: &[Row] = &[
     // The nearest sign is meant for children.
     (ASKED, "has convulsed", Red, Below(&[Has(Sign::Convulsed)], Some(Orange))),
     (ASKED, "has not convulsed", Green, NO_SIGN),
-    // The sign is narrower than the cell: it says severe headache.
+    // The sign is narrower than the cell: it means severe headache.
     (ASKED, "headache", Red, PREECLAMPSIA),
     (ASKED, "headache that does not throb", Yellow, NoFinding),
     (ASKED, "no headache", Green, NO_SIGN),
@@ -100,7 +103,7 @@ const OBSTETRIC: &[Row] = &[
     (ASKED, "no epigastric pain or loss of sight", Green, NO_SIGN),
     (FORM, "tells of fever", Yellow, NoFinding),
     (FORM, "tells of no fever", Green, NO_SIGN),
-    // Copies differ: another program has green waters and no movements as yellow.
+    // Copies differ: another application rates green amniotic fluid and absent movements as yellow.
     (FORM, "waters with meconium", Red, Below(&[Has(Sign::WatersBroken)], Some(Yellow))),
     (FORM, "clear waters", Yellow, Meets(&[Has(Sign::WatersBroken)], Some(Yellow))),
     (FORM, "no waters", Green, NO_SIGN),
@@ -110,7 +113,8 @@ const OBSTETRIC: &[Row] = &[
     (FORM, "a chronic illness", Yellow, NoFinding),
     (FORM, "no chronic illness", Green, NO_SIGN),
 
-    // The slides write ranges with < and >. Their ends are read as inside, or they fit no cell.
+    // The slides write ranges with < and >. The endpoints are read as inclusive, or they would fit
+    // no cell.
     (VITAL, "160/110 or more", Red, Meets(&[Is(Systolic, 160)], Some(Red))),
     (VITAL, "160/110 or more", Red, Meets(&[Is(Diastolic, 110)], Some(Red))),
     (VITAL, "131/91 to 159/109", Yellow, Meets(&[Is(Systolic, 159)], Some(Yellow))),
@@ -121,7 +125,7 @@ const OBSTETRIC: &[Row] = &[
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Systolic, 100)], None)),
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 90)], None)),
     (VITAL, "100/60 to 130/90", Green, Meets(&[Is(Diastolic, 60)], None)),
-    // Written "<90/51 mmHg y >99/59", and read as what lies between red and green.
+    // Written as "<90/51 mmHg y >99/59", and read as the range between red and green.
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 99)], Some(Yellow))),
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Systolic, 90)], Some(Yellow))),
     (VITAL, "90/51 to 99/59", Yellow, Meets(&[Is(Diastolic, 59)], Some(Yellow))),
@@ -147,14 +151,14 @@ const OBSTETRIC: &[Row] = &[
     (FORM, "shock index 0.7 to 0.8", Yellow,
         Meets(&[Is(HeartRate, 70), Is(Systolic, 100)], Some(Yellow))),
     (VITAL, "shock index under 0.7", Green, Meets(&[Is(HeartRate, 72), Is(Systolic, 103)], None)),
-    // Copies differ: another program has red from 21 breaths on.
+    // Copies differ: another application rates 21 or more breaths as red.
     (FORM, "under 16 breaths", Red, Below(&[Is(RespiratoryRate, 15)], None)),
     (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 16)], None)),
     (FORM, "16 to 20 breaths", Green, Meets(&[Is(RespiratoryRate, 20)], None)),
     (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 21)], None)),
     (FORM, "21 to 25 breaths", Yellow, Below(&[Is(RespiratoryRate, 25)], None)),
     (FORM, "over 25 breaths", Red, Meets(&[Is(RespiratoryRate, 26)], Some(Red))),
-    // Copies differ: another program has red under 36 °C. No cell has 35.0 °C or 39.0 °C.
+    // Copies differ: another application rates under 36 °C as red. No cell has 35.0 °C or 39.0 °C.
     (FORM, "under 35 °C", Red, Meets(&[Is(TemperatureTenths, 349)], Some(Red))),
     (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 351)], None)),
     (FORM, "over 35, under 37.5 °C", Green, Meets(&[Is(TemperatureTenths, 374)], None)),
@@ -188,7 +192,7 @@ const ETAT: &[Row] = &[
 
     (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 0), Awake(Alert)], Some(Orange))),
     (BOOK_6, "under 2 months", Yellow, Meets(&[Is(AgeMonths, 1), Awake(Alert)], Some(Orange))),
-    // The rule waits for one finding besides the age.
+    // The rule requires one finding besides the age.
     (BOOK_6, "under 2 months", Yellow, Below(&[Is(AgeMonths, 1)], None)),
     // The chart has no number for fever or for pain: these are examples.
     (BOOK_6, "very high temperature", Yellow,
@@ -227,7 +231,7 @@ fn etat_cell_by_cell() {
     assert_eq!(without_cell, ["child with a saturation below 90 %"]);
 }
 
-/// Holds the table to each row, and gives the rules that cite the source though no row has them.
+/// Checks the table against each row. Returns the rules that cite `source` but match no row.
 fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> {
     let mut silent: Vec<_> = RULES.iter().filter(|rule| rule.source == source).collect();
     for &(place, cell, colour, case) in rows {
@@ -245,7 +249,8 @@ fn check(rows: &[Row], patient: &Findings, source: Source) -> Vec<&'static str> 
     silent.iter().map(|rule| rule.words.texts().en).collect()
 }
 
-/// Both sources have three colours: orange is not yet their red, and green needs no suggestion.
+/// Maps a level to the three colours of both sources: orange counts as yellow, and no suggestion as
+/// green.
 fn colour_of(level: Option<Triage>) -> Triage {
     match level {
         Some(Red) => Red,

@@ -1,4 +1,4 @@
-//! From findings to a suggestion, and back to what its rules say.
+//! Computes a suggestion from findings, and looks up the rules behind a suggestion.
 
 use crate::early_warning::Score;
 use crate::findings::{Findings, Pregnancy};
@@ -6,7 +6,8 @@ use crate::rule::{Rule, When, Who};
 use crate::rules::{NUMBERED_SINCE, RULES, VERSION};
 use ledger::model::Suggestion;
 
-/// The most urgent level of the rules that speak, and which spoke; nothing where none does.
+/// Returns the most urgent level among the matching rules, and which rules matched. Returns `None`
+/// if no rule matches.
 #[must_use]
 pub fn suggest(findings: &Findings) -> Option<Suggestion> {
     let score = findings.is_adult().then(|| Score::of(findings));
@@ -18,8 +19,8 @@ pub fn suggest(findings: &Findings) -> Option<Suggestion> {
     })
 }
 
-/// The rules of a suggestion with their numbers; nothing for one of a version whose numbers may
-/// mean something else.
+/// Returns the rules behind a suggestion, with their numbers. Returns none if it comes from a
+/// version whose numbers may have another meaning.
 pub fn reasons(suggestion: Suggestion) -> impl Iterator<Item = (u32, &'static Rule)> {
     let is_known = (NUMBERED_SINCE..=VERSION).contains(&suggestion.rules);
     let known = if is_known { suggestion.reasons } else { 0 };

@@ -1,4 +1,4 @@
-//! What the table suggests.
+//! Tests the suggestions of the rule table.
 
 use crate::early_warning::{BANDS, SATURATION};
 use crate::findings::bounds;
@@ -10,16 +10,16 @@ use ledger::model::Suggestion;
 use ledger::model::Triage::{self, Blue, Green, Orange, Red, Yellow};
 use proptest::prelude::*;
 
-/// The version of the table and its fingerprint: whoever changes the table raises the version, and
-/// writes both here.
+/// The table's version and fingerprint. When you change the table, increment the version and update
+/// both here.
 const GOLDEN: (u32, u64) = (4, 8_103_957_205_628_164_898);
 
-/// A grown-up of forty with nothing else known.
+/// Returns a 40-year-old adult with no other findings.
 fn adult() -> Findings {
     Findings { age_months: Some(480), ..Findings::default() }
 }
 
-/// A grown-up of whom all seven parameters were found, without a point.
+/// Returns an adult with all seven parameters recorded and a score of 0.
 fn well() -> Findings {
     Findings {
         respiratory_rate: Some(16),
@@ -63,7 +63,7 @@ fn levels_follow_from_what_was_found() {
         ("nothing said", nothing(), None),
         ("an age alone", adult(), None),
         ("vital signs without an age", Findings { age_months: None, ..well() }, None),
-        // The early warning score, and where one parameter alone speaks.
+        // The early warning score, and the single-parameter rule.
         ("a whole score of 0", well(), Some(Blue)),
         ("a whole score of 1", beats(well(), 91), Some(Green)),
         ("a whole score of 4", beats(breaths(well(), 21), 111), Some(Green)),
@@ -145,7 +145,7 @@ fn levels_follow_from_what_was_found() {
         ("pain of 4", pain(nothing(), 4), Some(Green)),
         ("pain of 7", pain(nothing(), 7), Some(Green)),
         ("pain of 8", pain(nothing(), 8), Some(Yellow)),
-        // The most urgent of all.
+        // The most urgent rule wins.
         ("a fracture and shock", signs(adult(), &[Sign::Fracture, Sign::Shock]), Some(Red)),
         ("well, and a stroke", signs(well(), &[Sign::StrokeSigns]), Some(Orange)),
     ];

@@ -1,4 +1,4 @@
-//! One appointment: its slip, and what its person can do with it.
+//! The page of one appointment: its slip and the patient's actions.
 
 use crate::components::booking::{self, Booking};
 use crate::components::{consent, forms, frame, remote};
@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use wire::names::code;
 use wire::v1::{CommitmentStatus as Status, Disposal};
 
-/// The page of the booking `id`.
+/// Renders the page of the booking in the `id` field.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let (it, id) = (&booking.it, with("id", booking.it.id));
@@ -78,7 +78,8 @@ fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
                 }
             }
             @if let Some(at) = booking.there().position.filter(|_| !is_remote) {
-                // A link that they choose to follow; it tells the map nothing but the place.
+                // An external link that the user chooses to follow. It sends only the facility's
+                // position.
                 @let map = with("mlat", at.latitude).with("mlon", at.longitude).with("zoom", 16);
                 a.button href=(map.to("https://www.openstreetmap.org/")) { (t!(visit,
                     "web-citizen-way-map")) }
@@ -88,7 +89,7 @@ fn actions(visit: &Visit<'_>, booking: &Booking) -> Markup {
     }
 }
 
-/// Keeps or gives up a booking whose legal basis has ended.
+/// Keeps or releases a booking whose legal basis has ended.
 pub async fn decide(visit: &Visit<'_>) -> Answer {
     let disposal = if visit.fields.has("keep") { Disposal::Keep } else { Disposal::Release }.into();
     let (name, given) = (booking::name(visit)?, consent::given(visit));
@@ -96,7 +97,7 @@ pub async fn decide(visit: &Visit<'_>) -> Answer {
     frame::see(&booking::address(visit.fields.text("id")))
 }
 
-/// Tells the clinic that they will come.
+/// Confirms the patient's attendance.
 pub async fn attend(visit: &Visit<'_>) -> Answer {
     let (name, attending) = (booking::name(visit)?, Some(true));
     change!(visit, Bookings.confirm_attendance(ConfirmAttendanceRequest { name, attending }))?;

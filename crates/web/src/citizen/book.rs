@@ -1,4 +1,5 @@
-//! Booking, one question a page. The answers so far are the address, so Back and links work.
+//! The booking wizard, one question per page. The answers so far are in the URL, so Back and links
+//! work.
 
 use crate::components::booking::{self, Booking};
 use crate::components::hours::{self, Part};
@@ -15,7 +16,7 @@ use output::tables::words;
 use wire::v1::need::Kind;
 use wire::v1::{self, BasisKind, ErrorReason, Specialty};
 
-/// What most people come for.
+/// The most common specialties, listed first.
 const USUAL: [Specialty; 5] = [
     Specialty::FamilyMedicine,
     Specialty::GeneralPractice,
@@ -24,7 +25,7 @@ const USUAL: [Specialty; 5] = [
     Specialty::Dentistry,
 ];
 
-/// What an hour is refused for when another one may do.
+/// The rejection reasons for which another slot may still work.
 const GONE: [ErrorReason; 7] = [
     ErrorReason::PractitionerBusy,
     ErrorReason::Taken,
@@ -39,12 +40,12 @@ fn answers(visit: &Visit<'_>) -> Fields {
     visit.fields.only(&["for", "remote", "near", "part", "move", "before", "also"])
 }
 
-/// The address of the next question, after this answer.
+/// Returns the URL of the next question, with this answer added.
 fn next(visit: &Visit<'_>, name: &str, answer: impl std::fmt::Display) -> String {
     answers(visit).with(name, answer).to("book")
 }
 
-/// The first question that has no answer yet.
+/// Renders the first unanswered question.
 pub async fn question(visit: &Visit<'_>) -> Answer {
     if !visit.fields.has("for") {
         what(visit, "for")
@@ -68,7 +69,7 @@ fn other_manner(visit: &Visit<'_>) -> (&'static str, String) {
     }
 }
 
-/// Asks for the specialty of this field.
+/// Asks for a specialty, to be stored in this field.
 fn what(visit: &Visit<'_>, field: &str) -> Answer {
     let choice = |one: Specialty| {
         (visit.title(words::specialty(one.into())), next(visit, field, i32::from(one)))
@@ -120,7 +121,7 @@ fn near(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-near-where"), body)
 }
 
-/// What the answers so far ask for.
+/// Builds the care need from the answers so far.
 pub fn need(visit: &Visit<'_>) -> Result<v1::Need, Failure> {
     let near = input::location::near(visit.fields.text("near"));
     let near = near.map_err(|error| visit.unread(&error))?;
@@ -142,7 +143,7 @@ async fn place(visit: &Visit<'_>) -> Answer {
             Bookings.search_places(SearchPlacesRequest {
                 need: need.clone(),
                 hours,
-                // Nobody can be asked within a move, or between two bookings.
+                // Consent cannot be requested during a move or between two same-day bookings.
                 ask: visit.caller.verified && !moves && also.is_none(),
                 same_day: also.into_iter().collect(),
                 limit: PLACES_SHOWN,
@@ -246,12 +247,12 @@ fn offer(visit: &Visit<'_>, place: &v1::Candidate, suits: bool) -> Markup {
     }
 }
 
-/// Days and hours of one place.
+/// Renders the days and times of one service.
 pub async fn hours(visit: &Visit<'_>) -> Answer {
     hours::page(visit, |slot, hour| html! { a.button href=(slot.to("check")) { (hour) } }).await
 }
 
-/// The last look. Whoever comes back here after booking is shown their booking.
+/// Renders the review page. A user who returns here after booking is redirected to the booking.
 pub async fn check(visit: &Visit<'_>) -> Answer {
     let (slot, own) = (hours::sought(visit).await?, super::own(visit).await?.commitments);
     if let Some(taken) = own.iter().find(|one| slot.as_ref().is_some_and(|it| it.name == one.place))
@@ -289,13 +290,13 @@ pub async fn check(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-check-appointment"), body)
 }
 
-/// Leads from an hour that can no longer be had to the others of its day.
+/// Redirects from a slot that is no longer available to the other slots of its day.
 fn others(asked: &Fields) -> Answer {
     let asked = asked.only(&["service", "ask", "move", "following", "day", "second"]);
     frame::see(&asked.with("taken", 1).to("hours"))
 }
 
-/// Books, moves, or keeps the place while they are asked for permission.
+/// Books or moves an appointment, or holds the slot while consent is requested.
 pub async fn take(visit: &Visit<'_>) -> Answer {
     let place = visit.fields.text("place");
     let (legs, person) = (vec![v1::Leg { candidates: only(place) }], visit.caller.person.clone());
@@ -327,7 +328,7 @@ pub async fn take(visit: &Visit<'_>) -> Answer {
     })
 }
 
-/// The address at which another place for an appointment is chosen, beginning with its own.
+/// Returns the URL for choosing a new slot for an appointment, starting near its current facility.
 pub fn moving(booking: &Booking) -> Option<String> {
     use v1::service_kind::Kind;
     let (specialty, remote) = match places::kind_at(&booking.at, &booking.it.service)?.kind? {

@@ -1,4 +1,4 @@
-//! One appointment as a file for a telephone's calendar.
+//! One appointment as an iCalendar file.
 
 use crate::components::booking::Booking;
 use crate::components::{frame, icalendar};
@@ -7,7 +7,7 @@ use crate::request::visit::Visit;
 use i18n::t;
 use wire::v1::CommitmentStatus;
 
-/// The entry of the booking `id`.
+/// Downloads the calendar entry of the booking in the `id` field.
 pub async fn download(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let it = &booking.it;

@@ -1,4 +1,4 @@
-//! The credential on a telephone's screen.
+//! Shows the patient's credential on a phone screen.
 
 use crate::components::{card, frame, places};
 use crate::request::calls::numbered;
@@ -10,10 +10,10 @@ use maud::html;
 use output::drawing::Picture;
 use wire::v1::{self, CredentialStatus};
 
-/// For how long a code from a screen is good: a picture of it is easily passed on.
+/// The validity of an on-screen code, in days. It is short because screenshots are easily shared.
 const GOOD_DAYS: u32 = 7;
 
-/// What the register has of the visitor; nothing for an account that is not verified.
+/// Fetches the user's registry record. Returns an empty one for an unverified account.
 pub async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
     if !visit.caller.verified && visit.acting.is_none() {
         return Ok(v1::Person::default());
@@ -22,7 +22,7 @@ pub async fn person(visit: &Visit<'_>) -> Result<v1::Person, Failure> {
     Ok(ask!(visit, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }
 
-/// Their code, or why there is none.
+/// Signs the user's credential code, or returns the text that explains why there is none.
 fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Message> {
     if !visit.caller.verified {
         return Err(t!("web-citizen-see-code-account-verified"));
@@ -43,7 +43,7 @@ fn signed(visit: &Visit<'_>, person: &v1::Person) -> Result<SignedCredential, Me
     signer.issue(credential).map_err(|_| t!("web-citizen-code-cannot-shown"))
 }
 
-/// Who covers them, and their code.
+/// Renders the user's coverage and credential code.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let person = person(visit).await?;
     let body = html! {
@@ -67,7 +67,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-my-credential"), body)
 }
 
-/// The code as a picture.
+/// Returns the QR code as a PNG.
 pub async fn picture(visit: &Visit<'_>) -> Answer {
     let code = signed(visit, &person(visit).await?).map_err(|_| Failure::NoPage)?;
     let picture = Picture::of(&code).and_then(|picture| picture.png(4));

@@ -1,4 +1,4 @@
-//! Acting for a child, a parent or a ward: the citizen's own pages, under `for-KEY/`.
+//! Acting for a child, a parent or a dependant: the citizen's pages, served under `for-KEY/`.
 
 use super::credential;
 use crate::components::representatives::{self as told, key};
@@ -11,16 +11,18 @@ use maud::{Markup, html};
 use uuid::Uuid;
 use wire::v1::RepresentationKind;
 
-/// Pages about the visitor's own login. Another's credential would let them sign in as the other.
+/// Pages that are only for the user's own account. Another person's credential would let the user
+/// sign in as them.
 const OWN: [&str; 6] = ["credential", "code.png", "subscription", "family", "dismiss", "whom"];
 
-/// Pages about permissions and the past.
+/// Pages about consents and history, which helpers may not open.
 const NO_HELPERS: [&str; 4] = ["permissions", "seen", "receipt", "verify"];
-/// Pages that an account shows once it is verified.
+/// Pages that need a verified account.
 const RECORDS: [&str; 6] =
     ["subscription", "credential", "family", "permissions", "seen", "receipt"];
 
-/// Makes a visit one for whom its path names; says whether its page can be for another.
+/// Switches the request to act for the person in its path. Returns whether the page is available to
+/// representatives.
 pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     let found = visit.caller.represents.iter().find(|one| key(one) == visit.whom).cloned();
     let found = found.ok_or_else(|| {
@@ -28,7 +30,7 @@ pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     })?;
     visit.acting = Some(found.clone());
     visit.present = Uuid::from_slice(&found.person).unwrap_or_default().into();
-    // A helper's word is no permission, like that of an account that nobody has verified.
+    // A helper cannot give consent, just like an unverified account.
     visit.caller.verified = found.kind() != RepresentationKind::Helper;
     visit.caller.person = found.person;
     visit.caller.represents.clear();
@@ -38,7 +40,7 @@ pub fn act_for(visit: &mut Visit<'_>) -> Result<bool, Failure> {
     Ok(!OWN.contains(&visit.page.as_str()))
 }
 
-/// Whether a page is of use to the visitor, who may act for another.
+/// Returns whether a page is available to the user, who may be acting for another person.
 pub fn is_offered(visit: &Visit<'_>, page: &str) -> bool {
     match visit.acting {
         None => visit.caller.verified || !RECORDS.contains(&page),
@@ -46,13 +48,13 @@ pub fn is_offered(visit: &Visit<'_>, page: &str) -> bool {
     }
 }
 
-/// A link to a page of each one for whom they act.
+/// Returns a link to this page for each person that the user represents.
 pub fn links(visit: &Visit<'_>, page: &str) -> Vec<(String, String)> {
     let all = visit.caller.represents.iter();
     all.map(|one| (told::person(visit, one), format!("for-{}/{page}", key(one)))).collect()
 }
 
-/// The first question, for those who act for somebody.
+/// Asks who the appointment is for. It is the first question for representatives.
 pub async fn whom(visit: &Visit<'_>) -> Answer {
     let mut all = vec![(t!(visit, "web-citizen-me").to_owned(), "book".to_owned())];
     all.extend(links(visit, "book"));
@@ -62,10 +64,10 @@ pub async fn whom(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-appointment-2"), body)
 }
 
-/// For whom they act, and who acts for them.
+/// Renders the people that the user represents, and the user's representatives.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let for_you = credential::person(visit).await?.representatives;
-    // That read has everything acknowledged, and so has this one after it.
+    // The previous read was linearizable, so this later one is up to date too.
     let for_others = crate::request::caller::caller(visit, &visit.token).await?.represents;
     let list = |title: Message, cards: Vec<Markup>| {
         html! {
@@ -85,7 +87,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-my-family"), body)
 }
 
-/// Ends one of either kind.
+/// Ends a representation in either direction.
 pub async fn dismiss(visit: &Visit<'_>) -> Answer {
     let mut all = credential::person(visit).await?.representatives;
     all.extend_from_slice(&visit.caller.represents);

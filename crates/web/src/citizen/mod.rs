@@ -1,4 +1,4 @@
-//! A citizen's pages: for a telephone held in one hand.
+//! The citizen's portal, designed for one-handed use on a phone.
 
 mod appointment;
 mod book;
@@ -55,13 +55,13 @@ routes! {
     POST "verify" => receipt::page;
 }
 
-/// What the visitor has permitted, and is booked for.
+/// Fetches the user's consents and commitments.
 async fn own(visit: &Visit<'_>) -> Result<v1::GetPermissionsResponse, Failure> {
     let person = numbered(&visit.caller.person);
     ask!(visit, Consents.get_permissions(GetPermissionsRequest { person }))
 }
 
-/// What a booking asks of its person.
+/// Returns the action that a booking needs from its patient, if any.
 fn asks(one: &v1::Commitment) -> Option<Message> {
     let is_asked = one.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest;
     let waits = one.status() == Status::Held && (is_asked || one.referral.is_empty())

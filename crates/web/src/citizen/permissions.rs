@@ -1,4 +1,4 @@
-//! What a person has permitted, and who looked at them.
+//! A patient's consents, and the log of who accessed their data.
 
 use crate::components::{consent, events, forms, frame};
 use crate::limits::EVENTS_SHOWN;
@@ -12,7 +12,7 @@ use maud::{Markup, html};
 use std::cmp::Reverse;
 use wire::v1;
 
-/// A link to the permissions page while a staff-recorded consent is in force.
+/// Renders a link to the consents page while a staff-recorded consent is in force.
 pub fn notice(visit: &Visit<'_>, consents: &[v1::Consent]) -> Markup {
     let needs_check =
         |one| consent::is_staff_recorded(one) && consent::is_in_force(visit, one) && !one.used;
@@ -22,8 +22,8 @@ pub fn notice(visit: &Visit<'_>, consents: &[v1::Consent]) -> Markup {
     } }
 }
 
-/// Their consents and the judicial orders about them. Consents in force come first, and among
-/// them those that staff recorded; otherwise the newest is first.
+/// Lists the user's consents and judicial orders. Consents in force come first, and among them
+/// those that staff recorded; otherwise the newest is first.
 pub async fn list(visit: &Visit<'_>) -> Answer {
     let mut own = super::own(visit).await?;
     own.consents.sort_by_key(|one| {
@@ -70,24 +70,24 @@ pub async fn list(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-permissions"), body)
 }
 
-/// Withdraws one. Bookings that now wait for their word are shown next.
+/// Withdraws a consent, then shows any bookings that now need the patient's decision.
 pub async fn withdraw(visit: &Visit<'_>) -> Answer {
     let (id, given) = (visit.needs("id")?, consent::given(visit));
     let done = change!(visit, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
     if done.undecided > 0 { frame::see(HOME) } else { frame::see("permissions") }
 }
 
-/// Reports that they did not give one.
+/// Reports that the patient did not give a consent.
 pub async fn dispute(visit: &Visit<'_>) -> Answer {
     let id = visit.needs("id")?;
     change!(visit, Consents.dispute_consent(DisputeConsentRequest { id }))?;
     frame::see("permissions?reported=1")
 }
 
-/// Who else looked or decided.
+/// Lists the reads of the patient's data, and decisions about them, by other people.
 pub async fn seen(visit: &Visit<'_>) -> Answer {
     let (mut all, mut from) = (Vec::new(), visit.fields.text("from").to_owned());
-    // Their own looks are many: each page of theirs is one.
+    // Fetch several pages, because most events are the patient's own: each page view is one.
     for _ in 0..10 {
         let (person, page_size) = (visit.caller.person.clone(), EVENTS_SHOWN as i32);
         let page =

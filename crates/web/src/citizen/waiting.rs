@@ -1,4 +1,4 @@
-//! Waiting lists. A place that is offered is a hold, and stands on the first page as any other.
+//! Waiting lists. An offered slot is a hold, and appears on the home page like any other.
 
 use super::{book, credential};
 use crate::components::{booking, forms, frame, places};
@@ -12,13 +12,13 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// Orders positions by their distance from one; good enough within a state.
+/// Returns an approximate distance for sorting, accurate enough within a state.
 fn apart(from: v1::Position, latitude: f64, longitude: f64) -> u64 {
     let east = (longitude - from.longitude) * from.latitude.to_radians().cos();
     (((latitude - from.latitude).powi(2) + east.powi(2)).sqrt() * 1e4) as u64
 }
 
-/// The nearest facilities of their own institution that have the service, with room or without.
+/// Lists the nearest facilities of the user's institution that offer the service, full or not.
 pub async fn near(visit: &Visit<'_>) -> Answer {
     let need = book::need(visit)?;
     let (wanted, from) = (visit.need(Some(&need)), need.near.unwrap_or_default());
@@ -62,7 +62,7 @@ fn card(visit: &Visit<'_>, at: &v1::Facility, service: &str, below: Markup) -> M
     html! { div.card { h2 { (kind) } p { (places::named(at)) } (below) } }
 }
 
-/// The lists that they are on.
+/// Lists the waiting lists that the user is on.
 pub async fn own(visit: &Visit<'_>) -> Answer {
     let mut cards = Vec::new();
     for name in super::own(visit).await?.waiting_services {
@@ -94,7 +94,7 @@ pub async fn own(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-citizen-my-waiting-lists"), body)
 }
 
-/// Joins the list of `service`, or leaves it.
+/// Joins or leaves the waiting list of `service`.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     let service = visit.needs("service")?;
     if visit.fields.has("join") {

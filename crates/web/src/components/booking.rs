@@ -1,4 +1,4 @@
-//! One hold or booking, as its patient and their desk see and change it.
+//! The page of one hold or booking, shared by the patient and desk portals.
 
 use crate::components::{forms, frame, places, remote};
 use crate::request::calls::newest;
@@ -17,44 +17,45 @@ use wire::v1::{self, BasisKind, CommitmentStatus as Status, Modality};
 pub struct Booking {
     /// The hold or booking.
     pub it: v1::Commitment,
-    /// Where it is.
+    /// Its facility.
     pub at: v1::Facility,
-    /// The teleconsultation that it is a side of.
+    /// The teleconsultation that it belongs to.
     pub remote: Option<v1::Teleconsultation>,
-    /// The facility of its patient's side, unless the page is a clinic's: each has its own.
+    /// The facility on the patient's end of a teleconsultation. Unset in the ward portal, where
+    /// each facility sees its own booking.
     side: Option<v1::Facility>,
-    /// What is held together with it, as far as the visitor may see it.
+    /// The other holds of the same atomic group that the user may see.
     held_with: Vec<Self>,
 }
 
-/// The resource name of the booking that the field `id` names.
+/// Returns the resource name of the booking in the `id` field.
 pub fn name(visit: &Visit<'_>) -> Result<String, Failure> {
     Ok(format!("bookings/{}", visit.needs::<u64>("id")?))
 }
 
-/// The address of a booking's page.
+/// Returns the URL of a booking's page.
 pub fn address(id: impl std::fmt::Display) -> String {
     with("id", id).to("booking")
 }
 
-/// The address of what was just granted.
+/// Returns the URL of the first grant in a response.
 pub fn granted(answer: &v1::GrantResponse) -> String {
     address(answer.grants.first().map_or(0, |grant| grant.id))
 }
 
 impl Booking {
-    /// The one that the field `id` names, as it stands.
+    /// Fetches the booking in the `id` field.
     pub async fn named(visit: &Visit<'_>) -> Result<Self, Failure> {
         Self::numbered(visit, visit.needs("id")?).await
     }
 
-    /// The one that the field `move` names, if there is that field.
+    /// Fetches the booking in the `move` field, if present.
     pub async fn moving(visit: &Visit<'_>) -> Result<Option<Self>, Failure> {
         let Some(id) = visit.fields.parsed("move") else { return Ok(None) };
         Self::alone(visit, id).await.map(Some)
     }
 
-    /// The one with this number.
+    /// Fetches a booking by ID, with the other holds of its group.
     pub async fn numbered(visit: &Visit<'_>, id: u64) -> Result<Self, Failure> {
         let mut found = Self::alone(visit, id).await?;
         let (first, is_held) =
@@ -66,7 +67,7 @@ impl Booking {
         Ok(found)
     }
 
-    /// One of a list, of which no more is shown than its slip.
+    /// Creates a list entry, with only the data for its slip.
     const fn listed(it: v1::Commitment, at: v1::Facility) -> Self {
         Self { it, at, remote: None, side: None, held_with: Vec::new() }
     }
@@ -88,7 +89,7 @@ impl Booking {
         Ok(Self { remote, side, ..Self::listed(it, at) })
     }
 
-    /// Somebody's own, each teleconsultation as one visit.
+    /// Converts a patient's commitments to a list in which each teleconsultation is one visit.
     pub async fn visits(visit: &Visit<'_>, all: Vec<v1::Commitment>) -> Result<Vec<Self>, Failure> {
         let directory = visit.directory(all.iter().map(|one| &one.service).collect()).await?;
         let (ids, mut found): (Vec<_>, _) = (all.iter().map(|one| one.id).collect(), Vec::new());
@@ -107,37 +108,39 @@ impl Booking {
         Ok(found)
     }
 
-    /// Where its patient goes; if nowhere, where it is booked.
+    /// Returns the facility that the patient goes to or, for a visit from home, the booked
+    /// facility.
     pub fn there(&self) -> &v1::Facility {
         self.side.as_ref().filter(|_| !self.is_from_home()).unwrap_or(&self.at)
     }
 
-    /// The zone by whose clocks it is shown.
+    /// Returns the time zone in which it is displayed.
     pub fn zone(&self) -> &str {
         &self.side.as_ref().unwrap_or(&self.at).time_zone
     }
 
-    /// The patient's own unit in a teleconsultation: it stays when the specialist's hour moves.
+    /// Returns the patient's own facility in a teleconsultation, which stays the same when the
+    /// specialist's slot changes.
     pub fn own_unit(&self) -> Option<&v1::Facility> {
         let has_one = self.remote.as_ref().is_some_and(|remote| remote.sides.len() > 1);
         self.side.as_ref().filter(|_| has_one && self.it.modality() != Modality::InPerson)
     }
 
-    /// What, when and where it would be at another slot, as lines of a slip.
+    /// Renders the slip lines (service, time and place) that it would have in another slot.
     pub fn moved_to(&self, visit: &Visit<'_>, at: &v1::Facility, slot: &v1::Slot) -> Markup {
         let (unit, is_from_home) = (self.own_unit().unwrap_or(at), self.is_from_home());
         let (there, time) = (if is_from_home { at } else { unit }, slot.start_time);
         lines(visit, there, slot.kind, (time, &unit.time_zone), is_from_home)
     }
 
-    /// What it is for: of a teleconsultation, what the specialist does.
+    /// Returns the kind of service; for a teleconsultation, the specialist's.
     pub fn kind(&self) -> Option<v1::ServiceKind> {
         let specialist = self.remote.as_ref().filter(|_| self.side.is_some());
         let kind = specialist.and_then(|remote| remote.sides.first()?.kind);
         kind.or_else(|| places::kind_at(&self.at, &self.it.service))
     }
 
-    /// Whether its patient goes to no facility, and may be in any zone.
+    /// Returns whether the patient attends from home, and so may be in any time zone.
     pub fn is_from_home(&self) -> bool {
         match self.it.modality() {
             Modality::Unspecified => places::is_remote(self.kind()),
@@ -147,7 +150,7 @@ impl Booking {
         }
     }
 
-    /// How it stands, as a heading.
+    /// Returns its status as a page title.
     pub fn title(&self, visit: &Visit<'_>) -> String {
         let text = match self.it.status() {
             Status::Held => t!("web-booking-place-kept"),
@@ -165,12 +168,12 @@ impl Booking {
         visit.say(text).to_owned()
     }
 
-    /// The number of the question that its person has not answered yet.
+    /// Returns the ID of the consent request that the patient has not yet answered.
     pub fn question(&self) -> Option<u64> {
         Some(self.asked().next()?.it.basis?.reference)
     }
 
-    /// The places that wait for that answer: one question is about all that are held together.
+    /// Returns the holds that await that answer. One consent request covers the whole group.
     pub fn asked(&self) -> impl Iterator<Item = &Self> {
         [self].into_iter().chain(&self.held_with).filter(|Self { it, .. }| {
             it.status() == Status::Held
@@ -178,7 +181,7 @@ impl Booking {
         })
     }
 
-    /// What stands on its slip.
+    /// Renders its slip.
     pub fn slip(&self, visit: &Visit<'_>) -> Markup {
         let it = &self.it;
         let until = match it.status() {
@@ -213,8 +216,8 @@ impl Booking {
         }
     }
 
-    /// What can follow the end of a booking: its successor, or for staff the undoing of its
-    /// cancellation.
+    /// Renders the follow-ups of an ended booking: a link to its successor, or for staff a button
+    /// to undo the cancellation.
     fn sequel(&self, visit: &Visit<'_>) -> Markup {
         let (it, successor) = (&self.it, code(&self.it.transferred_to));
         let is_staff = matches!(visit.workplace, Some(Workplace::Desk | Workplace::Ward));
@@ -230,7 +233,7 @@ impl Booking {
         }
     }
 
-    /// The buttons of a hold.
+    /// Renders the buttons of a hold.
     pub fn decide(&self, visit: &Visit<'_>) -> Markup {
         if !self.it.referral.is_empty() {
             return html! {
@@ -257,7 +260,7 @@ impl Booking {
         }
     }
 
-    /// The buttons that every booking has.
+    /// Renders the buttons common to all bookings.
     pub fn print_or_cancel(&self, visit: &Visit<'_>) -> Markup {
         html! {
             button type="button" data-print { (t!(visit, "web-booking-print")) }
@@ -273,7 +276,7 @@ impl Booking {
     }
 }
 
-/// What, when and where, as lines of a slip.
+/// Renders the service, time and place as slip lines.
 pub fn facts(
     visit: &Visit<'_>,
     at: &v1::Facility,
@@ -318,21 +321,21 @@ fn back(visit: &Visit<'_>) -> Answer {
     frame::see(&address(visit.fields.text("id")))
 }
 
-/// Turns a hold into a booking.
+/// Confirms a hold, turning it into a booking.
 pub async fn confirm(visit: &Visit<'_>) -> Answer {
     let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
     change!(visit, Bookings.confirm_hold(ConfirmHoldRequest { name, fencing }))?;
     back(visit)
 }
 
-/// Gives a hold back.
+/// Releases a hold.
 pub async fn release(visit: &Visit<'_>) -> Answer {
     let (name, fencing) = (name(visit)?, visit.needs("fencing")?);
     change!(visit, Bookings.release_hold(ReleaseHoldRequest { name, fencing }))?;
     back(visit)
 }
 
-/// Asks before a booking is cancelled: its place may be gone a moment later.
+/// Asks for confirmation before cancelling, since the place may be taken right afterwards.
 pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     if booking.it.status() != Status::Booked {
@@ -353,7 +356,8 @@ pub async fn ask_to_cancel(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-booking-cancel-booking-2"), body)
 }
 
-/// Cancels a booking, with the `following` visits of its series if asked; or does the `undo`.
+/// Cancels a booking, optionally with the `following` visits of its series, or undoes a
+/// cancellation if `undo` is set.
 pub async fn cancel(visit: &Visit<'_>) -> Answer {
     let name = name(visit)?;
     if visit.fields.has("undo") {
@@ -387,8 +391,8 @@ async fn undo_cancellation(visit: &Visit<'_>, name: String) -> Answer {
     visit.page(t!(visit, "web-booking-booking-restored"), body)
 }
 
-/// Moves the booking `move` to a place, with the `following` visits of its series if asked. Returns
-/// the address of the new booking.
+/// Moves the booking in the `move` field to a place, optionally with the `following` visits of its
+/// series. Returns the URL of the new booking.
 pub async fn move_to(visit: &Visit<'_>, place: &str) -> Result<String, Failure> {
     let name = format!("bookings/{}", visit.needs::<u64>("move")?);
     if visit.fields.has("following") {

@@ -1,4 +1,4 @@
-//! Whom a scanned or typed card means.
+//! Identifies a person from a scanned credential or a typed identifier.
 
 use crate::request::failure::Failure;
 use crate::request::visit::Visit;
@@ -10,16 +10,16 @@ use prost::bytes::Bytes;
 use uuid::Uuid;
 use wire::v1::person_reference::Person;
 
-/// Characters of a CURP with a space after each: what is longer came from a scanner.
+/// The length of a CURP with a space after each character. Longer input comes from a scanner.
 const TYPED_MAX: usize = 36;
 
-/// Today, as credentials count days.
+/// Returns today's date as used for credential validity.
 pub fn today(visit: &Visit<'_>) -> Day {
     ledger::model::Day::of(visit.now).into()
 }
 
-/// Whom a credential's code, a CURP or a person's number means; of a credential also which of
-/// theirs it is, else 0.
+/// Parses a credential code, a CURP or a person's ID. Also returns the credential's generation, or
+/// 0 for the other two.
 pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
     let wrong = |text: Message| Failure::Wrong(visit.say(text).to_owned());
     if let Ok(number) = values::person(text.trim()) {
@@ -48,12 +48,13 @@ pub fn read(visit: &Visit<'_>, text: &str) -> Result<(Person, u32), Failure> {
     ))
 }
 
-/// The end of a person's number: enough to tell the people of one desk or family apart.
+/// Returns the last digits of a person's ID, enough to distinguish the patients of one desk or
+/// family.
 pub fn mark(number: &[u8]) -> String {
     number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
 }
 
-/// The number of a demo's citizen: whoever tries a demo has no card.
+/// Returns the ID of the demo patient, since demo users have no credential.
 pub async fn of_trial(visit: &Visit<'_>) -> Option<Uuid> {
     let token = crate::request::caller::trial_token(visit, Workplace::Citizen).await?;
     Uuid::from_slice(&crate::request::caller::caller(visit, &token).await.ok()?.person).ok()

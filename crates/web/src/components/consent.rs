@@ -1,4 +1,5 @@
-//! Asking a person whether another institution may see them: in their own hands, or at a desk.
+//! Asks a patient for consent to be served by another institution, in their own account or at a
+//! desk.
 
 use crate::components::booking::{self, Booking};
 use crate::components::when::{self, DAY_SECONDS};
@@ -16,10 +17,12 @@ use std::collections::BTreeSet;
 use wire::time::timestamp;
 use wire::v1::{self, Channel};
 
-/// For how many days after its visit a permission is asked: a visit may be moved, a stay go on.
+/// The number of days past its visit that a requested consent covers, since a visit may be moved or
+/// a stay extended.
 const AFTER_DAYS: u64 = 30;
 
-/// How the visitor gives a person's word: their own, or as its witness.
+/// Returns how the patient's statement is given: in their own account, or at the counter with the
+/// user as witness.
 pub fn given(visit: &Visit<'_>) -> Option<v1::Utterance> {
     let clerk = visit.caller.author.filter(|_| visit.workplace != Some(Workplace::Citizen));
     let channel = if clerk.is_some() { Channel::Counter } else { Channel::App };
@@ -96,8 +99,8 @@ pub fn summary(visit: &Visit<'_>, consent: &v1::Consent, directory: &Directory) 
     }
 }
 
-/// The question of a hold, if it has one. The cursor is on the question and not on its answer: no
-/// key that is pressed once too often consents.
+/// Renders a hold's consent request, if it has one. Focus is on the question, not on a button, so
+/// that a stray key press cannot give consent.
 pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     let Some(number) = hold.question() else { return html! {} };
     let ends = when::moment(hold.it.slot_end_time.or(hold.it.grant_time));
@@ -135,11 +138,11 @@ pub fn question(visit: &Visit<'_>, hold: &Booking) -> Markup {
     }
 }
 
-/// Records the answer. After a yes, whoever took the hold has it confirmed.
+/// Records the patient's answer. On consent, also confirms the hold if the user created it.
 pub async fn answer(visit: &Visit<'_>) -> Answer {
     let until_time = visit.fields.parsed("until").map(Moment::from_seconds).and_then(timestamp);
     let granted = until_time.is_some();
-    // The witness need not be who kept the place.
+    // The witness may not be the clerk who created the hold.
     let person = uuid::Uuid::from_slice(&Booking::named(visit).await?.it.person);
     visit.present.get_or_init(|| person.unwrap_or_default());
     change!(

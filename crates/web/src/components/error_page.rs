@@ -12,19 +12,21 @@ use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
 impl Visit<'_> {
-    /// That something they wrote cannot be read.
+    /// Converts a parse error to an invalid-input error.
     pub fn unread(&self, error: &input::values::ValueError) -> Failure {
         Failure::Wrong(error.texts().into_language(self.language))
     }
 
-    /// The same of the field with this label, where a form has several.
+    /// Converts a parse error to an invalid-input error that names the field, for forms with
+    /// several.
     pub fn unread_in(&self, label: &str, error: &input::values::ValueError) -> Failure {
         Failure::Wrong(format!("{label}: {}", error.texts().into_language(self.language)))
     }
 }
 
 impl Failure {
-    /// What happened and what to do. Where a service's remedy is for programs, this has its own.
+    /// Returns the user-facing message and remedy. Service remedies meant for API clients are
+    /// replaced.
     pub fn told(&self, visit: &Visit<'_>) -> String {
         let text = match (self, self.reason()) {
             (Self::Wrong(text) | Self::FormTooLarge(text), _) => return capital(text),
@@ -47,7 +49,8 @@ impl Failure {
     }
 }
 
-/// The page of a failure. A form without an answer can be sent again under the same identity.
+/// Renders an error page. After a transient error, a form can be resubmitted with the same request
+/// ID.
 pub fn page(visit: &Visit<'_>, failure: &Failure) -> Response<Body> {
     let body = html! {
         (forms::alarm(&failure.told(visit)))

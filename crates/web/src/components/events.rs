@@ -1,4 +1,4 @@
-//! Who did what, when and by what right.
+//! Describes journal events: the actor, the action and the legal basis.
 
 use crate::components::places;
 use crate::request::calls::Directory;
@@ -10,13 +10,13 @@ use output::tables::{self, words};
 use wire::v1::event::Happening;
 use wire::v1::{self, Role, person_change};
 
-/// The facilities where these happened, and where their authors work.
+/// Fetches the facilities of these events and of their authors.
 pub async fn directory(visit: &Visit<'_>, events: &[v1::Event]) -> Result<Directory, Failure> {
     let names = events.iter().flat_map(|one| [&one.facility, &one.author_facility]).collect();
     visit.directory(names).await
 }
 
-/// The role of an author.
+/// Returns the label of an author's role.
 pub fn role(visit: &Visit<'_>, author: Option<v1::Author>) -> &'static str {
     visit.say(match author.unwrap_or_default().role() {
         Role::Unspecified => t!("web-system"),
@@ -28,7 +28,7 @@ pub fn role(visit: &Visit<'_>, author: Option<v1::Author>) -> &'static str {
     })
 }
 
-/// Purposes in words.
+/// Formats a list of purposes.
 pub fn purposes(visit: &Visit<'_>, all: &[i32]) -> String {
     let word = |one: &i32| match v1::Purpose::try_from(*one) {
         Ok(v1::Purpose::Booking) => Cell::text(t!(visit, "web-booking-care")),
@@ -37,7 +37,7 @@ pub fn purposes(visit: &Visit<'_>, all: &[i32]) -> String {
     visit.word(Cell::List(all.iter().map(word).collect()))
 }
 
-/// What happened.
+/// Describes an event.
 pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
     let words = tables::happened(event).into_iter().filter(|word| *word != Cell::Nothing);
     let mut words: Vec<Cell> = words.collect();
@@ -58,7 +58,7 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
     }
     match &change.purposes[..] {
         [] => text,
-        // Those who look in their own right state no purpose.
+        // A read that needs no legal basis states no purpose.
         _ if change.kind() == person_change::Kind::Disclosed
             && change.institution_code.is_empty() =>
         {
@@ -68,7 +68,7 @@ pub fn what(visit: &Visit<'_>, event: &v1::Event) -> String {
     }
 }
 
-/// By what right; nothing where none is recorded or needed.
+/// Describes an event's legal basis, or returns `None` if none is recorded or needed.
 pub fn right(visit: &Visit<'_>, event: &v1::Event) -> Option<String> {
     let (basis, otherwise) = match event.happening.as_ref()? {
         Happening::Commitment(change) => {
@@ -88,7 +88,7 @@ pub fn right(visit: &Visit<'_>, event: &v1::Event) -> Option<String> {
     recorded.or(otherwise.map(|text| visit.say(text).to_owned()))
 }
 
-/// What happened to a booking, oldest first.
+/// Fetches a booking's events, oldest first.
 pub async fn of_booking(visit: &Visit<'_>, id: u64) -> Result<Vec<v1::Event>, Failure> {
     let by = Some(v1::list_booking_history_request::By::Name(format!("bookings/{id}")));
     let page_size = client::limits::HISTORY_PAGE_MAX;

@@ -1,32 +1,32 @@
-//! The parts that pages are made of.
+//! Reusable HTML components.
 
 use crate::limits::ROWS_MAX;
 use crate::request::fields::Fields;
 use maud::{Markup, html};
 use uuid::Uuid;
 
-/// Fields that go with a form unseen.
+/// Renders fields as hidden inputs.
 pub fn hidden(fields: &Fields) -> Markup {
     html! { @for (name, value) in fields.iter() { input type="hidden" name=(name) value=(value); } }
 }
 
-/// A form that changes something, with the identity under which that happens once.
+/// Renders a POST form with a fresh request ID, which makes resubmission idempotent.
 pub fn form(action: &str, fields: Fields, inside: Markup) -> Markup {
     let fields = fields.with("request", Uuid::now_v7());
     html! { form method="post" action=(action) { (hidden(&fields)) (inside) } }
 }
 
-/// Such a form of one button.
+/// Renders a POST form with a single button.
 pub fn button(action: &str, fields: Fields, label: &str) -> Markup {
     form(action, fields, html! { button { (label) } })
 }
 
-/// The same for what is usually done next.
+/// Renders a POST form with a single primary button.
 pub fn main_button(action: &str, fields: Fields, label: &str) -> Markup {
     form(action, fields, html! { button.main { (label) } })
 }
 
-/// A form with a button for each value of one field.
+/// Renders a form with one button for each value of a field.
 pub fn one_of(
     action: &str,
     fields: Fields,
@@ -39,19 +39,19 @@ pub fn one_of(
     form(action, fields, buttons)
 }
 
-/// One line to write, with the cursor in it.
+/// A single-line text input with a submit button, focused by default.
 pub struct Line<'a> {
     /// The field's name.
     pub name: &'a str,
-    /// What is asked.
+    /// The label.
     pub label: &'a str,
-    /// How it is written.
+    /// The hint about the expected format.
     pub hint: &'a str,
-    /// What stands there.
+    /// The current value.
     pub value: &'a str,
-    /// What is wrong with that.
+    /// The validation error, if any.
     pub wrong: Option<&'a str>,
-    /// What its button says.
+    /// The button's label.
     pub button: &'a str,
 }
 
@@ -62,7 +62,7 @@ impl maud::Render for Line<'_> {
 }
 
 impl Line<'_> {
-    /// The line, with the cursor or without.
+    /// Renders the input, with or without focus.
     pub fn shown(&self, has_cursor: bool) -> Markup {
         let Self { name, label, hint, value, wrong, button } = *self;
         html! {
@@ -81,22 +81,22 @@ impl Line<'_> {
     }
 }
 
-/// What is wrong.
+/// Renders an error alert.
 pub fn alarm(text: &str) -> Markup {
     html! { p.alarm role="alert" { (text) } }
 }
 
-/// What was done.
+/// Renders a success message.
 pub fn done(text: &str) -> Markup {
     html! { p.done role="status" { (text) } }
 }
 
-/// Links to choose from: what each says, and where it leads.
+/// Renders a list of links from label and URL pairs.
 pub fn choices(all: impl IntoIterator<Item = (impl AsRef<str>, String)>) -> Markup {
     html! { ul.choices { @for (label, to) in all { li { a href=(to) { (label.as_ref()) } } } } }
 }
 
-/// A list under a heading that counts it.
+/// Renders a list under a heading with its item count.
 pub fn counted(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Markup {
     let count = rows.len();
     html! {
@@ -105,7 +105,7 @@ pub fn counted(title: &str, rows: impl ExactSizeIterator<Item = Markup>) -> Mark
     }
 }
 
-/// A table that scrolls by itself where the screen is narrow.
+/// Renders a table that scrolls horizontally on narrow screens.
 pub fn table(title: &str, headings: &[&str], rows: Markup) -> Markup {
     html! {
         section.table tabindex="0" aria-label=(title) {
@@ -118,7 +118,7 @@ pub fn table(title: &str, headings: &[&str], rows: Markup) -> Markup {
     }
 }
 
-/// A number that a telephone dials, up to its extension.
+/// Renders a phone number as a link that dials it, without any extension.
 pub fn telephone(number: &str) -> Markup {
     let first = number.chars().take_while(|one| !one.is_alphabetic() && !",;/".contains(*one));
     let dialled: String = first.filter(|one| one.is_ascii_digit() || *one == '+').collect();

@@ -1,4 +1,4 @@
-//! What stands around every page, and answers that are no page.
+//! The common page layout, and responses other than pages.
 
 use crate::components::forms;
 use crate::request::failure::{Answer, Failure};
@@ -12,17 +12,18 @@ use maud::{DOCTYPE, Markup, html};
 use tonic::body::Body;
 
 impl Visit<'_> {
-    /// A page.
+    /// Renders a page.
     pub fn page(&self, title: &str, body: Markup) -> Answer {
         Ok(self.framed(title, None, &body))
     }
 
-    /// A page whose parts with `data-live` are renewed when the stream at this address says so.
+    /// Renders a page whose `data-live` parts refresh when the event stream at this URL signals a
+    /// change.
     pub fn live_page(&self, title: &str, stream: &str, body: Markup) -> Answer {
         Ok(self.framed(title, Some(stream), &body))
     }
 
-    /// Either of them.
+    /// Wraps a body in the page layout, with an optional event stream.
     pub fn framed(&self, title: &str, stream: Option<&str>, body: &Markup) -> Response<Body> {
         let said = &self.site.settings.said;
         let asset = |name| format!("{ROOT}{name}?v={}", self.site.version);
@@ -68,7 +69,7 @@ impl Visit<'_> {
     }
 
     fn heading(&self, logo: &str) -> Markup {
-        // What a form said may name somebody, and never becomes an address.
+        // Submitted form data may identify a person, so it must never go into a URL.
         let (here, fields) = match self.posts() {
             true => (self.home(), Fields::default()),
             false => (String::new(), self.fields.clone()),
@@ -98,14 +99,14 @@ impl Visit<'_> {
     }
 }
 
-/// An answer of this media type.
+/// Builds a response with this media type.
 pub fn content(kind: &'static str, body: impl Into<axum::body::Body>) -> Response<Body> {
     let mut answer = Response::new(Body::new(body.into()));
     answer.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
     answer
 }
 
-/// A file to be saved.
+/// Builds a file download response.
 pub fn download(kind: &'static str, name: &str, text: String) -> Answer {
     let mut answer = content(kind, text);
     let saved = HeaderValue::try_from(format!("attachment; filename=\"{name}\""));
@@ -113,7 +114,7 @@ pub fn download(kind: &'static str, name: &str, text: String) -> Answer {
     Ok(answer)
 }
 
-/// Sends the browser on, so that a reload changes nothing.
+/// Redirects with 303 See Other, so that a reload does not repeat a change.
 pub fn see(address: &str) -> Answer {
     let mut answer = Response::new(Body::empty());
     *answer.status_mut() = StatusCode::SEE_OTHER;

@@ -1,4 +1,4 @@
-//! Choosing a slot of one service: days first, then hours.
+//! Choosing a slot of one service: first the day, then the time.
 
 use crate::components::booking::Booking;
 use crate::components::{forms, places, when};
@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use wire::time::timestamp;
 use wire::v1::{self, Quota, Weekday};
 
-/// Which days and hours suit somebody.
+/// The preferred time of day or week.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Any,
@@ -38,10 +38,10 @@ impl From<Part> for Message {
     }
 }
 
-/// Days, or hours, on one page.
+/// The page sizes for days and for times.
 const SHOWN: [i32; 2] = [14, 48];
 
-/// The hours that the field `part` means, by its place in [`Part`].
+/// Returns the hours filter selected by the `part` field, an index into [`Part`].
 pub fn suiting(visit: &Visit<'_>) -> Option<v1::Hours> {
     let (change_of_shift, all) = (14 * 60, v1::Hours::default());
     Some(match Part::ALL.get(visit.fields.parsed::<usize>("part")?)? {
@@ -54,7 +54,7 @@ pub fn suiting(visit: &Visit<'_>) -> Option<v1::Hours> {
     })
 }
 
-/// What follows the hour of a slot that is kept for some patients.
+/// Returns the suffix for the time of a slot that a quota reserves.
 pub fn kept_for(visit: &Visit<'_>, quota: i32) -> String {
     match Quota::try_from(quota).unwrap_or_default() {
         Quota::Unspecified | Quota::Desk | Quota::App => String::new(),
@@ -62,7 +62,7 @@ pub fn kept_for(visit: &Visit<'_>, quota: i32) -> String {
     }
 }
 
-/// What follows an hour at which the clocks of the visitor's own facility show another.
+/// Returns a suffix with the time at the user's own facility, if it differs.
 pub fn by_other_clocks(
     visit: &Visit<'_>,
     time: Option<prost_types::Timestamp>,
@@ -76,7 +76,7 @@ pub fn by_other_clocks(
     format!(", {}", t!(visit, "web-clocks-own", clocks = visit.clocks(zone), own))
 }
 
-/// Days with room, each leading to its hours.
+/// Renders the days with free slots, each linked to its times.
 pub fn days(visit: &Visit<'_>, asked: &Fields, days: &[v1::FreeDay]) -> Markup {
     forms::choices(days.iter().map(|day| {
         let name = capital(&visit.day_of(day.start_time, &day.time_zone));
@@ -88,8 +88,8 @@ pub fn days(visit: &Visit<'_>, asked: &Fields, days: &[v1::FreeDay]) -> Markup {
     }))
 }
 
-/// The page `hours`: the days of `service`, or the hours of its `day`. `offer` makes what chooses
-/// an hour, of the fields that name it and its label.
+/// Renders the `hours` page: the days of `service`, or the times of its `day`. `offer` renders the
+/// control for one slot from its fields and label.
 pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answer {
     let parent: String = visit.needs("service")?;
     let facility = visit.facility(&parent).await?;
@@ -159,8 +159,8 @@ pub async fn page(visit: &Visit<'_>, offer: fn(Fields, &str) -> Markup) -> Answe
     visit.page(visit.say(if day.is_some() { t!("web-time") } else { t!("web-day") }), body)
 }
 
-/// The fields that name a slot, and its label. Both name its practitioner if another slot in the
-/// list starts at the same time.
+/// Returns the fields that identify a slot, and its label. Both include the practitioner if another
+/// slot in the list starts at the same time.
 fn choice(visit: &Visit<'_>, all: &[v1::Slot], slot: &v1::Slot, hour: String) -> (Fields, String) {
     let fields = visit.fields.only(&["service", "ask", "move", "following", "case", "need"]);
     let fields = fields.with("start", when::moment(slot.start_time).micros());
@@ -177,12 +177,13 @@ fn choice(visit: &Visit<'_>, all: &[v1::Slot], slot: &v1::Slot, hour: String) ->
     )
 }
 
-/// The slot that `service`, `start` and possibly `by` name: one with room, if there is one.
+/// Returns the slot identified by `service`, `start` and optionally `by`, preferring one with free
+/// capacity.
 pub async fn chosen(visit: &Visit<'_>) -> Result<v1::Slot, Failure> {
     sought(visit).await?.ok_or_else(|| Failure::Wrong(t!(visit, "web-no-place-left").to_owned()))
 }
 
-/// The same; none where the hours no longer have it.
+/// Like [`chosen`], but returns `None` if the schedule no longer has the slot.
 pub async fn sought(visit: &Visit<'_>) -> Result<Option<v1::Slot>, Failure> {
     let start = ledger::model::Moment::from_micros(visit.needs("start")?);
     let found = ask!(

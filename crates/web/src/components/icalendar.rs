@@ -1,5 +1,5 @@
-//! Appointments as a telephone's calendar takes them (RFC 5545). They name no specialty: calendars
-//! are shown on locked screens.
+//! Appointments in iCalendar format (RFC 5545). Entries omit the specialty, because calendars show
+//! on lock screens.
 
 use crate::components::when;
 use crate::request::visit::Visit;
@@ -7,19 +7,20 @@ use i18n::t;
 use ledger::model::Moment;
 use wire::v1::{CalendarEntry, Modality};
 
-/// Its media type.
+/// The iCalendar media type.
 pub const KIND: &str = "text/calendar; charset=utf-8";
 
-/// Bytes of a line.
+/// Maximum length of a line, in bytes.
 const LINE_BYTES_MAX: usize = 75;
 
-/// A calendar with these further properties, around its events.
+/// Wraps events in a calendar with these extra properties.
 pub fn whole(properties: &[(&str, &str)], events: &str) -> String {
     let head = [("BEGIN", "VCALENDAR"), ("VERSION", "2.0"), ("PRODID", "-//cupo//pages//ES")];
     lines(&head) + &lines(properties) + events + "END:VCALENDAR\r\n"
 }
 
-/// An appointment with these further properties. A patient's own has an alarm a day before.
+/// Formats an appointment with these extra properties. A patient's own gets an alarm one day
+/// before.
 pub fn event(
     visit: &Visit<'_>,
     it: &CalendarEntry,
@@ -60,7 +61,7 @@ fn lines(properties: &[(&str, &str)]) -> String {
     properties.iter().map(|(name, value)| folded(&format!("{name}:{}", escaped(value)))).collect()
 }
 
-/// `20270105T143000Z`.
+/// Formats a time as `20270105T143000Z`.
 fn stamp(moment: Moment) -> String {
     calendar::rfc3339::format(Moment::from_seconds(moment.seconds())).replace(['-', ':'], "")
 }

@@ -1,4 +1,4 @@
-//! The stream that tells a screen when to ask for its page again. It carries no data.
+//! The server-sent event stream that signals a screen to reload its page. It carries no data.
 
 use crate::components::frame;
 use crate::limits::{LIVE_LENGTH, LIVE_PAUSE, LIVE_PULSE};
@@ -13,12 +13,12 @@ use tokio::time::{sleep, timeout};
 const CHANGED: &str = "retry: 1000\ndata: changed\n\n";
 const ALIVE: &str = "data: alive\n\n";
 
-/// For a screen of what has this name, which the visitor may see.
+/// Returns a stream of changes to this resource, which the user must be allowed to see.
 pub fn of(visit: &Visit<'_>, name: String) -> Answer {
     events(visit, name, LIVE_PULSE, ALIVE)
 }
 
-/// For a screen of the whole country, where something changes all the time.
+/// Returns a stream that always signals changes, for nationwide screens.
 pub fn always(visit: &Visit<'_>) -> Answer {
     events(visit, String::new(), Duration::ZERO, CHANGED)
 }
@@ -31,8 +31,9 @@ fn events(visit: &Visit<'_>, name: String, wait: Duration, otherwise: &'static s
         let changed = timeout(wait, changes.next()).await;
         Some((changed.map_or(Some(otherwise), |changed| changed.map(|()| CHANGED))?, changes))
     });
-    // Something may have changed between the page and its stream. Screens that were opened
-    // together, as after a restart, do not end together.
+    // Start with a change, in case one happened between loading the page and opening the stream.
+    // Jitter the lifetime, so that screens opened together, as after a restart, do not reconnect
+    // together.
     let length = LIVE_LENGTH.mul_f64(rand::random_range(0.5..1.0));
     let all = stream::iter([CHANGED]).chain(later).take_until(sleep(length));
     let body = axum::body::Body::from_stream(all.map(Ok::<_, Infallible>));

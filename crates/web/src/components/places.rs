@@ -1,4 +1,4 @@
-//! Facilities, needs and urgency in words.
+//! Display text for facilities, needs and triage levels.
 
 use crate::components::{forms, when};
 use crate::request::visit::Visit;
@@ -10,7 +10,7 @@ use wire::v1;
 use wire::v1::need::Kind as Needed;
 use wire::v1::service_kind::Kind;
 
-/// What people call an institution, by its three letters or its resource name.
+/// Returns an institution's common name, given its code or resource name.
 pub fn institution(name: &str) -> &str {
     match wire::names::code(name) {
         "IMS" => "IMSS",
@@ -20,23 +20,23 @@ pub fn institution(name: &str) -> &str {
     }
 }
 
-/// Several of them.
+/// Returns the names of several institutions, separated by commas.
 pub fn institutions(codes: &[String]) -> String {
     codes.iter().map(|code| institution(code)).collect::<Vec<_>>().join(", ")
 }
 
-/// What kind of service a facility has under this name.
+/// Returns the kind of a facility's service.
 pub fn kind_at(facility: &v1::Facility, service: &str) -> Option<v1::ServiceKind> {
     let code = wire::names::code(service);
     facility.services.iter().find(|one| wire::names::code(&one.name) == code)?.kind
 }
 
-/// Whether nobody travels to a service.
+/// Returns whether a service is a teleconsultation.
 pub fn is_remote(kind: Option<v1::ServiceKind>) -> bool {
     matches!(kind.and_then(|kind| kind.kind), Some(Kind::Teleconsultation(_)))
 }
 
-/// A facility with its institution and telephone.
+/// Renders a facility with its institution and phone number.
 pub fn named(facility: &v1::Facility) -> Markup {
     html! {
         (facility.display_name) " · " (institution(&facility.institution))
@@ -45,7 +45,7 @@ pub fn named(facility: &v1::Facility) -> Markup {
 }
 
 impl Visit<'_> {
-    /// A kind of service.
+    /// Describes a kind of service.
     pub fn kind(&self, kind: Option<v1::ServiceKind>) -> String {
         match kind.and_then(|kind| kind.kind) {
             None => String::new(),
@@ -58,7 +58,7 @@ impl Visit<'_> {
         }
     }
 
-    /// What somebody needs.
+    /// Describes a care need.
     pub fn need(&self, need: Option<&v1::Need>) -> String {
         let kind = need.and_then(|need| need.kind).map(|kind| match kind {
             Needed::Outpatient(slot) => Kind::Outpatient(slot.specialty),
@@ -70,7 +70,7 @@ impl Visit<'_> {
         self.kind(Some(v1::ServiceKind { kind }))
     }
 
-    /// A level of triage, by colour and word.
+    /// Renders a triage level with its colour and name.
     pub fn triage(&self, level: i32) -> Markup {
         let word = words::triage(level);
         html! {
@@ -80,7 +80,7 @@ impl Visit<'_> {
         }
     }
 
-    /// How far a place is.
+    /// Describes the travel time and distance to a place.
     pub fn way(&self, place: &v1::Candidate) -> String {
         if is_remote(place.kind) {
             return t!(self, "web-no-travel").to_owned();
@@ -90,7 +90,7 @@ impl Visit<'_> {
         t!(self, "web-time-away-word", time, distance = self.word(Cell::Distance { metres }))
     }
 
-    /// How old a ward's last report is, as an alarm where it is late.
+    /// Renders the age of a ward's last report, highlighted if it is late.
     pub fn heard(&self, time: Option<prost_types::Timestamp>, freshness: v1::Freshness) -> Markup {
         html! {
             @if time.is_none() {

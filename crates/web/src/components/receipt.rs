@@ -1,6 +1,6 @@
-//! Receipts: a server's signed proof that a revision is in the journal, and the page that checks
-//! one. A receipt holds hashes alone, because a batch of the journal tells of other people too;
-//! that a booking happened at its revision is looked up, with the visitor's own rights.
+//! Receipts: a server's signed proof that a revision is in the journal, and the page that verifies
+//! one. A receipt holds only hashes, because a journal batch also concerns other people. The
+//! booking's event at that revision is looked up with the user's own permissions.
 
 use crate::components::{events, forms, frame};
 use crate::request::failure::{Answer, Failure};
@@ -12,10 +12,10 @@ use maud::html;
 use prost::Message;
 use wire::v1;
 
-/// What begins the line that holds the proof.
+/// The prefix of the line that holds the proof.
 const MARK: &str = "cupo-receipt-1:";
 
-/// The receipt of `revision`, or of the last thing that happened to the booking `id`.
+/// Downloads the receipt of `revision`, or of the latest event of the booking `id`.
 pub async fn download(visit: &Visit<'_>) -> Answer {
     let revision = match visit.fields.parsed("id") {
         Some(id) => {
@@ -36,7 +36,7 @@ pub async fn download(visit: &Visit<'_>) -> Answer {
     frame::download("text/plain; charset=utf-8", &format!("cupo-{revision}.txt"), text)
 }
 
-/// Takes a receipt, and says whether it holds.
+/// Renders the verification form and, after submission, its result.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let verdict = match visit.posts() {
         false => html! {},
@@ -60,7 +60,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
 }
 
 fn read(text: &str) -> Option<(u64, Option<u64>, v1::ProveResponse)> {
-    // Mail breaks long lines.
+    // Mail clients wrap long lines.
     let line: String = text.split_once(MARK)?.1.split_whitespace().collect();
     let said = Fields::read(line.as_bytes());
     let proof = v1::ProveResponse::decode(&BASE64.decode(said.text("proof")).ok()?[..]).ok()?;
@@ -75,7 +75,7 @@ async fn judge(visit: &Visit<'_>) -> Result<String, Failure> {
     if !client::proof::holds(&proof, revision, None) {
         return Err(wrong(t!("web-receipt-not-valid")));
     }
-    // Anybody can sign a journal of their own: it must be this one.
+    // Anyone can sign a journal of their own, so check that the root matches this cluster's.
     let signed = proof.head.unwrap_or_default();
     let own = ask!(visit, Audit.get_head(GetHeadRequest { revision: Some(signed.revision) }))?;
     if own.head.is_none_or(|own| own.root != signed.root) {

@@ -1,4 +1,4 @@
-//! A teleconsultation: the hour of each side, how to join it, and what it falls back to.
+//! A teleconsultation: each participant's time, how to join, and its fallback modalities.
 
 use crate::components::booking::{self, Booking};
 use crate::components::{forms, frame, places, when};
@@ -11,11 +11,12 @@ use output::tables::schedules;
 use prost_types::Timestamp;
 use wire::v1::{self, CommitmentStatus as Status, Modality};
 
-/// One zone for each hour that Mexico's clocks show in winter.
+/// One time zone for each of Mexico's winter UTC offsets.
 const ZONES: [&str; 4] =
     ["America/Tijuana", "America/Hermosillo", "America/Mexico_City", "America/Cancun"];
 
-/// A line for each zone whose clocks show another hour: nobody knows where a patient at home is.
+/// Renders a line for each zone with a different local time, since a patient at home could be in
+/// any.
 pub fn in_other_zones(visit: &Visit<'_>, time: Option<Timestamp>, own: &str) -> Markup {
     let others = ZONES.iter().filter(|zone| when::hour(time, zone) != when::hour(time, own));
     html! { @for zone in others {
@@ -25,7 +26,7 @@ pub fn in_other_zones(visit: &Visit<'_>, time: Option<Timestamp>, own: &str) -> 
     } }
 }
 
-/// What is said of the teleconsultation of a booking, if it is one and stands.
+/// Renders the teleconsultation details of a booking, if it is an active teleconsultation.
 pub async fn shown(visit: &Visit<'_>, booking: &Booking) -> Result<Markup, Failure> {
     let it = &booking.it;
     let Some(remote) = booking.remote.as_ref().filter(|_| it.end_time.is_none()) else {
@@ -71,7 +72,7 @@ fn connection(visit: &Visit<'_>, remote: &v1::Teleconsultation, zone: &str) -> M
     }
 }
 
-/// The buttons with which staff hold it in another way.
+/// Renders the buttons with which staff change the modality.
 pub fn fall_backs(visit: &Visit<'_>, booking: &Booking) -> Markup {
     let it = &booking.it;
     let all = [Modality::Video, Modality::Telephone, Modality::InPerson].map(i32::from);
@@ -85,7 +86,7 @@ pub fn fall_backs(visit: &Visit<'_>, booking: &Booking) -> Markup {
     } } }
 }
 
-/// Holds the teleconsultation `id` by `modality`.
+/// Sets the `modality` of the teleconsultation `id`.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     let (name, modality) = (booking::name(visit)?, visit.needs("modality")?);
     change!(visit, Bookings.set_modality(SetModalityRequest { name, modality }))?;

@@ -1,4 +1,4 @@
-//! Who acts for whom, as citizens and desks are told and end it. The register has no names.
+//! Displays and ends representations, for citizens and desks. The registry has no names.
 
 use crate::components::{card, forms};
 use crate::request::calls::numbered;
@@ -12,20 +12,20 @@ use output::tables;
 use sha2::{Digest, Sha256};
 use wire::v1::{self, RepresentationKind as Kind};
 
-/// What stands for the two in an address; without both of their numbers it names nobody.
+/// Returns a URL key for a representation. It identifies no one without both people's IDs.
 pub fn key(one: &v1::Representation) -> String {
     let digest = Sha256::digest([&one.representative[..], &one.person].concat());
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// The person, as their representative knows them.
+/// Returns the label of the represented person, as shown to their representative.
 pub fn person(visit: &Visit<'_>, one: &v1::Representation) -> String {
     let who = visit.say(match one.kind() {
         Kind::Parent => t!("web-child"),
         Kind::Guardian => t!("web-ward"),
         Kind::Helper | Kind::Unspecified => t!("web-person-whom-help"),
     });
-    // The year in which they come of age tells children apart.
+    // The year in which they come of age distinguishes siblings.
     let who = match one.until_date.get(..4).filter(|_| one.kind() == Kind::Parent) {
         None => who.to_owned(),
         Some(year) => t!(visit, "web-care-until", who, date = year),
@@ -33,13 +33,13 @@ pub fn person(visit: &Visit<'_>, one: &v1::Representation) -> String {
     t!(visit, "web-code-mark", who, mark = card::mark(&one.person))
 }
 
-/// The representative, as the person or a desk knows them.
+/// Returns the label of the representative, as shown to the person or a desk.
 pub fn representative(visit: &Visit<'_>, one: &v1::Representation) -> String {
     let kind = visit.title(tables::representation_kind(one.kind));
     t!(visit, "web-code-mark", who = kind, mark = card::mark(&one.representative))
 }
 
-/// One of them under a title, with the form `dismiss` that ends it.
+/// Renders a representation as a card, with the `dismiss` form that ends it.
 pub fn card(visit: &Visit<'_>, title: &str, one: &v1::Representation, fields: Fields) -> Markup {
     let until = LocalDate::parse(&one.until_date).map(|day| visit.day(day)).unwrap_or_default();
     html! { div.card {
@@ -51,7 +51,7 @@ pub fn card(visit: &Visit<'_>, title: &str, one: &v1::Representation, fields: Fi
     } }
 }
 
-/// Ends the one of these that the form names, unless it has ended.
+/// Ends the representation that the form names, unless it has already ended.
 pub async fn dismiss(visit: &Visit<'_>, all: &[v1::Representation]) -> Result<(), Failure> {
     let Some(one) = all.iter().find(|one| key(one) == visit.fields.text("key")) else {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The calendar of a citizen or of a `service`, at an address that a telephone subscribes to.
+//! Calendar subscriptions: a secret URL with the appointments of a citizen or of a `service`.
 
 use crate::components::{forms, frame, icalendar};
 use crate::request::failure::Answer;
@@ -6,7 +6,7 @@ use crate::request::visit::Visit;
 use i18n::t;
 use maud::html;
 
-/// Offers to make an address, or to end it.
+/// Renders the buttons that create or revoke the URL.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let named = visit.fields.only(&["service"]);
     let body = html! {
@@ -23,7 +23,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-appointments-calendar"), body)
 }
 
-/// Does either.
+/// Creates or revokes the URL.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     let service = visit.fields.text("service").to_owned();
     if visit.fields.has("end") {
@@ -41,7 +41,8 @@ pub async fn change(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-appointments-calendar"), body)
 }
 
-/// The calendar of a `secret`. It names no facility either: other people's servers fetch it.
+/// Serves the calendar of a `secret`. It also omits facility names, because third-party servers
+/// fetch it.
 pub async fn feed(visit: &Visit<'_>) -> Answer {
     let found =
         ask!(visit, Access.get_calendar(GetCalendarRequest { secret: visit.needs("secret")? }))?;

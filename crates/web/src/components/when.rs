@@ -1,4 +1,4 @@
-//! Days and hours in words, by the clocks of the facility that they belong to.
+//! Formats dates and times in the local time of their facility.
 
 use crate::request::visit::Visit;
 use calendar::{Local, LocalDate, Zone};
@@ -9,15 +9,15 @@ use output::Cell;
 use output::tables;
 use prost_types::Timestamp;
 
-/// Seconds of a day on which clocks do not change.
+/// The number of seconds in a day without a daylight saving change.
 pub const DAY_SECONDS: u64 = 86_400;
 
-/// The moment of a time; the first of all for none.
+/// Converts a timestamp to a `Moment`. `None` gives the epoch.
 pub fn moment(time: Option<Timestamp>) -> Moment {
     time.and_then(|time| wire::time::moment("", &time).ok()).unwrap_or(Moment::ZERO)
 }
 
-/// A zone by its name; Mexico City's for what belongs to no facility.
+/// Parses a time zone, defaulting to Mexico City for data without a facility.
 pub fn zone(name: &str) -> Zone {
     Zone::parse(name).unwrap_or(Zone::CAPITAL)
 }
@@ -26,13 +26,13 @@ fn local(time: Option<Timestamp>, name: &str) -> Local {
     zone(name).local(moment(time))
 }
 
-/// `08:30`.
+/// Formats a local time as `08:30`.
 pub fn hour(time: Option<Timestamp>, zone: &str) -> String {
     let minute = local(time, zone).time.second_of_day() / 60;
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
-/// `1 h 20 min`.
+/// Formats a duration as `1 h 20 min`.
 pub fn length(minutes: u32) -> String {
     match (minutes / 60, minutes % 60) {
         (0, minutes) => format!("{minutes} min"),
@@ -41,14 +41,14 @@ pub fn length(minutes: u32) -> String {
     }
 }
 
-/// `2027-01-05 08:30:15`.
+/// Formats a local time as `2027-01-05 08:30:15`.
 pub fn exact(time: Option<Timestamp>, zone: &str) -> String {
     let Local { date, time, .. } = local(time, zone);
     format!("{date} {time}")
 }
 
 impl Visit<'_> {
-    /// `martes 5 de enero`, with the year unless it is this one.
+    /// Formats a date as `martes 5 de enero`, with the year unless it is the current one.
     pub fn day(&self, date: LocalDate) -> String {
         let parts = |date: LocalDate| -> Vec<usize> {
             date.to_string().split('-').filter_map(|part| part.parse().ok()).collect()
@@ -62,28 +62,28 @@ impl Visit<'_> {
         if is_this_year { day } else { t!(self, "web-day-year", day, year) }
     }
 
-    /// The day of a time.
+    /// Formats the local date of a timestamp.
     pub fn day_of(&self, time: Option<Timestamp>, zone: &str) -> String {
         self.day(local(time, zone).date)
     }
 
-    /// `martes 5 de enero, 08:30`.
+    /// Formats a timestamp as `martes 5 de enero, 08:30`.
     pub fn when(&self, time: Option<Timestamp>, zone: &str) -> String {
         format!("{}, {}", self.day_of(time, zone), hour(time, zone))
     }
 
-    /// The same; of today the hour alone.
+    /// Formats a timestamp, omitting the date if it is today.
     pub fn soon(&self, time: Option<Timestamp>, name: &str) -> String {
         let is_today = local(time, name).date == zone(name).local(self.now).date;
         if is_today { hour(time, name) } else { self.when(time, name) }
     }
 
-    /// `hora de Tijuana`.
+    /// Returns a time zone's label, such as `hora de Tijuana`.
     pub fn clocks(&self, name: &str) -> String {
         tables::clocks(name).into_language(self.language)
     }
 
-    /// A text with `{}` for how long ago something was. The script lets it run on.
+    /// Renders a text with the time elapsed in place of `{}`. The page's script keeps it ticking.
     pub fn since(&self, text: impl FnOnce(&str) -> String, time: Option<Timestamp>) -> Markup {
         let text = text("{}");
         let (before, after) = text.split_once("{}").unwrap_or((&text, ""));

@@ -1,4 +1,4 @@
-//! One patient at the desk: who they are, what they need, and where there is room.
+//! One patient at the desk: identification, care need, and available places.
 
 use crate::components::booking::Booking;
 use crate::components::forms::{self, Line};
@@ -16,7 +16,7 @@ use output::tables::words;
 use wire::v1::person_reference::Person;
 use wire::v1::{self, BasisKind, ErrorReason};
 
-/// Takes a card. Whoever is not in the register is entered.
+/// Opens a case from a credential or CURP, registering the patient if needed.
 pub async fn open(visit: &Visit<'_>) -> Answer {
     let typed = visit.fields.text("card").trim();
     if !visit.fields.has("unknown")
@@ -47,7 +47,7 @@ async fn by_number(visit: &Visit<'_>, typed: &str) -> Option<String> {
     Some(with("id", id).to(if is_booking { "booking" } else { "referral" }))
 }
 
-/// Links to what this computer arranged for the same patient on earlier visits.
+/// Renders links to what this computer arranged for the same patient in earlier cases.
 pub fn earlier(visit: &Visit<'_>, case: &Case) -> Markup {
     let mut all = Case::all(visit);
     all.retain(|other| {
@@ -103,7 +103,8 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
         (true, true) => "void",
         (true, false) => "unchecked",
     };
-    // A consent or an order permits a booking, but does not make this institution theirs.
+    // A consent or an order permits a booking, but does not mean that this institution covers the
+    // patient.
     let (covered, permitted) = match seen.basis {
         None => (places::institutions(&seen.institution_codes), ""),
         Some(_) => (String::new(), "1"),
@@ -113,18 +114,18 @@ async fn identify(visit: &Visit<'_>) -> Result<Case, Failure> {
     Ok(case.with("covered", &covered).with("permitted", permitted))
 }
 
-/// The address of the hold, booking or referral that was made for somebody.
+/// Returns the URL of the hold, booking or referral created for a case.
 pub fn made(case: &Case) -> Option<String> {
     case.0.has("made").then(|| format!("{HOME}{}", case.0.text("made")))
 }
 
-/// The patient that the field `case` names.
+/// Returns the case in the `case` field.
 pub fn remembered(visit: &Visit<'_>) -> Result<Case, Failure> {
     Case::named(visit)
         .ok_or_else(|| Failure::Wrong(t!(visit, "web-desk-computer-no-longer").to_owned()))
 }
 
-/// What is asked for somebody.
+/// A case with its parsed need and triage level.
 struct Wanted {
     case: Case,
     need: v1::Need,
@@ -155,20 +156,21 @@ fn asked(visit: &Visit<'_>) -> Fields {
     visit.fields.only(&["case", "need"])
 }
 
-/// Takes the need. Only words that are understood become an address: others may be a name.
+/// Accepts the typed need. It goes into the URL only if it parses, because other text might contain
+/// a name.
 pub async fn say_need(visit: &Visit<'_>) -> Answer {
     let Ok(wanted) = Wanted::read(visit) else { return Box::pin(page(visit)).await };
     wanted.case.with("need", visit.fields.text("need")).keep(visit);
     frame::see(&asked(visit).to("case"))
 }
 
-/// Who may see them, and the need or the places for it.
+/// Renders the patient's coverage, and the need input or its search results.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let Some(case) = Case::named(visit) else {
         return Box::pin(super::first_page(visit, Some(t!(visit, "web-desk-computer-no-longer"))))
             .await;
     };
-    // Whatever keeps the search from answering, the clerk can still enter another need.
+    // If the search fails, the clerk can still enter another need.
     let searched = async || search(visit, &Wanted::read(visit)?).await;
     let (found, wrong) = match visit.fields.has("need") {
         true => searched()
@@ -202,7 +204,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.page(&t!(visit, "web-desk-find-place", need = case.0.text("mark")), body)
 }
 
-/// Who covers the patient, with links to what this desk can do about their record.
+/// Renders the patient's coverage, with links to this desk's actions on their record.
 fn coverage(visit: &Visit<'_>, case: &Case) -> Markup {
     let own = places::institution(&visit.caller.institution_code);
     let consent = ("consent", t!(visit, "web-desk-record-permission"));
@@ -222,7 +224,8 @@ fn coverage(visit: &Visit<'_>, case: &Case) -> Markup {
     } }
 }
 
-/// The beds that wait for somebody whom this institution covers, unless this computer took them.
+/// Returns the beds booked for a patient that this institution covers, unless this case already
+/// made a booking.
 async fn beds(visit: &Visit<'_>, case: &Case) -> Result<Vec<u64>, Failure> {
     if !case.0.has("covered") || made(case).is_some() {
         return Ok(Vec::new());
@@ -334,7 +337,7 @@ fn row(
     } }
 }
 
-/// Days and hours of one place.
+/// Renders the days and times of one service.
 pub async fn hours(visit: &Visit<'_>) -> Answer {
     if visit.fields.has("several") {
         let link =
@@ -347,7 +350,7 @@ pub async fn hours(visit: &Visit<'_>) -> Answer {
     hours::page(visit, offer).await
 }
 
-/// Keeps a place, and asks the person where that is needed; in an emergency books it.
+/// Holds a place, requesting consent if needed. In an emergency, books it directly.
 pub async fn keep(visit: &Visit<'_>) -> Answer {
     let wanted = Wanted::read(visit)?;
     let place = match visit.fields.text("place") {
@@ -371,7 +374,7 @@ pub async fn keep(visit: &Visit<'_>) -> Answer {
     wanted.made(visit, &with("id", id).with("other", other).to("booking"))
 }
 
-/// Has the cluster search, and ask the hospitals.
+/// Creates a referral, so that the cluster searches and sends offers to hospitals.
 pub async fn refer(visit: &Visit<'_>) -> Answer {
     let wanted = Wanted::read(visit)?;
     let made = change!(

@@ -1,5 +1,5 @@
-//! Consents at the desk: record one that opens the patient's records, countersign a colleague's,
-//! and withdraw one.
+//! Consents at the desk: recording one that opens the patient's records, countersigning a
+//! colleague's, and withdrawing one.
 
 use crate::components::forms::{self, Line};
 use crate::components::when::DAY_SECONDS;
@@ -14,15 +14,15 @@ use maud::{Markup, html};
 use uuid::Uuid;
 use wire::v1::{self, Purpose};
 
-/// How long a consent that is recorded here lasts.
+/// The validity of a consent recorded here, in days.
 const DAYS: u64 = 30;
 
-/// The form that records a consent of the patient `case`.
+/// Renders the form that records a consent for the patient in `case`.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     form(visit, &super::case::remembered(visit)?, None)
 }
 
-/// That form, below a reason why it is shown.
+/// Renders the consent form, with an optional message above it.
 pub fn form(visit: &Visit<'_>, case: &Case, reason: Option<&str>) -> Answer {
     let institution = places::institution(&visit.caller.institution_code);
     let fields = html! {
@@ -60,7 +60,7 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
         Purpose::Teleconsultation,
         Purpose::ReferralDocuments,
     ];
-    // Whole days, so that a form that is sent twice is the same request.
+    // Round to whole days, so that a resubmitted form is the same request.
     let until = ledger::model::Day::of(visit.now).begins().plus_seconds((DAYS + 1) * DAY_SECONDS);
     let scope = v1::Scope {
         purposes: purposes.map(Into::into).to_vec(),
@@ -87,7 +87,7 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
     }
 }
 
-/// The address of a consent's page.
+/// Returns the URL of a consent's page.
 fn address(id: u64) -> String {
     with("id", id).to("permit")
 }
@@ -103,7 +103,7 @@ async fn named(visit: &Visit<'_>) -> Result<v1::Consent, Failure> {
     Ok(ask!(visit, Consents.get_consent(GetConsentRequest { id }))?.consent.unwrap_or_default())
 }
 
-/// The page of the consent `id`, or the field for its number.
+/// Renders the consent in the `id` field, or an input for its number.
 pub async fn show(visit: &Visit<'_>) -> Answer {
     if !visit.fields.has("id") {
         return find(visit, None);
@@ -147,7 +147,7 @@ fn find(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
         .page(t!(visit, "web-desk-countersign-withdraw"), html! { form action="permit" { (line) } })
 }
 
-/// Names the person of the consent `id` as present in later calls, and returns that number.
+/// Marks the patient of the consent `id` as present in later calls, and returns the consent's ID.
 async fn with_its_person(visit: &Visit<'_>) -> Result<u64, Failure> {
     let found = named(visit).await?;
     visit.present.get_or_init(|| Uuid::from_slice(&found.person).unwrap_or_default());
@@ -161,14 +161,14 @@ pub async fn countersign(visit: &Visit<'_>) -> Answer {
     frame::see(&address(id))
 }
 
-/// Withdraws the consent `id` for its person.
+/// Withdraws the consent `id` on its patient's behalf.
 pub async fn withdraw(visit: &Visit<'_>) -> Answer {
     let (id, given) = (with_its_person(visit).await?, consent::given(visit));
     change!(visit, Consents.revoke_consent(RevokeConsentRequest { id, given }))?;
     frame::see(&address(id))
 }
 
-/// Reports that a patient whom this institution covers did not give the consent `id`.
+/// Reports that a patient covered by this institution did not give the consent `id`.
 pub async fn dispute(visit: &Visit<'_>) -> Answer {
     let id = with_its_person(visit).await?;
     change!(visit, Consents.dispute_consent(DisputeConsentRequest { id }))?;

@@ -1,4 +1,4 @@
-//! A place that the desk has kept or booked, and why an emergency left no time to ask.
+//! The desk's pages for a hold or booking, and for justifying an emergency.
 
 use crate::components::booking::{self, Booking};
 use crate::components::{consent, forms, frame, hours, remote, when};
@@ -12,7 +12,8 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1::{self, CommitmentStatus as Status, JustificationReason as Reason};
 
-/// The page of the booking `id`. It changes by itself when the person answers on their telephone.
+/// Renders the booking in the `id` field. The page updates live when the patient answers on their
+/// phone.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let status = booking.it.status();
@@ -53,18 +54,19 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
                 (t!(visit, "web-desk-find-another-place-person"))
             }
         } }
-        // The next card may be scanned at once.
+        // Let the clerk scan the next credential right away.
         @if status != Status::Held { div.screen {
             (forms::form(HOME, Fields::default(), super::card_line(visit, None).shown(false)))
         } }
     };
     let stream = with("of", "booking").with("id", booking.it.id).to("live");
-    // Each look is in the person's record, so only what waits for somebody is looked at again.
+    // Every read goes into the patient's access log, so refresh live only while a consent request
+    // is pending.
     let stream = booking.question().map(|_| stream);
     Ok(visit.framed(&booking.title(visit), stream.as_deref(), &body))
 }
 
-/// Whom a page is about, as this computer remembers them or else by the end of their number.
+/// Renders the patient's label: the one saved in their case, or else the last digits of their ID.
 pub fn whose(visit: &Visit<'_>, person: &[u8]) -> Markup {
     let case = Case::all(visit).into_iter().find(|case| case.person() == person);
     html! { @if !person.is_empty() { p { strong {
@@ -73,13 +75,13 @@ pub fn whose(visit: &Visit<'_>, person: &[u8]) -> Markup {
     } } } }
 }
 
-/// Moves the appointment `move` to the slot that was chosen.
+/// Moves the appointment in the `move` field to the chosen slot.
 pub async fn move_to(visit: &Visit<'_>) -> Answer {
     let slot = hours::chosen(visit).await?;
     frame::see(&booking::move_to(visit, &slot.name).await?)
 }
 
-/// What somebody at the desk is booked for. While they are there, any of it can be opened.
+/// Lists the bookings of the patient at the desk. They can be opened while the patient is present.
 pub async fn of_person(visit: &Visit<'_>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     let person = numbered(&case.person());
@@ -111,7 +113,7 @@ pub async fn of_person(visit: &Visit<'_>) -> Answer {
     visit.page(case.0.text("mark"), body)
 }
 
-/// A justification that is owed, as a row.
+/// Renders a pending justification as a row.
 pub fn owed(visit: &Visit<'_>, one: &v1::Justification, zone: &str) -> Markup {
     let to = with("id", one.id).with("booking", one.commitment_id).to("justify");
     html! {
@@ -123,7 +125,7 @@ pub fn owed(visit: &Visit<'_>, one: &v1::Justification, zone: &str) -> Markup {
     }
 }
 
-/// The reasons to choose from.
+/// Renders the choice of justification reasons.
 pub async fn ask_why(visit: &Visit<'_>) -> Answer {
     let reasons = [
         (Reason::LifeInDanger, t!("web-desk-life-danger")),
@@ -137,7 +139,7 @@ pub async fn ask_why(visit: &Visit<'_>) -> Answer {
     visit.page(&t!(visit, "web-desk-number-why-no", id = visit.needs::<u64>("booking")?), body)
 }
 
-/// Records the reason.
+/// Records the justification.
 pub async fn justify(visit: &Visit<'_>) -> Answer {
     let (id, reason) = (visit.needs("id")?, visit.needs("reason")?);
     change!(visit, Policies.justify(JustifyRequest { id, reason }))?;

@@ -1,5 +1,5 @@
-//! A referral desk's pages. The cursor always stands where the usual next step is: the card, the
-//! need, Enter to search, Enter to keep the best place, Enter to confirm it.
+//! The referral desk's portal. Focus is always on the usual next step: the credential, the need,
+//! then Enter to search, Enter to hold the best place, and Enter to confirm it.
 
 mod case;
 mod consents;
@@ -55,8 +55,8 @@ routes! {
     GET "live" => stream;
 }
 
-/// Says in every call that the person of the case in the path is at the desk; and whether the page
-/// is about their bookings, so that nobody else is served in their name.
+/// Marks the patient of the case in the path as present in every call. Returns whether the page is
+/// about their bookings, so that no other patient is served in their name.
 pub fn serve(visit: &mut Visit<'_>) -> bool {
     let case = Case::all(visit).into_iter().find(|one| one.0.text("case") == visit.whom);
     let Some(person) = case.and_then(|case| case.0.parsed::<uuid::Uuid>("person")) else {
@@ -80,7 +80,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
     first_page(visit, None).await
 }
 
-/// The card's field, with what is wrong with it, above the worklists.
+/// Renders the credential input, with any error, above the worklists.
 async fn first_page(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     let here = visit.facility(&visit.caller.facility).await?;
     let trial = card::of_trial(visit).await;
@@ -130,7 +130,7 @@ fn recent(visit: &Visit<'_>, case: &Case, zone: &str) -> Markup {
 }
 
 async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
-    // Those of its state who asked for themselves are any desk's there.
+    // Self-referrals belong to every desk in their state.
     let state = wire::names::code(&here.name).get(..2).unwrap_or_default();
     let mut all = list!(
         visit,
@@ -150,7 +150,7 @@ async fn worklists(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fai
         Stage::Accepted | Stage::TransportArranged | Stage::Departed => t!("web-desk-taken-way"),
         _ => t!("web-desk-arrived"),
     };
-    // The list names nobody; this computer knows whom it has referred.
+    // The list is anonymous, but this browser's cases identify the patients that it referred.
     let cases = Case::all(visit);
     let row = |one: &v1::Referral| {
         let to = with("id", one.id).to("referral");

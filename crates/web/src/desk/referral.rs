@@ -1,4 +1,4 @@
-//! One referral: where it stands, who was asked, and what the desk does next.
+//! One referral: its status, its offers, and the desk's next actions.
 
 use crate::components::{booking, forms, frame, places, when};
 use crate::request::calls::{Directory, newest};
@@ -11,22 +11,22 @@ use maud::{Markup, html};
 use output::tables::words;
 use wire::v1::{self, CloseReason, ReferralStage as Stage};
 
-/// The times until an arrival to choose from.
+/// The selectable travel times until arrival, in minutes.
 const WAY_MINUTES: [u16; 6] = [15, 30, 60, 120, 240, 480];
 
-/// The referral `id`, as it stands.
+/// Fetches the referral in the `id` field.
 pub async fn named(visit: &Visit<'_>) -> Result<v1::Referral, Failure> {
     let (name, consistency) = (format!("referrals/{}", visit.needs::<u64>("id")?), newest());
     let found = ask!(visit, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
     Ok(found.referral.unwrap_or_default())
 }
 
-/// Whether the person had to be asked for an offer.
+/// Returns whether an offer needs the patient's consent.
 fn asks(offer: &v1::Offer) -> bool {
     offer.basis.unwrap_or_default().kind() == v1::BasisKind::ConsentRequest
 }
 
-/// A referral in a list: what, since when, and whose turn it is.
+/// Renders a referral as a list row: its need, its age, and the party that must act next.
 pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&str>) -> Markup {
     let what = format!(
         "{} · {}",
@@ -51,7 +51,7 @@ pub fn row(visit: &Visit<'_>, one: &v1::Referral, at: &Directory, to: Option<&st
     } }
 }
 
-/// The page of the referral `id`.
+/// Renders the referral in the `id` field.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let it = named(visit).await?;
     let names = it.offers.iter().map(|offer| &offer.service).chain([&it.owner_facility]).collect();
@@ -96,7 +96,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.live_page(&t!(visit, "web-desk-referral-id", id = it.id), &stream, body)
 }
 
-/// Why nobody is being asked, and what else can be done.
+/// Explains why no offer is open, with a link to alternatives.
 fn waits(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
     let case = Case::all(visit).into_iter().find(|case| case.person() == it.person);
     html! {
@@ -159,7 +159,7 @@ fn steps(visit: &Visit<'_>, it: &v1::Referral) -> Markup {
     }
 }
 
-/// Sets its `triage`, advances it to a `stage`, or closes it.
+/// Sets the referral's `triage`, advances it to a `stage`, or closes it.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     let name = format!("referrals/{}", visit.needs::<u64>("id")?);
     let changed = if let Some(triage) = visit.fields.parsed("triage") {

@@ -1,4 +1,4 @@
-//! Recording who acts for the person at the desk, on seeing the proof.
+//! Records a representative for the patient at the desk, after checking the supporting documents.
 
 use crate::components::{card, forms, frame, representatives as told};
 use crate::request::calls::{numbered, reference};
@@ -17,7 +17,7 @@ async fn known(
     Ok(ask!(visit, People.get_person(GetPersonRequest { person }))?.person.unwrap_or_default())
 }
 
-/// Who acts for them, and the form for one more.
+/// Renders the patient's representatives and the form to add one.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     shown(visit, None).await
 }
@@ -64,7 +64,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     visit.page(t!(visit, "web-desk-representatives"), body)
 }
 
-/// Records one. A representative who is not in the register is entered.
+/// Adds a representative, registering them if needed.
 pub async fn add(visit: &Visit<'_>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     match record(visit, &case).await {
@@ -76,7 +76,7 @@ pub async fn add(visit: &Visit<'_>) -> Answer {
 async fn record(visit: &Visit<'_>, case: &Case) -> Result<(), Failure> {
     let (who, _) = card::read(visit, visit.fields.text("card"))?;
     let mut person = numbered(&case.person());
-    // Nothing keeps a CURP, and it alone tells when a child comes of age.
+    // CURPs are not stored, and only the CURP gives the date on which a child comes of age.
     if visit.fields.has("curp") {
         person = reference(card::read(visit, visit.fields.text("curp"))?.0);
         if known(visit, person.clone()).await?.number != case.person() {
@@ -99,7 +99,7 @@ async fn record(visit: &Visit<'_>, case: &Case) -> Result<(), Failure> {
     .map(drop)
 }
 
-/// Ends one.
+/// Ends a representation.
 pub async fn dismiss(visit: &Visit<'_>) -> Answer {
     let case = Case::named(visit).ok_or(Failure::NoPage)?;
     told::dismiss(visit, &known(visit, numbered(&case.person())).await?.representatives).await?;

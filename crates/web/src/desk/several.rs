@@ -1,4 +1,4 @@
-//! Several places at once: a teleconsultation with a room and a station here, or a series.
+//! Books several places at once: a teleconsultation with a local room and station, or a series.
 
 use super::case;
 use crate::components::{booking, forms, hours, places, when};
@@ -15,10 +15,10 @@ use output::tables;
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 
-/// How long before a teleconsultation a slot here may begin that covers it.
+/// How long before a teleconsultation a local slot that covers it may start, in seconds.
 const EARLIER_SECONDS: u64 = 3_600;
 
-/// What can be booked with the slot that `service` and `start` name.
+/// Renders what can be booked together with the slot in `service` and `start`.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     shown(visit, None).await
 }
@@ -63,7 +63,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     visit.page(t!(visit, "web-desk-book-several-places"), body)
 }
 
-/// The choice among what is free here for the whole of a teleconsultation.
+/// Renders the choice of local rooms and stations that are free for the whole teleconsultation.
 async fn sides(visit: &Visit<'_>, slot: &v1::Slot) -> Result<Markup, Failure> {
     let here = visit.facility(&visit.caller.facility).await?;
     let [start, end] = [slot.start_time, slot.end_time].map(when::moment);

@@ -1,4 +1,5 @@
-//! Who may come in. A login is a token in a cookie, which every server checks as any other token.
+//! Authentication. A session is a token in a cookie, which every server validates like any other
+//! token.
 
 pub(crate) mod providers;
 pub(crate) mod session;
@@ -17,7 +18,7 @@ use maud::html;
 use tonic::Code;
 use tonic::body::Body;
 
-/// The front page: the five workplaces.
+/// Renders the front page, with the five portals.
 pub async fn front(visit: &Visit<'_>) -> Answer {
     let is_trial = trial_token(visit, Workplace::Citizen).await.is_some();
     let body = html! {
@@ -36,7 +37,8 @@ pub async fn front(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-login-room"), body)
 }
 
-/// Finds out who visits. Whoever may not go on to their page gets another answer.
+/// Authenticates the user. Returns a response, such as the sign-in page, if the request must not
+/// continue to its page.
 pub async fn admit(
     visit: &mut Visit<'_>,
     workplace: Workplace,
@@ -88,7 +90,7 @@ async fn page(visit: &Visit<'_>, workplace: Workplace, wrong: Option<&str>) -> A
             (forms::main_button("sign-in", next.clone().with("trial", 1),
                 t!(visit, "web-login-enter-demo")))
         }
-        // Links, because a form may not lead to another site.
+        // Use links, because the content security policy forbids forms that lead to another site.
         @for (number, name) in &offered {
             @let to = next.clone().with("number", number).to("provider");
             p { a.button.main href=(to) { (t!(visit, "web-login-sign-name", name)) } }
@@ -123,12 +125,12 @@ async fn sign_out(visit: &Visit<'_>, workplace: Workplace) -> Answer {
     Ok(answer)
 }
 
-/// Whose login is for a whole institution says at which of its facilities they are.
+/// Asks a user whose account covers a whole institution which facility they are at.
 async fn choose_facility(visit: &Visit<'_>) -> Answer {
     let (value, mut wrong) = (visit.fields.text("clues"), None);
     if visit.posts() && !value.is_empty() {
         let parent = format!("facilities/{}", value.trim().to_uppercase());
-        // Refused unless it is theirs.
+        // This call is rejected unless the facility belongs to the user's institution.
         match ask!(visit, Referrals.list_offers(ListOffersRequest { parent: parent.clone() })) {
             Ok(_) => {
                 visit.keep(&visit.home(), "facility", visit.facility(&parent).await?.name);

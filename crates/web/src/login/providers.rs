@@ -1,8 +1,8 @@
-//! Signing in elsewhere: citizens with Llave MX, staff with their institution's OpenID Connect
-//! provider (authorization code with PKCE, RFC 7636).
+//! External sign-in: citizens with Llave MX, staff with their institution's OpenID Connect provider
+//! (authorization code with PKCE, RFC 7636).
 //!
 //! Providers are numbered from 1 in the order of the settings; Llave MX is 0. Each has its own
-//! address to come back to, so that one cannot pass for another (RFC 9700 §4.4.2.2).
+//! redirect URI, to prevent mix-up attacks (RFC 9700 §4.4.2.2).
 
 use crate::components::frame;
 use crate::request::failure::{Answer, Failure};
@@ -22,7 +22,7 @@ use wire::v1::sign_in_request::Proof;
 const LLAVE_MX: usize = 0;
 const LLAVE_MX_NAME: &str = "Llave MX";
 
-/// The numbers and names of those that sign people in for a workplace.
+/// Returns the number and name of each provider available for a portal.
 pub async fn offered(visit: &Visit<'_>, workplace: Workplace) -> Vec<(usize, String)> {
     if workplace == Workplace::Citizen {
         let page = llave_mx(visit, "-").await;
@@ -43,7 +43,7 @@ fn redirect(visit: &Visit<'_>, number: usize) -> String {
     format!("{}://{}{}", visit.scheme(), visit.host(), way_back(number))
 }
 
-/// Sends the browser to a provider.
+/// Starts sign-in by redirecting the browser to a provider.
 pub async fn leave(visit: &Visit<'_>, workplace: Workplace) -> Answer {
     let number = visit.needs("number")?;
     let (state, pkce) = (BASE64.encode(rand::random::<[u8; 32]>()), Pkce::new(rand::random()));
@@ -56,7 +56,8 @@ pub async fn leave(visit: &Visit<'_>, workplace: Workplace) -> Answer {
     let asked = with("response_type", "code")
         .with("redirect_uri", redirect(visit, number))
         .with("state", state)
-        // Desks are shared: whoever signed out must not be let in again unasked.
+        // Desks are shared, so force re-authentication: a user who signed out must not be signed in
+        // again silently.
         .with("prompt", "login");
     let asked = pkce.challenge().into_iter().fold(asked, |all, (name, text)| all.with(name, text));
     let page = at(visit, number, move |provider, said| {
@@ -70,7 +71,7 @@ pub async fn leave(visit: &Visit<'_>, workplace: Workplace) -> Answer {
     frame::see(&page.await?)
 }
 
-/// The browser comes back with a code, or with the provider's error.
+/// Handles the provider's callback, which carries a code or an error.
 pub async fn back(visit: &Visit<'_>) -> Answer {
     let number = visit.page.strip_prefix("back/").and_then(|number| number.parse().ok());
     let number: usize = number.ok_or(Failure::NoPage)?;
@@ -114,7 +115,7 @@ fn renewal(visit: &Visit<'_>) -> Option<(usize, String)> {
     Some((kept.parsed("number")?, kept.text("token").to_owned()))
 }
 
-/// A new token for one that was refused because its time is over, and for no other.
+/// Refreshes the token if it was rejected as expired. Returns `None` for any other error.
 pub async fn renew(visit: &Visit<'_>, refused: &Failure) -> Option<String> {
     let Failure::Refused(status) = refused else { return None };
     let why = status.get_details_error_info()?.metadata.remove("why")?;
@@ -125,21 +126,21 @@ pub async fn renew(visit: &Visit<'_>, refused: &Failure) -> Option<String> {
     Some(tokens.access.reveal().to_owned())
 }
 
-/// Has the provider renew this login no more. Signing out does not depend on it.
+/// Revokes the refresh token at the provider. Best effort: sign-out does not depend on it.
 pub async fn forget(visit: &Visit<'_>) {
     if let Some((number, refresh)) = renewal(visit) {
         drop(at(visit, number, move |provider, _| provider.forget(&refresh)).await);
     }
 }
 
-/// Asks a provider, on a thread that may wait for it.
+/// Calls a provider on a blocking thread.
 async fn at<T: Send + 'static>(
     visit: &Visit<'_>,
     number: usize,
     ask: impl FnOnce(&Provider, &settings::Provider) -> Result<T, SignInError> + Send + 'static,
 ) -> Result<T, Failure> {
     let (index, known) = (number.wrapping_sub(1), configured(visit, number)?);
-    // Counts against the budget of the visitor's address.
+    // This call counts against the rate limit of the client's address.
     crate::request::caller::caller(visit, "").await?;
     let failed = || Failure::Wrong(t!(visit, "web-not-let-answer", name = known.name));
     let Known { found, threads } = &visit.site.providers;
@@ -166,7 +167,7 @@ fn configured<'a>(visit: &'a Visit<'_>, number: usize) -> Result<&'a settings::P
     visit.site.settings.said.provider.get(number.wrapping_sub(1)).ok_or(Failure::NoPage)
 }
 
-/// Shows the provider's own error if it sent one. Network errors are only for the log.
+/// Shows the provider's own error if it sent one. Network errors are only logged.
 fn failure(visit: &Visit<'_>, name: &str, error: &SignInError) -> Failure {
     Failure::Wrong(match error {
         SignInError::Refused { error, .. } => t!(visit, "web-not-let", name, error),

@@ -14,7 +14,7 @@ pub(crate) fn works_in(caller: &v1::GetCallerResponse, workplace: Workplace) -> 
         && caller.author.is_some_and(|author| author.role() == workplace.role())
 }
 
-/// Lets whom a token proves into a workplace, and on to a page of it.
+/// Starts a session in a portal with this token, and redirects to the `next` page.
 pub async fn enter(visit: &Visit<'_>, workplace: Workplace, token: &str, next: &str) -> Answer {
     if token.len() > COOKIE_BYTES_MAX {
         return Err(Failure::Wrong(t!(

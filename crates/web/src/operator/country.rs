@@ -1,4 +1,4 @@
-//! The beds of the whole country, summed up once for all screens: anybody may read them.
+//! Nationwide bed totals, computed once and shared by all screens, since any user may read them.
 
 use crate::limits::LIVE_PAUSE;
 use crate::request::calls::last_known;
@@ -10,11 +10,11 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How far back a change of free beds is measured, and in what steps.
+/// The window over which the trend of free beds is measured, and its sampling interval.
 const TREND: [Duration; 2] = [Duration::from_secs(900), Duration::from_secs(60)];
 
 impl Shared {
-    /// The country now, as it was a while ago, and how long ago that was.
+    /// Returns the current snapshot, an earlier one, and the earlier one's age.
     pub async fn read(&self, visit: &Visit<'_>) -> Result<([Arc<Country>; 2], Duration), Failure> {
         let mut kept = self.0.lock().await;
         if kept.back().is_none_or(|(then, _)| then.elapsed() >= LIVE_PAUSE / 2) {

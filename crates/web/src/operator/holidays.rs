@@ -1,4 +1,4 @@
-//! Each institution's own days of rest.
+//! Each institution's own holidays.
 
 use crate::components::{forms, frame};
 use crate::request::calls::newest;
@@ -30,7 +30,7 @@ async fn chosen(visit: &Visit<'_>) -> Result<v1::Institution, Failure> {
     all.find(|one| code(&one.name) == visit.fields.text("of")).ok_or(Failure::NoPage)
 }
 
-/// The days of the institution `of`; without one, the institutions.
+/// Renders the holidays of the institution in `of`, or else the list of institutions.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     if visit.fields.has("of") {
         return shown(visit, None).await;
@@ -71,7 +71,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
     )
 }
 
-/// Adds a day, in the place of one with its date, or removes one.
+/// Adds a holiday, replacing any on the same date, or removes one.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     match changed(visit).await {
         Ok(()) => frame::see(&visit.fields.only(&["of"]).to("holidays")),

@@ -1,4 +1,4 @@
-//! An operations room's wall: what is late and whose it is, then where beds are free.
+//! The operations centre's dashboard: overdue referrals and their owners, then free beds.
 
 mod country;
 mod holidays;
@@ -27,7 +27,7 @@ routes! {
     POST "services" => services::add;
 }
 
-/// The states as equal tiles, by their letters in a CLUES, each near its neighbours.
+/// A tile map of the states by CLUES prefix, each near its neighbours.
 const MAP: [&str; 6] = [
     "BC SR CH CL NL .. .. ..",
     "BS SL DG ZS SP TS .. ..",
@@ -37,11 +37,12 @@ const MAP: [&str; 6] = [
     ".. .. .. GR OC CS .. ..",
 ];
 
-/// How people abbreviate the states, in the order of [`STATES`].
+/// The common abbreviations of the states, in the order of [`STATES`].
 const SHORT: &str = "Ags BC BCS Camp Coah Col Chis Chih CDMX Dgo Gto Gro Hgo Jal Méx Mich Mor Nay \
                      NL Oax Pue Qro QRoo SLP Sin Son Tab Tamps Tlax Ver Yuc Zac";
 
-/// Late referrals that fit on a wall; a state's page and the field `all` show more.
+/// The number of overdue referrals on the national dashboard. A state's page and the `all` field
+/// show more.
 const LATE_ON_WALL: usize = 3;
 
 async fn stream(visit: &Visit<'_>) -> Answer {

@@ -6,15 +6,16 @@ use crate::request::visit::Visit;
 use crate::request::workplace::Workplace;
 use wire::v1::{self, CallerProof};
 
-/// Whom a token proves, with the certificate of the connection.
+/// Returns the identity established by a token and the connection's certificate.
 pub async fn caller(visit: &Visit<'_>, token: &str) -> Result<v1::GetCallerResponse, Failure> {
     let call = visit.call(token, v1::GetCallerRequest {});
     let answer = Access::new(visit.services.clone()).get_caller(call).await;
     answer.map(tonic::Response::into_inner).map_err(Failure::Refused)
 }
 
-/// The token that a demo keeps for a workplace. Only those get it who may do anything anyway,
-/// because they are taken at their word; and no page of another site that leads to this machine.
+/// Returns the demo's token for a portal. It is given only to unauthenticated callers that are
+/// already trusted with everything, and never through another site's name that resolves to this
+/// machine.
 pub async fn trial_token(visit: &Visit<'_>, workplace: Workplace) -> Option<String> {
     let folder = visit.site.settings.said.trial_logins.as_ref().filter(|_| visit.is_local())?;
     caller(visit, "").await.ok().filter(|known| known.proof() == CallerProof::Word)?;

@@ -1,4 +1,4 @@
-//! Calls of the services in this process, with the visitor's login and from their connection.
+//! In-process calls to the gRPC services, with the user's session and connection.
 
 use crate::request::failure::Failure;
 use crate::request::visit::Visit;
@@ -20,7 +20,7 @@ pub use wire::v1::people_service_client::PeopleServiceClient as People;
 pub use wire::v1::policy_service_client::PolicyServiceClient as Policies;
 pub use wire::v1::referral_service_client::ReferralServiceClient as Referrals;
 
-/// Calls a method, and waits for its answer. Fields that are not named are left out.
+/// Calls an RPC and awaits its response. Omitted request fields get their defaults.
 macro_rules! ask {
     ($visit:expr, $service:ident.$method:ident($request:ident {
         $($name:ident $(: $value:expr)?),* $(,)?
@@ -33,18 +33,18 @@ macro_rules! ask {
     }};
 }
 
-/// The same for a change, under the identity that its form was given.
+/// Calls a write RPC with the request ID of the submitted form.
 macro_rules! change {
     ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* })) => {
         ask!($visit, $service.$method($request { request_id: $visit.request_id(0)?, $($fields)* }))
     };
 }
 
-/// The same for a list: all its pages, or the first failure is returned.
+/// Calls a list RPC and collects all its pages, returning early on the first failure.
 macro_rules! list {
     ($visit:expr, $service:ident.$method:ident($request:ident { $($fields:tt)* }).$list:ident) => {{
         let (mut all, mut page_token) = (Vec::new(), String::new());
-        // The most that every list takes.
+        // The largest page size that every list RPC accepts.
         let page_size = client::limits::HISTORY_PAGE_MAX;
         for read in 1.. {
             let page =
@@ -61,10 +61,10 @@ macro_rules! list {
     }};
 }
 
-/// Makes `route`, which gives a visit to the function of its page.
+/// Generates `route`, which dispatches a request to its page's handler.
 macro_rules! routes {
     ($($method:ident $page:literal => $answer:path;)*) => {
-        /// Answers for this workplace.
+        /// Dispatches a request within this portal.
         pub fn route<'a>(visit: &'a Visit<'_>) -> futures::future::BoxFuture<'a, Answer> {
             match (if visit.posts() { "POST" } else { "GET" }, visit.page.as_str()) {
                 $((stringify!($method), $page) => Box::pin($answer(visit)),)*
@@ -75,8 +75,8 @@ macro_rules! routes {
 }
 
 impl Visit<'_> {
-    /// A message as a call with this token. Of the browser's headers only those go with it that
-    /// say where it is.
+    /// Wraps a message in a request with this token. Of the browser's headers, only those with the
+    /// client's address are forwarded.
     pub fn call<T>(&self, token: &str, message: T) -> tonic::Request<T> {
         tonic::Request::from_parts(self.metadata(token), self.head.extensions.clone(), message)
     }
@@ -100,25 +100,26 @@ impl Visit<'_> {
         MetadataMap::from_headers(headers)
     }
 
-    /// The identity of a form's change, by its number among those that the form makes.
+    /// Returns the request ID of a form's write, given its index among the writes that the form
+    /// makes.
     pub fn request_id(&self, step: u32) -> Result<String, Failure> {
         let form = self.needs::<Uuid>("request")?.as_u128();
         Ok(Uuid::from_u128(wire::convert::request::row_uuid(form, step)).to_string())
     }
 
-    /// How fresh a read must be: after a change the address says its revision.
+    /// Returns the read consistency: after a write, the URL carries the revision to read at.
     pub fn fresh(&self) -> Option<v1::Consistency> {
         self.fields.parsed("at").and_then(at_least)
     }
 
-    /// The facility that a resource name begins with.
+    /// Fetches the facility that a resource name belongs to.
     pub async fn facility(&self, name: &str) -> Result<v1::Facility, Failure> {
         let (name, consistency) = (facility_of(name).to_owned(), last_known());
         let found = ask!(self, Catalogue.get_facility(GetFacilityRequest { name, consistency }))?;
         Ok(found.facility.unwrap_or_default())
     }
 
-    /// The facilities that these resource names begin with.
+    /// Fetches the facilities that these resource names belong to.
     pub async fn directory(&self, names: Vec<&String>) -> Result<Directory, Failure> {
         let mut names: BTreeSet<_> = names.into_iter().map(|name| facility_of(name)).collect();
         names.remove("");
@@ -130,7 +131,7 @@ impl Visit<'_> {
     }
 }
 
-/// Facilities that a page speaks of.
+/// The facilities that a page refers to, by name.
 #[derive(Default)]
 pub struct Directory {
     known: BTreeMap<String, v1::Facility>,
@@ -138,44 +139,44 @@ pub struct Directory {
 }
 
 impl Directory {
-    /// The facility that a resource name begins with; an empty one for an empty name.
+    /// Returns the facility that a resource name belongs to, or an empty one for an empty name.
     pub fn of(&self, name: &str) -> &v1::Facility {
         self.known.get(facility_of(name)).unwrap_or(&self.none)
     }
 }
 
-/// `facilities/{clues}` of a name that begins so.
+/// Returns the `facilities/{clues}` prefix of a resource name.
 pub fn facility_of(name: &str) -> &str {
     name.match_indices('/').nth(1).map_or(name, |(end, _)| &name[..end])
 }
 
-/// A read that has this revision.
+/// Requests a read at this revision or later.
 pub const fn at_least(revision: u64) -> Option<v1::Consistency> {
     Some(v1::Consistency { want: Some(Want::MinRevision(revision)) })
 }
 
-/// A read that has everything acknowledged.
+/// Requests a linearizable read.
 pub const fn newest() -> Option<v1::Consistency> {
     Some(v1::Consistency { want: Some(Want::Linearizable(true)) })
 }
 
-/// A read that is answered for an hour without a majority too.
+/// Requests a read that may be up to an hour stale, which works without a quorum.
 pub const fn last_known() -> Option<v1::Consistency> {
     let hour = prost_types::Duration { seconds: 3_600, nanos: 0 };
     Some(v1::Consistency { want: Some(Want::MaxStaleness(hour)) })
 }
 
-/// Somebody as requests name them.
+/// Wraps a person's identifier in a reference.
 pub fn reference(person: v1::person_reference::Person) -> Option<v1::PersonReference> {
     Some(v1::PersonReference { person: Some(person), ..Default::default() })
 }
 
-/// Somebody by their number.
+/// Returns a reference to a person by ID.
 pub fn numbered(number: &Bytes) -> Option<v1::PersonReference> {
     reference(v1::person_reference::Person::Number(number.clone()))
 }
 
-/// One place, and no other instead.
+/// Returns a candidate list with just this place.
 pub fn only(place: &str) -> Vec<v1::Place> {
     vec![v1::Place { place: Some(v1::place::Place::Name(place.to_owned())) }]
 }

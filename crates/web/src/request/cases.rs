@@ -1,5 +1,6 @@
-//! The people whom staff have before them. An address holds a random name for each, and only this
-//! browser knows whom that means: so two tabs never mix two patients up, and a link names nobody.
+//! The patients that a staff member has open. The URL holds a random case ID that only this
+//! browser's cookie maps to a patient, so that tabs never mix up patients and links identify no
+//! one.
 
 use crate::limits::{CASES_MAX, COOKIE_BYTES_MAX};
 use crate::request::fields::{Fields, with};
@@ -7,7 +8,7 @@ use crate::request::visit::Visit;
 use prost::bytes::Bytes;
 use uuid::Uuid;
 
-/// Somebody, and how far the work for them has come.
+/// An open patient, and the progress of the work on them.
 #[derive(Clone)]
 pub struct Case(pub Fields);
 
@@ -16,7 +17,7 @@ fn clerk(visit: &Visit<'_>) -> u64 {
 }
 
 impl Case {
-    /// A new one, not kept yet.
+    /// Creates a case that is not yet saved.
     pub fn of(visit: &Visit<'_>, person: &[u8]) -> Self {
         let fields = with("case", format!("{:08x}", rand::random::<u32>()))
             .with("person", Uuid::from_slice(person).unwrap_or_default().simple())
@@ -24,33 +25,33 @@ impl Case {
         Self(fields.with("opened", visit.now.seconds()))
     }
 
-    /// This clerk's, the one touched last first.
+    /// Returns this clerk's cases, most recently used first.
     pub fn all(visit: &Visit<'_>) -> Vec<Self> {
         let all = visit.cookie("cases").split('|').map(|one| Fields::read(one.as_bytes()));
         all.filter(|one| one.parsed("clerk") == Some(clerk(visit))).map(Self).collect()
     }
 
-    /// The one that the address or form names.
+    /// Returns the case that the URL or form refers to.
     pub fn named(visit: &Visit<'_>) -> Option<Self> {
         Self::all(visit).into_iter().find(|one| one.0.text("case") == visit.fields.text("case"))
     }
 
-    /// Whose it is.
+    /// Returns the patient's ID.
     pub fn person(&self) -> Bytes {
         Bytes::copy_from_slice(self.0.parsed::<Uuid>("person").unwrap_or_default().as_bytes())
     }
 
-    /// What names it in an address.
+    /// Returns the query fields that identify the case in a URL.
     pub fn name(&self) -> Fields {
         self.0.only(&["case"])
     }
 
-    /// The same with another value for a name.
+    /// Returns a copy with one field set.
     pub fn with(&self, name: &str, value: &str) -> Self {
         Self(self.0.clone().with(name, value))
     }
 
-    /// Keeps it; the oldest one may be forgotten for it.
+    /// Saves the case in the cookie, evicting the oldest one if needed.
     pub fn keep(&self, visit: &Visit<'_>) {
         let mut all = Self::all(visit);
         all.retain(|other| other.0.text("case") != self.0.text("case"));

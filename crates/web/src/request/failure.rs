@@ -1,4 +1,4 @@
-//! What went wrong, as a page that says what to do.
+//! Request errors, rendered as pages with a remedy.
 
 use http::{Response, StatusCode};
 use tonic::body::Body;
@@ -6,23 +6,23 @@ use tonic::{Code, Status};
 use tonic_types::StatusExt;
 use wire::v1::ErrorReason;
 
-/// A page, or why there is none.
+/// The result of a page handler.
 pub type Answer = Result<Response<Body>, Failure>;
 
-/// Why a visitor does not get what they asked for.
+/// An error in handling a web request.
 #[derive(Debug)]
 pub enum Failure {
-    /// A service refused.
+    /// A service call failed or was rejected.
     Refused(Status),
-    /// What they wrote cannot be used, and why, in their language.
+    /// The user's input is invalid. The message is in the user's language.
     Wrong(String),
     /// The form exceeds its size limit; the text states the limit.
     FormTooLarge(String),
-    /// The address leads nowhere.
+    /// The page does not exist.
     NoPage,
-    /// Another site sent the form.
+    /// The form was submitted from another site.
     Foreign,
-    /// A list has more pages than are read.
+    /// A list exceeds the page limit.
     TooLong,
 }
 
@@ -35,18 +35,19 @@ pub fn if_permitted<T>(part: Result<T, Failure>) -> Result<Option<T>, Failure> {
 }
 
 impl Failure {
-    /// The reason that a service gave.
+    /// Returns the service's error reason.
     pub fn reason(&self) -> Option<ErrorReason> {
         if let Self::Refused(status) = self { client::reason_of(status) } else { None }
     }
 
-    /// The field of its message that a service refused.
+    /// Returns the request field that the service rejected.
     pub fn field(&self) -> Option<String> {
         let Self::Refused(status) = self else { return None };
         Some(status.get_details_bad_request()?.field_violations.into_iter().next()?.field)
     }
 
-    /// Whether the same may work in a moment, or has worked.
+    /// Returns whether the error is transient: a retry may work, or the request may already have
+    /// succeeded.
     pub fn passes(&self) -> bool {
         self.status() == StatusCode::SERVICE_UNAVAILABLE
     }

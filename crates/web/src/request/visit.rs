@@ -1,4 +1,4 @@
-//! One request of a browser: who asks for which page, with what, and in which language.
+//! The context of one browser request: the user, page, form fields and language.
 
 use crate::limits::{FORM_BYTES_MAX, FORM_PATIENCE};
 use crate::request::failure::Failure;
@@ -24,42 +24,43 @@ use tonic::service::Routes;
 use uuid::Uuid;
 use wire::v1;
 
-/// One request.
+/// The context of one request.
 pub struct Visit<'a> {
-    /// What all visits share.
+    /// The state shared by all requests.
     pub site: &'a Pages,
-    /// What it calls.
+    /// The gRPC services to call.
     pub services: Routes,
-    /// The request without its form.
+    /// The HTTP request without its body.
     pub head: Parts,
-    /// Where it is; nowhere for the front page and what all workplaces share.
+    /// The portal; `None` for the front page and shared resources.
     pub workplace: Option<Workplace>,
-    /// The last part of its path.
+    /// The last segment of the path.
     pub page: String,
-    /// The `X` of a path `for-X/page`, which stands for whom the page is about; else empty. Links
-    /// are relative, so they stay with that person, and two tabs never mix two people up.
+    /// The `X` of a path `for-X/page`, which stands for the person that the page is about;
+    /// otherwise empty. Links are relative, so they stay with that person and tabs never mix people
+    /// up.
     pub whom: String,
-    /// By what a citizen acts for another, where they do.
+    /// The representation under which a citizen is acting for another person, if any.
     pub acting: Option<v1::Representation>,
-    /// What its form says, or its address where there is no form.
+    /// The form's fields, or the query's if there is no form.
     pub fields: Fields,
-    /// Spanish, unless they chose another.
+    /// The user's language; Spanish by default.
     pub language: Language,
-    /// The operator's translation from Spanish, where they chose one.
+    /// The operator-supplied translation, if the user chose one.
     pub translation: Option<&'a Translation>,
-    /// The cluster's time when it came.
+    /// The cluster's time when the request arrived.
     pub now: Moment,
-    /// Their token; empty for none.
+    /// The user's token; empty if there is none.
     pub token: String,
-    /// Who they proved to be; nobody until `sign_in` has admitted them.
+    /// The authenticated user; empty until `sign_in` has run.
     pub caller: v1::GetCallerResponse,
-    /// The person who is with staff, once that is known: calls from then on say so.
+    /// The patient who is present with the staff user, once known. Later calls include them.
     pub present: OnceLock<Uuid>,
     cookies: Mutex<Vec<HeaderValue>>,
 }
 
 impl<'a> Visit<'a> {
-    /// Reads all but the form.
+    /// Creates the context from everything but the body.
     pub fn new(site: &'a Pages, services: Routes, head: Parts) -> Self {
         let path = head.uri.path().strip_prefix(ROOT).unwrap_or_default();
         let within = path.split_once('/').and_then(|(at, page)| Some((Workplace::of(at)?, page)));
@@ -96,7 +97,7 @@ impl<'a> Visit<'a> {
         visit
     }
 
-    /// Reads the form, if one is sent. One that another site made the browser send is refused.
+    /// Reads the form of a POST request, rejecting cross-site submissions.
     pub async fn read_form(&mut self, body: Body) -> Result<(), Failure> {
         match self.head.method {
             Method::GET | Method::HEAD => return Ok(()),
@@ -133,27 +134,27 @@ impl<'a> Visit<'a> {
         Ok(())
     }
 
-    /// Whether it sends a form.
+    /// Returns whether the request is a POST.
     pub fn posts(&self) -> bool {
         self.head.method == Method::POST
     }
 
-    /// A field that pages write themselves: without it the address leads nowhere.
+    /// Parses a field that the UI itself generates. A missing or invalid one gives "not found".
     pub fn needs<T: FromStr>(&self, name: &str) -> Result<T, Failure> {
         self.fields.parsed(name).filter(|_| self.fields.has(name)).ok_or(Failure::NoPage)
     }
 
-    /// A header; empty for none.
+    /// Returns a header, or an empty string if it is absent.
     pub fn header(&self, name: &str) -> &str {
         self.head.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
     }
 
-    /// The server's name and port, as the browser knows them.
+    /// Returns the server's host and port as the browser sees them.
     pub fn host(&self) -> &str {
         self.head.uri.authority().map_or_else(|| self.header("host"), Authority::as_str)
     }
 
-    /// Whether the browser takes the server for its own machine. Everywhere else it uses TLS.
+    /// Returns whether the browser addresses the server as localhost. All other hosts use TLS.
     pub fn is_local(&self) -> bool {
         self.host().parse::<Authority>().is_ok_and(|known| {
             let name = known.host().trim_matches(['[', ']']);
@@ -161,22 +162,23 @@ impl<'a> Visit<'a> {
         })
     }
 
-    /// `https`, or `http` where the browser does without TLS.
+    /// Returns `https`, or `http` for a local connection without TLS.
     pub fn scheme(&self) -> &str {
         if self.is_local() { self.head.uri.scheme_str().unwrap_or("http") } else { "https" }
     }
 
-    /// The path of this workplace's first page.
+    /// Returns the path of this portal's home page.
     pub fn home(&self) -> String {
         self.workplace.map_or_else(|| ROOT.to_owned(), Workplace::path)
     }
 
-    /// The tag of their language.
+    /// Returns the tag of the user's language.
     pub fn tag(&self) -> &str {
         self.translation.map_or(self.language.tag(), |own| &own.tag)
     }
 
-    /// The page to go back to, seen from [`Visit::home`]: this one, or that of its form.
+    /// Returns the page to go back to, relative to [`Visit::home`]: this one, or the one that
+    /// submitted the form.
     pub fn back(&self) -> String {
         if !self.posts() {
             let path = self.head.uri.path().strip_prefix(&self.home());
@@ -186,7 +188,7 @@ impl<'a> Visit<'a> {
         self.header("referer").split_once(&own).map_or("", |(_, page)| page).to_owned()
     }
 
-    /// A cookie; empty for none.
+    /// Returns a cookie, or an empty string if it is absent.
     pub fn cookie(&self, name: &str) -> &str {
         let lines = self.head.headers.get_all(header::COOKIE).iter();
         let mut all = lines.filter_map(|line| line.to_str().ok()).flat_map(|line| line.split(';'));
@@ -194,8 +196,8 @@ impl<'a> Visit<'a> {
             .unwrap_or_default()
     }
 
-    /// Has the browser keep a value for the pages under a path until it is closed, or forget it if
-    /// it is empty. The value holds no `;`. Scripts cannot read it.
+    /// Sets an HTTP-only session cookie for the pages under a path, or deletes it if the value is
+    /// empty. The value must not contain `;`.
     pub fn keep(&self, path: &str, name: &str, value: impl Display) {
         let value = value.to_string();
         let secure = if self.is_local() { "" } else { "; Secure" };
@@ -206,17 +208,17 @@ impl<'a> Visit<'a> {
         cookies.extend(HeaderValue::try_from(line));
     }
 
-    /// What the browser is to keep.
+    /// Returns the `Set-Cookie` values for the response.
     pub fn into_cookies(self) -> Vec<HeaderValue> {
         self.cookies.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A text in their language.
+    /// Returns a text in the user's language.
     pub fn say(&self, message: impl Into<Message>) -> &'static str {
         self.localize(message.into())
     }
 
-    /// A value as the command line's tables show it.
+    /// Formats a cell as the CLI's tables do, in the user's language.
     pub fn word(&self, cell: Cell) -> String {
         if let Cell::Word { names, .. } = cell {
             return self.say(names).to_owned();
@@ -227,7 +229,7 @@ impl<'a> Visit<'a> {
             .map_or(word, str::to_owned)
     }
 
-    /// The same at the beginning of a line.
+    /// Formats a cell with an initial capital.
     pub fn title(&self, cell: Cell) -> String {
         capital(&self.word(cell))
     }

@@ -1,9 +1,9 @@
-//! The five places to work. Each has its own directory of pages, and its own login.
+//! The five portals, one per role. Each has its own URL directory and its own session.
 
 use i18n::{Message, t};
 use wire::v1::Role;
 
-/// A place to work.
+/// A role's portal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Workplace {
     Citizen,
@@ -25,10 +25,10 @@ impl From<Workplace> for Message {
     }
 }
 
-/// Where all pages are.
+/// The root path of the web UI.
 pub const ROOT: &str = "/web/";
 
-/// The first page of the workplace that a page belongs to.
+/// The relative URL of the current portal's home page.
 pub const HOME: &str = "./";
 
 impl Workplace {
@@ -36,7 +36,7 @@ impl Workplace {
     pub const ALL: &[Self] =
         &[Self::Citizen, Self::Desk, Self::Ward, Self::Operations, Self::Auditor];
 
-    /// Its directory.
+    /// Returns the portal's URL directory.
     pub const fn code(self) -> &'static str {
         match self {
             Self::Citizen => "citizen",
@@ -47,17 +47,17 @@ impl Workplace {
         }
     }
 
-    /// The one in this directory.
+    /// Returns the portal with this URL directory.
     pub fn of(code: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|one| one.code() == code)
     }
 
-    /// The path of its first page.
+    /// Returns the path of the portal's home page.
     pub fn path(self) -> String {
         format!("{ROOT}{}/", self.code())
     }
 
-    /// Who works there.
+    /// Returns the role that uses the portal.
     pub const fn role(self) -> Role {
         match self {
             Self::Citizen => Role::Citizen,

@@ -6,7 +6,7 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 use wire::v1::{self, Freshness};
 
-/// Some wards together.
+/// The totals of a group of wards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sum {
     /// Beds that can be booked now.
@@ -20,7 +20,7 @@ pub struct Sum {
 }
 
 impl Sum {
-    /// Whether fewer than one bed in ten is free.
+    /// Returns whether fewer than one bed in ten is free.
     pub const fn is_short(&self) -> bool {
         self.free * 10 < self.beds
     }
@@ -33,7 +33,7 @@ impl Sum {
     }
 }
 
-/// Every ward: its facility's CLUES, its area, and its beds.
+/// A snapshot of every ward: its facility's CLUES, its area and its bed counts.
 #[derive(Default)]
 pub struct Country(Vec<(String, i32, Sum)>);
 
@@ -53,8 +53,8 @@ impl Country {
         Self(wards.iter().filter_map(one).collect())
     }
 
-    /// The wards of a state (empty for all) and an area (0 for all), by some letters of their
-    /// CLUES: the first two are the state, the next three the institution.
+    /// Sums the wards of a state (empty for all) and an area (0 for all), grouped by a range of
+    /// CLUES characters: the first two are the state, the next three the institution.
     pub fn by(
         &self,
         letters: std::ops::Range<usize>,
@@ -71,6 +71,6 @@ impl Country {
     }
 }
 
-/// The country as it was read last, and at some moments before while a screen was open.
+/// A cache of the latest snapshot, and of earlier ones taken while a screen was open.
 #[derive(Default)]
 pub struct Shared(pub(crate) Mutex<VecDeque<(Instant, Arc<Country>)>>);

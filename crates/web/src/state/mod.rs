@@ -14,21 +14,21 @@ pub(crate) const ICON: &str = include_str!("../../assets/icon.svg");
 
 pub(crate) type Changes = dyn Fn(String) -> Option<BoxStream<'static, ()>> + Send + Sync;
 
-/// The pages of one server.
+/// The web UI of one server.
 pub struct Pages {
     pub(crate) settings: Settings,
     pub(crate) clock: Box<dyn Fn() -> Moment + Send + Sync>,
     pub(crate) changes: Box<Changes>,
     pub(crate) providers: providers::Known,
     pub(crate) country: beds::Shared,
-    /// Names the present style, script and logo, so that browsers may keep them for good.
+    /// A hash of the stylesheet, script and logo, so that browsers can cache them indefinitely.
     pub(crate) version: String,
     pub(crate) style: String,
 }
 
 impl Pages {
-    /// Pages that tell the time by the cluster's `clock`. `changes` yields whenever what has a
-    /// resource name changed, or gives nothing if there is no room for another stream.
+    /// Creates the web UI. `clock` gives the cluster's time. `changes` returns a stream that yields
+    /// whenever the named resource changes, or `None` if the stream limit is reached.
     pub fn new(
         settings: Settings,
         clock: impl Fn() -> Moment + Send + Sync + 'static,

@@ -5,14 +5,14 @@ use auth::Provider;
 use std::sync::{Arc, OnceLock};
 use tokio::sync::Semaphore;
 
-/// The providers that have answered once.
+/// A cache of discovered providers, with a limit on concurrent calls.
 pub struct Known {
     pub(crate) found: Arc<[OnceLock<Provider>]>,
     pub(crate) threads: Arc<Semaphore>,
 }
 
 impl Known {
-    /// None of so many.
+    /// Creates an empty cache for this many providers.
     pub fn new(count: usize) -> Self {
         let threads = Arc::new(Semaphore::new(PROVIDER_CALLS_MAX));
         Self { found: (0..count).map(|_| OnceLock::new()).collect(), threads }

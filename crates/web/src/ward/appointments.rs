@@ -1,4 +1,4 @@
-//! One appointment at this facility, and its exchange with another.
+//! One appointment at this facility, and swapping it with another.
 
 use crate::components::booking::{self, Booking};
 use crate::components::forms::Line;
@@ -16,12 +16,12 @@ fn number(visit: &Visit<'_>, name: &str, label: Message) -> Markup {
     Line { name, label, hint, value: "", wrong: None, button }.shown(false)
 }
 
-/// The form that leads to an appointment of any day.
+/// Renders the form that looks up an appointment by number.
 pub fn finder(visit: &Visit<'_>) -> Markup {
     html! { form action="booking" { (number(visit, "id", t!("web-ward-find-appointment"))) } }
 }
 
-/// The page of the booking `id`.
+/// Renders the booking in the `id` field.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     let booking = Booking::named(visit).await?;
     let (it, remote) = (&booking.it, remote::shown(visit, &booking).await?);
@@ -43,7 +43,7 @@ pub async fn page(visit: &Visit<'_>) -> Answer {
     visit.page(&booking.title(visit), body)
 }
 
-/// Shows `id` and `other` first: a mistyped number would move a stranger.
+/// Shows `id` and `other` for confirmation, since a mistyped number would move the wrong patient.
 pub async fn ask_to_exchange(visit: &Visit<'_>) -> Answer {
     let one = Booking::named(visit).await?;
     let other = Booking::numbered(visit, visit.needs("other")?).await?;
@@ -58,7 +58,7 @@ pub async fn ask_to_exchange(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-ward-exchange-two-appointments"), body)
 }
 
-/// Exchanges them, and says their new numbers.
+/// Swaps the two appointments and shows their new numbers.
 pub async fn exchange(visit: &Visit<'_>) -> Answer {
     let (name, other) =
         (booking::name(visit)?, format!("bookings/{}", visit.needs::<u64>("other")?));

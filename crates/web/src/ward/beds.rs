@@ -1,4 +1,4 @@
-//! Reporting beds: one tap a bed, six numbers, or all as before.
+//! Bed reporting: one tap per bed, a full count of six numbers, or "unchanged".
 
 use super::count::{Count, Heap};
 use crate::components::{forms, frame};
@@ -12,7 +12,8 @@ use ledger::limits::BEDS_PER_SERVICE_MAX;
 use maud::{Markup, html};
 use wire::v1;
 
-/// What a tap does: beside which heap it stands, from which it takes a bed, and where it puts it.
+/// The tap buttons: the label, the state that it is shown next to, and the states that it moves a
+/// bed from and to.
 const TAPS: [(Message, Heap, Heap, Heap); 8] = [
     (t!("web-ward-walk-admitted"), Heap::Free, Heap::Free, Heap::Occupied),
     (t!("web-ward-walk-left"), Heap::Occupied, Heap::Occupied, Heap::Dirty),
@@ -24,7 +25,7 @@ const TAPS: [(Message, Heap, Heap, Heap); 8] = [
     (t!("web-ward-repaired"), Heap::Broken, Heap::Broken, Heap::Free),
 ];
 
-/// All wards of the facility.
+/// Renders all wards of the facility.
 pub fn board(visit: &Visit<'_>, wards: &[v1::Capacity], bookings: &[v1::Commitment]) -> Markup {
     html! { @if !wards.is_empty() {
         h2 { (t!(visit, "web-ward-beds")) }
@@ -82,9 +83,9 @@ fn card(visit: &Visit<'_>, ward: &v1::Capacity, bookings: &[v1::Commitment]) -> 
     } }
 }
 
-/// A ward and its beds, with everything that was acknowledged.
+/// Fetches a ward's capacity and current bed counts with a linearizable read.
 pub async fn standing(visit: &Visit<'_>, name: &str) -> Result<(v1::Capacity, Count), Failure> {
-    // The arrivals that are read are this facility's.
+    // The bookings read below are this facility's, so reject other facilities' wards.
     if crate::request::calls::facility_of(name)
         != visit.facility(&visit.caller.facility).await?.name
     {
@@ -97,14 +98,14 @@ pub async fn standing(visit: &Visit<'_>, name: &str) -> Result<(v1::Capacity, Co
     Ok((ward, count))
 }
 
-/// Reports a count, or that all is as before, and says the revision. It counts as made before
-/// [`standing`] looked, so the bed of whoever arrives meanwhile is still taken off it.
+/// Reports a count, or "unchanged", and returns the revision. The count is timestamped before
+/// [`standing`] read the ward, so patients who arrive meanwhile are still deducted.
 pub async fn report(visit: &Visit<'_>, name: &str, count: Option<Count>) -> Result<u64, Failure> {
     let (beds, available) = count.map(|count| count.report()).unzip();
     let (as_before, counted_time) = (count.is_none(), wire::time::timestamp(visit.now));
     let counts =
         vec![v1::WardCount { name: name.to_owned(), beds, available, as_before, counted_time }];
-    // It needs no identity: the same count twice is the same count.
+    // No request ID is needed, because reporting a count is idempotent.
     let said = ask!(visit, Capacities.report_capacity(ReportCapacityRequest { counts }))?;
     said.wards.into_iter().filter_map(|ward| ward.outcome).try_fold(0, |last, one| {
         match one.reason {
@@ -122,7 +123,7 @@ async fn reported(visit: &Visit<'_>, count: Option<Count>) -> Answer {
     frame::see(&format!("{}#{}", with("at", revision).to(HOME), wire::names::code(name)))
 }
 
-/// Moves one bed.
+/// Moves one bed between states.
 pub async fn tap(visit: &Visit<'_>) -> Answer {
     let (_, _, from, to) = *TAPS.get(visit.needs::<usize>("tap")?).ok_or(Failure::NoPage)?;
     let (_, count) = standing(visit, visit.fields.text("ward")).await?;
@@ -132,12 +133,12 @@ pub async fn tap(visit: &Visit<'_>) -> Answer {
     }
 }
 
-/// Says that one ward, or every ward, is as before.
+/// Reports that one ward, or every ward, is unchanged.
 pub async fn as_before(visit: &Visit<'_>) -> Answer {
     reported(visit, None).await
 }
 
-/// The six numbers, as they stand.
+/// Renders the count form with the current numbers.
 pub async fn form(visit: &Visit<'_>) -> Answer {
     let (ward, count) = standing(visit, visit.fields.text("ward")).await?;
     numbers(visit, &ward, count, None)
@@ -148,7 +149,8 @@ fn field(heap: Heap) -> String {
 }
 
 fn numbers(visit: &Visit<'_>, ward: &v1::Capacity, count: Count, wrong: Option<&str>) -> Answer {
-    // What they wrote about other numbers than these must not be sent again unseen.
+    // If the counts changed since the form was opened, show the current ones, so that stale input
+    // is not resubmitted unnoticed.
     let value = |heap: Heap| match count.seen() == visit.fields.text("seen") {
         true => visit.fields.text(&field(heap)).to_owned(),
         false => count.heaps[heap as usize].to_string(),
@@ -167,7 +169,7 @@ fn numbers(visit: &Visit<'_>, ward: &v1::Capacity, count: Count, wrong: Option<&
     visit.page(&visit.kind(ward.kind), forms::form("count", named, inside))
 }
 
-/// Takes the six numbers, unless somebody arrived or counted since the form was opened.
+/// Submits a full count, unless an arrival or another count came after the form was opened.
 pub async fn counted(visit: &Visit<'_>) -> Answer {
     let (ward, count) = standing(visit, visit.fields.text("ward")).await?;
     let again = |wrong: &str| numbers(visit, &ward, count, Some(wrong));

@@ -1,9 +1,9 @@
-//! A ward's beds as six heaps, between which a tap moves one.
+//! A ward's beds counted in six states. A tap moves one bed between two of them.
 
 use i18n::{Message, t};
 use wire::v1::{self, CommitmentStatus};
 
-/// How a bed stands. Each bed is in one.
+/// The state of a bed. Each bed is in exactly one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heap {
     Free,
@@ -33,30 +33,30 @@ impl From<Heap> for Message {
     }
 }
 
-/// The beds of one ward.
+/// The bed counts of one ward.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
-    /// How many there are in each [`Heap`].
+    /// The number of beds in each [`Heap`].
     pub heaps: [u32; 6],
-    /// Empty beds that the last report did not offer, for another reason than being blocked.
+    /// Empty beds that the last report did not offer, other than blocked ones.
     pub aside: u32,
-    /// Patients who arrived since the last report and found no free bed. Nobody knows where they
-    /// lie, so nothing moves until the beds are counted again.
+    /// Patients who arrived since the last report and found no free bed. Their beds are unknown, so
+    /// no bed can be moved until a recount.
     pub unplaced: u32,
-    /// Patients with a booking: no tap empties their beds.
+    /// Admitted patients with a booking. A tap cannot empty their beds.
     pub booked: u32,
     surge: u32,
     closed: u32,
 }
 
-/// Whether a ward's last report includes a booking.
+/// Returns whether a ward's last report includes a booking.
 pub fn is_counted(ward: &v1::Capacity, booking: &v1::Commitment) -> bool {
     booking.number <= ward.accounted_through && !ward.exceptions.contains(&booking.number)
 }
 
 impl Count {
-    /// The last report, with whoever has arrived since in a bed. A new count includes everybody who
-    /// has arrived: left among the free ones, their beds would be given again.
+    /// Builds the counts from the last report, with patients who arrived since then as occupied. A
+    /// new count includes all arrivals, so leaving their beds free would offer them twice.
     pub fn of(ward: &v1::Capacity, bookings: &[v1::Commitment]) -> Self {
         let beds = ward.beds.unwrap_or_default();
         let free = ward.reported_available.unwrap_or_default().min(beds.free);
@@ -77,29 +77,29 @@ impl Count {
         }
     }
 
-    /// The same after a patient with a booking has left.
+    /// Returns the counts after a patient with a booking has left.
     pub fn vacated(self) -> Option<Self> {
         Self { booked: self.booked.checked_sub(1)?, ..self }.moved(Heap::Occupied, Heap::Dirty)
     }
 
-    /// The same with one bed in another heap; nothing where there is none to move.
+    /// Returns the counts with one bed moved to another state, or `None` if that is not possible.
     pub fn moved(mut self, from: Heap, to: Heap) -> Option<Self> {
         self.heaps[from as usize] = self.heaps[from as usize].checked_sub(1)?;
         self.heaps[to as usize] += 1;
         (self.unplaced == 0 && self.heaps[Heap::Occupied as usize] >= self.booked).then_some(self)
     }
 
-    /// The same ward with all its beds counted anew.
+    /// Returns the counts after a full recount.
     pub const fn anew(self, heaps: [u32; 6]) -> Self {
         Self { heaps, aside: 0, closed: 0, ..self }
     }
 
-    /// What a form carries, so that a tap on old numbers is found out.
+    /// Returns a token of these counts, which forms carry to detect a tap on stale numbers.
     pub fn seen(&self) -> String {
         self.heaps.map(|beds| beds.to_string()).join("-")
     }
 
-    /// As a report says it: the beds, and how many of them are available.
+    /// Converts to a report: the bed counts and the number of available beds.
     pub fn report(&self) -> (v1::BedCount, u32) {
         let [available, occupied, dirty, cleaning, blocked, out_of_order] = self.heaps;
         let all = self.heaps.iter().sum::<u32>() + self.aside;
@@ -144,12 +144,12 @@ mod tests {
         all.push(v1::Commitment { service: "another".into(), ..one(9, CommitmentStatus::Arrived) });
         assert_eq!(Count::of(&ward, &all).heaps, [1, 4, 0, 0, 0, 0]);
 
-        // Three of the four have a booking, and leave by it.
+        // Three of the four have a booking and must be discharged through it.
         let left = Count::of(&ward, &all).moved(Heap::Occupied, Heap::Dirty).unwrap();
         assert_eq!(left.moved(Heap::Occupied, Heap::Dirty), None);
         assert_eq!(left.vacated().unwrap().heaps, [1, 2, 2, 0, 0, 0]);
 
-        // One more than there were free beds: the bed that is being cleaned may be theirs.
+        // One more arrival than free beds: the patient may be in the bed being cleaned.
         let ward = v1::Capacity { beds: Some(v1::BedCount { cleaning: 1, ..beds }), ..ward };
         all.extend([5, 6].map(|number| one(number, CommitmentStatus::Arrived)));
         let count = Count::of(&ward, &all);

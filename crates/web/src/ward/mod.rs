@@ -1,4 +1,5 @@
-//! A ward's pages: offers and arrivals first, then the beds. They show numbers, and name nobody.
+//! The ward's portal: offers and arrivals first, then beds. It shows booking numbers, never patient
+//! names.
 
 mod appointments;
 mod beds;
@@ -55,7 +56,7 @@ async fn stream(visit: &Visit<'_>) -> Answer {
     live::of(visit, visit.caller.facility.clone())
 }
 
-/// The live holds and bookings of this facility.
+/// Fetches this facility's active holds and bookings.
 async fn bookings(
     visit: &Visit<'_>,
     consistency: Option<v1::Consistency>,
@@ -121,7 +122,7 @@ async fn home(visit: &Visit<'_>) -> Answer {
             a.button href="services" { (t!(visit, "web-ward-opening-hours")) }
         }
         div id="beds" data-live {
-            // Whoever is among the beds sees that an offer has come.
+            // A sticky link, so that a user who has scrolled to the beds notices a new offer.
             div.calling { @if !offers.is_empty() && !wards.is_empty() {
                 a.late href="#offers" {
                     (t!(visit, "web-ward-asking-place-see", offers_count = offers.len()))

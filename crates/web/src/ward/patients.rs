@@ -1,4 +1,4 @@
-//! Who comes, who is here, and who has left.
+//! Incoming, admitted and discharged patients.
 
 use super::beds;
 use super::count::is_counted;
@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use output::tables::{schedules, words};
 use wire::v1::{self, CommitmentStatus as Status};
 
-/// A booking by its number and service.
+/// Renders a booking's number and service.
 pub fn named(visit: &Visit<'_>, one: &v1::Commitment, here: &v1::Facility) -> Markup {
     html! {
         strong { (t!(visit, "web-booking-number")) " " (one.id) }
@@ -26,7 +26,7 @@ fn button(visit: &Visit<'_>, one: &v1::Commitment, what: &str, label: Message) -
     forms::button("record", fields, visit.say(label))
 }
 
-/// Somebody for whom a bed waits; if they were referred, how urgently and by whom.
+/// Renders an incoming patient, with the urgency and origin if they were referred.
 pub fn coming(
     visit: &Visit<'_>,
     one: &v1::Commitment,
@@ -55,7 +55,7 @@ pub fn coming(
     }
 }
 
-/// Those who came by a booking and lie in a bed.
+/// Lists the admitted patients who have a booking.
 pub async fn in_beds(visit: &Visit<'_>) -> Answer {
     let here = visit.facility(&visit.caller.facility).await?;
     let mut all = super::bookings(visit, visit.fresh()).await?;
@@ -72,7 +72,7 @@ pub async fn in_beds(visit: &Visit<'_>) -> Answer {
     visit.page(&here.display_name, forms::counted(t!(visit, "web-ward-patients-booking-2"), rows))
 }
 
-/// The appointments of today, and earlier ones of which nobody has said how they went.
+/// Lists today's appointments, and earlier ones with no recorded outcome.
 pub async fn of_today(visit: &Visit<'_>) -> Answer {
     let here = visit.facility(&visit.caller.facility).await?;
     let day = |moment| when::zone(&here.time_zone).local(moment).date;
@@ -112,7 +112,7 @@ pub async fn of_today(visit: &Visit<'_>) -> Answer {
     visit.live_page(&here.display_name, "live", body)
 }
 
-/// Records `what` became of the booking `id`.
+/// Records the outcome in the `what` field for the booking `id`.
 pub async fn record(visit: &Visit<'_>) -> Answer {
     let name = booking::name(visit)?;
     let done = match visit.fields.text("what") {
@@ -126,7 +126,8 @@ pub async fn record(visit: &Visit<'_>) -> Answer {
     frame::see(&with("at", done?.revision).to(&format!("{HOME}{}", visit.fields.text("page"))))
 }
 
-/// Where a count has them in it, only somebody who looks knows whether their bed is empty.
+/// Undoes a mistaken arrival. If a count already includes the patient, asks for a recount, since
+/// only a check of the bed shows whether it is empty.
 async fn never_arrived(visit: &Visit<'_>) -> Answer {
     let it = Booking::named(visit).await?.it;
     let (name, recorded) = (it.name.clone(), Status::Arrived.into());
@@ -139,12 +140,12 @@ async fn never_arrived(visit: &Visit<'_>) -> Answer {
     }
 }
 
-/// The bed is counted as theirs first, so that it is not free for a moment when they have left; and
-/// as dirty last, so that a form that is sent again does not vacate a second one.
+/// Discharges a patient. The bed is first reported as occupied, so that it is never briefly free,
+/// and last as dirty, so that resubmitting the form does not vacate a second bed.
 async fn discharge(visit: &Visit<'_>) -> Result<v1::ChangeResponse, Failure> {
     let it = Booking::named(visit).await?.it;
     let (ward, count) = beds::standing(visit, &it.service).await?;
-    // A ward that has fallen silent is not made to speak by it.
+    // Do not report for a ward whose reports are stale: that would make it look up to date.
     let counts = it.status() == Status::Arrived && ward.freshness() != v1::Freshness::Silent;
     let after = count.vacated().filter(|_| counts);
     if after.is_some() {

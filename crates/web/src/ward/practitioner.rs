@@ -10,7 +10,7 @@ use maud::{Markup, html};
 use output::tables::{schedules, words};
 use wire::v1;
 
-/// The page of the `practitioner` on the `date`, under the form that chooses them.
+/// Renders the selection form and the appointments of `practitioner` on `date`.
 pub async fn day(visit: &Visit<'_>) -> Answer {
     let here = visit.facility(&visit.caller.facility).await?;
     let today = when::zone(&here.time_zone).local(visit.now).date.to_string();

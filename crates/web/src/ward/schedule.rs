@@ -1,4 +1,4 @@
-//! A clinic's hours, its closures and its extra sessions.
+//! A clinic's schedule, closures and extra sessions.
 
 use super::shifts::{self, CLOSURE, EXTRA, SHIFT};
 use super::stranded;
@@ -19,10 +19,10 @@ use prost::Message;
 use wire::time::timestamp;
 use wire::v1::{self, service_kind::Kind};
 
-/// The columns that are the same for all shifts.
+/// The columns that apply to the whole service, not to one shift.
 const OF_SERVICE: [&str; 5] = ["service", "open_date", "time_zone", "zone_data", "outdated"];
 
-/// The services that have appointments.
+/// Lists the facility's appointment services.
 pub async fn services(visit: &Visit<'_>) -> Answer {
     let mut all = visit.facility(&visit.caller.facility).await?.services;
     all.retain(|one| !matches!(one.kind.and_then(|kind| kind.kind), Some(Kind::Bed(_))));
@@ -34,12 +34,12 @@ pub async fn services(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-ward-opening-hours"), forms::choices(all))
 }
 
-/// A facility may have several services of one kind.
+/// Returns a service's title, with its code, since a facility may have several of one kind.
 fn title(visit: &Visit<'_>, kind: Option<v1::ServiceKind>, service: &str) -> String {
     format!("{} ({})", visit.kind(kind), wire::names::code(service))
 }
 
-/// The hours of `service`; empty ones where it has none yet.
+/// Fetches the schedule of `service`, or an empty one if it has none yet.
 async fn published(visit: &Visit<'_>) -> Result<v1::Schedule, Failure> {
     let service: String = visit.needs("service")?;
     let (parent, consistency) = (calls::facility_of(&service).to_owned(), newest());
@@ -48,17 +48,18 @@ async fn published(visit: &Visit<'_>) -> Result<v1::Schedule, Failure> {
     Ok(found.unwrap_or(v1::Schedule { service, ..Default::default() }))
 }
 
-/// What names a shift or an exception in a form, wherever it stands in its list by then.
+/// Returns a key that identifies a shift or exception in a form by its content, regardless of its
+/// position in the list.
 fn key(of: &impl Message) -> String {
     BASE64.encode(of.encode_to_vec())
 }
 
-/// The page of the service that the visit is about.
+/// Returns the URL of the schedule page of the request's service.
 pub fn address(visit: &Visit<'_>) -> String {
     visit.fields.only(&["service"]).to("schedule")
 }
 
-/// The page of one service.
+/// Renders the schedule of one service.
 pub async fn page(visit: &Visit<'_>) -> Answer {
     shown(visit, None).await
 }
@@ -78,7 +79,7 @@ async fn shown(visit: &Visit<'_>, wrong: Option<&str>) -> Answer {
                 (row(schedules::SHIFT.columns(), &schedules::shift(&hours, one)))
                 (shifts::change(visit, &hours, one, &key(one)))
             }
-            // Hours end by a last day, never by having no shift.
+            // The last shift cannot be removed: a schedule is ended by setting a last day.
             @if hours.shifts.len() > 1 { (remove("shift", &key(one))) }
         }
     });
@@ -125,7 +126,7 @@ fn row(visit: &Visit<'_>, columns: &[Column], cells: &[Cell]) -> Markup {
     }
 }
 
-/// Opens the `blocked` time again, if it is still closed.
+/// Reopens the `blocked` time, if it is still closed.
 pub async fn reopen(visit: &Visit<'_>) -> Answer {
     let hours = published(visit).await?;
     let found = hours.blocked_times.iter().find(|one| key(*one) == visit.fields.text("blocked"));
@@ -150,7 +151,7 @@ fn holidays(visit: &Visit<'_>, hours: &v1::Schedule) -> Markup {
     } } }
 }
 
-/// The horizon, overbooking, and how teleconsultations are reached: a form for each value.
+/// Renders one form each for the booking horizon, overbooking and teleconsultation contacts.
 fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Markup {
     let line = |name: &str, label: i18n::Message, value: &str, is_known: bool| {
         let is_sent = visit.fields.text("set") == name;
@@ -185,7 +186,7 @@ fn settings(visit: &Visit<'_>, hours: &v1::Schedule, here: &v1::Facility) -> Mar
     }
 }
 
-/// Changes the hours by one of the forms. Where somebody would lose their hour, it asks first.
+/// Applies one of the schedule forms. If bookings would be stranded, asks for confirmation first.
 pub async fn change(visit: &Visit<'_>) -> Answer {
     match Box::pin(changed(visit, false)).await {
         Ok(_) => frame::see(&address(visit)),
@@ -209,7 +210,7 @@ pub async fn change(visit: &Visit<'_>) -> Answer {
     }
 }
 
-/// What is wrong, with this page's name for a field that a service refuses.
+/// Returns the error message, with the rejected API field replaced by its label on this page.
 fn told(visit: &Visit<'_>, failure: &Failure) -> String {
     let told = failure.told(visit);
     let Some(field) = failure.field() else { return told };

@@ -1,4 +1,4 @@
-//! The forms in which a clinic says a shift, a closure or an extra session.
+//! The forms for entering a shift, a closure or an extra session.
 
 use crate::components::forms;
 use crate::request::failure::Failure;
@@ -15,13 +15,13 @@ use wire::v1;
 
 type Field = (Column, Message);
 
-/// One of the forms.
+/// The definition of one form.
 pub struct Form {
-    /// What its field `set` says.
+    /// The value of its `set` field.
     name: &'static str,
     needed: &'static [Field],
     optional: &'static [Field],
-    /// Fields that few need, under their headings.
+    /// Rarely used fields, collapsed under their headings.
     folded: &'static [(Message, &'static [Field])],
     button: Message,
 }
@@ -52,7 +52,7 @@ const QUOTAS: [Field; 5] = [
     (Column::FollowUp, t!("web-ward-follow-ups")),
 ];
 
-/// Hours that repeat.
+/// The form for a recurring shift.
 pub const SHIFT: Form = Form {
     name: "shift",
     needed: &[(Column::Days, t!("web-ward-days-mon-fri")), FROM, TO, MINUTES],
@@ -64,7 +64,7 @@ pub const SHIFT: Form = Form {
     button: t!("web-ward-add-shift"),
 };
 
-/// Days or hours without visits, or without one practitioner.
+/// The form for a closure, or for one practitioner's absence.
 pub const CLOSURE: Form = Form {
     name: "closure",
     needed: &[FIRST],
@@ -73,7 +73,7 @@ pub const CLOSURE: Form = Form {
     button: t!("web-ward-close-days"),
 };
 
-/// Hours that are held once.
+/// The form for a one-off extra session.
 pub const EXTRA: Form = Form {
     name: "extra",
     needed: &[FIRST, FROM, TO, MINUTES],
@@ -83,12 +83,12 @@ pub const EXTRA: Form = Form {
 };
 
 impl Form {
-    /// Whether it is the one that was sent.
+    /// Returns whether this form was submitted.
     pub fn is_sent(&self, visit: &Visit<'_>) -> bool {
         visit.fields.text("set") == self.name
     }
 
-    /// The form that adds one, with what was typed if it was sent.
+    /// Renders the form for adding an entry, keeping the typed values if it was submitted.
     pub fn shown(&self, visit: &Visit<'_>, service: &str) -> Markup {
         let (is_sent, none) =
             (self.is_sent(visit) && !visit.fields.has("shift"), Fields::default());
@@ -119,7 +119,7 @@ impl Form {
         all.find(|(one, _)| *one == column).map(|(_, label)| *label)
     }
 
-    /// What was sent, or which of its fields is wrong.
+    /// Parses the submitted form. The error names the invalid field.
     pub fn read<T>(
         &self,
         visit: &Visit<'_>,
@@ -161,7 +161,7 @@ fn input(visit: &Visit<'_>, (column, label): Field, values: &Fields, needed: boo
     } }
 }
 
-/// The label of what a message calls so, in the form that was sent.
+/// Returns the label of an API field in the submitted form.
 pub fn label(visit: &Visit<'_>, field: &str) -> Option<&'static str> {
     let form = [SHIFT, CLOSURE, EXTRA].into_iter().find(|one| one.is_sent(visit))?;
     let column = match field {
@@ -173,7 +173,7 @@ pub fn label(visit: &Visit<'_>, field: &str) -> Option<&'static str> {
     form.label(column).map(|label| visit.say(label))
 }
 
-/// The form of an extra session, folded until it is needed.
+/// Renders the collapsed form for an extra session.
 pub fn extra(visit: &Visit<'_>, service: &str) -> Markup {
     html! { details open[EXTRA.is_sent(visit)] {
         summary { (t!(visit, "web-ward-open-extra-session")) }
@@ -181,11 +181,11 @@ pub fn extra(visit: &Visit<'_>, service: &str) -> Markup {
     } }
 }
 
-/// The form that changes the shift with this key, folded until it is needed.
+/// Renders the collapsed form for editing the shift with this key.
 pub fn change(visit: &Visit<'_>, hours: &v1::Schedule, shift: &v1::Shift, key: &str) -> Markup {
     let cells = schedules::shift(hours, shift);
     let said = schedules::SHIFT.columns().iter().zip(cells.iter()).filter(|(column, cell)| {
-        // What is usual is left empty.
+        // Leave default values empty.
         !matches!(cell, Cell::Nothing | Cell::Flag(false))
             && (column.key, cell.field().as_str()) != ("capacity", "1")
     });

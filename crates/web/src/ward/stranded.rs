@@ -1,4 +1,4 @@
-//! Who lost their hour by a closure, new hours or a change of the clocks, and where they go.
+//! Bookings stranded by a closure, a new schedule or a time zone change, and their rescheduling.
 
 use super::patients::named;
 use super::schedule::address;
@@ -10,10 +10,10 @@ use i18n::t;
 use maud::{Markup, html};
 use wire::v1;
 
-/// A field of this name and a booking's number says where it goes.
+/// The prefix of the form field, followed by a booking ID, that holds the booking's destination.
 const TO: &str = "to-";
 
-/// The stranded bookings of a facility, each with its next best place.
+/// Renders a facility's stranded bookings, each with its best alternative.
 pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Failure> {
     let parent = here.name.clone();
     let all = ask!(visit, Bookings.get_stranded_bookings(GetStrandedBookingsRequest { parent }))?;
@@ -32,7 +32,8 @@ pub async fn list(visit: &Visit<'_>, here: &v1::Facility) -> Result<Markup, Fail
             }
         }
     });
-    // Another facility may be hours away: there each patient is asked first.
+    // Move in bulk only within this facility. Another may be hours away, so each patient must agree
+    // first.
     let near = all.bookings.iter().filter_map(|one| {
         let to = one.places.first().filter(|to| calls::facility_of(&to.service) == here.name)?;
         Some((one.booking.as_ref()?.id, &to.name))
@@ -57,7 +58,7 @@ pub async fn move_one(visit: &Visit<'_>) -> Answer {
     frame::see(&address(visit))
 }
 
-/// Moves each booking to the place that the list showed, and says what became of it.
+/// Moves each booking to the slot that the list showed, and reports each outcome.
 pub async fn move_all(visit: &Visit<'_>) -> Answer {
     let moves = visit.fields.iter().filter_map(|(name, to)| Some((name.strip_prefix(TO)?, to)));
     let mut rows = Vec::new();
@@ -82,7 +83,7 @@ pub async fn move_all(visit: &Visit<'_>) -> Answer {
     visit.page(t!(visit, "web-ward-appointments-moved"), body)
 }
 
-/// The booking that one becomes by a move; none where it is stranded no longer.
+/// Moves a booking and returns the new one, or `None` if it is no longer stranded.
 async fn moved(
     visit: &Visit<'_>,
     id: &str,
@@ -107,24 +108,25 @@ async fn moved(
     Ok(found.commitment)
 }
 
-/// What computing the hours again would change.
+/// Previews a recomputation of the schedule.
 async fn preview(visit: &Visit<'_>) -> Result<v1::ScheduleResponse, Failure> {
     let service = visit.needs("service")?;
     ask!(visit, Capacities.recompute_schedule(RecomputeScheduleRequest { service, preview: true }))
 }
 
-/// What tells one list of those who are affected from a later one: how many, and the newest.
+/// Returns a token that detects changes in the list of affected bookings: their count and the
+/// newest ID.
 fn listed(tried: &v1::ScheduleResponse) -> String {
     let newest = tried.affected.iter().filter_map(|one| Some(one.booking.as_ref()?.id)).max();
     format!("{}-{}", tried.affected_total, newest.unwrap_or_default())
 }
 
-/// Shows what computing the hours again would change.
+/// Renders the preview of a recomputation for confirmation.
 pub async fn ask_to_recompute(visit: &Visit<'_>) -> Answer {
     asking(visit, preview(visit).await?).await
 }
 
-/// Who must be told after a change that was tried.
+/// Renders the patients to notify after a previewed change.
 pub async fn affected(visit: &Visit<'_>, tried: &v1::ScheduleResponse) -> Result<Markup, Failure> {
     let here = visit.facility(visit.fields.text("service")).await?;
     let rows = tried.affected.iter().map(|one| {
@@ -160,7 +162,7 @@ async fn asking(visit: &Visit<'_>, tried: v1::ScheduleResponse) -> Answer {
     visit.page(t!(visit, "web-ward-compute-hours-again"), body)
 }
 
-/// Computes the hours again, unless that affects others than those who were listed.
+/// Recomputes the schedule, unless the affected bookings differ from those previewed.
 pub async fn recompute(visit: &Visit<'_>) -> Answer {
     let tried = preview(visit).await?;
     if listed(&tried) != visit.fields.text("listed") {

@@ -1,4 +1,4 @@
-//! Published slots.
+//! Conversions for agendas and their slots.
 
 use crate::convert::{commitment, place, service};
 use crate::input::{FieldError, Problem};
@@ -7,10 +7,10 @@ use ledger::View;
 use ledger::model::{Agenda, AgendaId, AgendaShape, Place, SlotId};
 use ledger::operations::BlockSlots;
 
-/// The pattern of a block of slots. Whether it fits is the ledger's to say.
+/// Parses the layout of an agenda's slots. The ledger checks whether the layout is acceptable.
 ///
 /// # Errors
-/// When it is missing, or a number of it cannot be one.
+/// Fails if the message is missing or a number is out of range.
 pub fn shape(field: &str, given: Option<&v1::AgendaShape>) -> Result<AgendaShape, FieldError> {
     let missing = |name: &str| FieldError::new(name, Problem::Missing);
     let given = given.ok_or_else(|| missing(field))?;
@@ -29,7 +29,7 @@ pub fn shape(field: &str, given: Option<&v1::AgendaShape>) -> Result<AgendaShape
     read().map_err(|error: FieldError| error.within(field))
 }
 
-/// A number that the ledger keeps in fewer bits than the message does.
+/// Narrows a number to the smaller integer type that the ledger stores.
 fn small<T>(field: &str, given: u32) -> Result<T, FieldError>
 where
     T: TryFrom<u32> + Bounded,
@@ -40,7 +40,7 @@ where
     })
 }
 
-/// An integer that knows its largest value.
+/// An integer type with a known maximum.
 trait Bounded {
     const LARGEST: i64;
 }
@@ -53,7 +53,7 @@ impl Bounded for u16 {
     const LARGEST: i64 = Self::MAX as i64;
 }
 
-/// A pattern as a message.
+/// Converts an agenda's layout to a message.
 #[must_use]
 pub fn shape_message(shape: &AgendaShape) -> v1::AgendaShape {
     v1::AgendaShape {
@@ -67,10 +67,10 @@ pub fn shape_message(shape: &AgendaShape) -> v1::AgendaShape {
     }
 }
 
-/// Slots to take out of use, or back into it.
+/// Parses a request to block or unblock slots.
 ///
 /// # Errors
-/// When it is missing, or a number of it cannot be one.
+/// Fails if the message is missing or a number is out of range.
 pub fn block(field: &str, given: Option<&v1::SlotBlock>) -> Result<BlockSlots, FieldError> {
     let given = given.ok_or_else(|| FieldError::new(field, Problem::Missing))?;
     let read = || {
@@ -84,7 +84,7 @@ pub fn block(field: &str, given: Option<&v1::SlotBlock>) -> Result<BlockSlots, F
     read().map_err(|error: FieldError| error.within(field))
 }
 
-/// One slot of an agenda.
+/// Converts one slot of an agenda to a message.
 #[must_use]
 pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v1::Slot {
     let at = Place::Slot(SlotId { agenda: id, index });
@@ -106,7 +106,7 @@ pub fn slot_message(view: &View, id: AgendaId, agenda: &Agenda, index: u16) -> v
     }
 }
 
-/// For whom a place is kept, as messages number it.
+/// Returns the quota that a place is reserved for, as its protobuf enum value.
 #[must_use]
 pub fn quota(view: &View, place: Place) -> i32 {
     let Place::Slot(slot) = place else { return 0 };

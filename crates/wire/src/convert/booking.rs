@@ -1,4 +1,4 @@
-//! Holds and bookings as they are asked for, one at a time.
+//! Conversions for single hold and booking requests.
 
 use crate::convert::{place, request};
 use crate::input::{FieldError, InputError, Problem};
@@ -8,10 +8,10 @@ use ledger::model::{Added, CommitmentId, Feature, Place, Status, Text};
 use ledger::operations::{Hold, Leg, Terms, Transfer};
 use ledger::{Granted, View};
 
-/// Places to keep for a moment.
+/// Parses a request to hold places temporarily.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn hold(view: &View, given: &v1::CreateHoldRequest) -> Result<Hold, InputError> {
     Ok(Hold {
         legs: legs(view, &given.legs)?,
@@ -25,10 +25,10 @@ pub fn hold(view: &View, given: &v1::CreateHoldRequest) -> Result<Hold, InputErr
     })
 }
 
-/// Places to book at once.
+/// Parses a request to book places without a prior hold.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn book(view: &View, given: &v1::BookRequest) -> Result<Hold, InputError> {
     Ok(Hold {
         legs: legs(view, &given.legs)?,
@@ -42,15 +42,16 @@ pub fn book(view: &View, given: &v1::BookRequest) -> Result<Hold, InputError> {
     })
 }
 
-/// That both are wanted, once the level in force asks for it: before, nothing is refused for it.
+/// Converts the flag that allows a second, conflicting booking. It is omitted at feature levels
+/// that do not reject such conflicts.
 fn another(view: &View, given: bool) -> Added<bool> {
     Added((given && view.level().supports(Feature::PatientConflicts)).then_some(true))
 }
 
-/// A booking to move.
+/// Parses a request to transfer a booking.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn transfer(view: &View, given: &v1::TransferBookingRequest) -> Result<Transfer, InputError> {
     Ok(Transfer {
         commitment: names::commitment("name", &given.name)?,
@@ -59,15 +60,16 @@ pub fn transfer(view: &View, given: &v1::TransferBookingRequest) -> Result<Trans
     })
 }
 
-/// Why it may be granted beyond the room there is; empty for "it may not".
+/// Parses the justification for exceeding capacity. An empty string means that overcapacity is not
+/// allowed.
 pub(crate) fn overcapacity(given: &str) -> Result<Option<Text<REASON_BYTES_MAX>>, FieldError> {
     if given.is_empty() { Ok(None) } else { reason("overcapacity_reason", given).map(Some) }
 }
 
-/// A reason somebody gives.
+/// Parses a free-text reason.
 ///
 /// # Errors
-/// When it is empty, too long, holds control characters, or an identifier of somebody.
+/// Fails if it is empty, is too long, or contains control characters or a personal identifier.
 pub fn reason(field: &str, given: &str) -> Result<Text<REASON_BYTES_MAX>, FieldError> {
     if given.is_empty() {
         return Err(FieldError::new(field, Problem::Missing));
@@ -101,8 +103,8 @@ pub(crate) fn count(field: &str, given: usize, max: usize) -> Result<(), FieldEr
     }
 }
 
-/// What was granted, in the words of the request: `choice_of` gives a leg's candidate by its
-/// place in the request.
+/// Converts granted places to messages. `choice_of` looks up a candidate by its item and candidate
+/// indexes in the request.
 #[must_use]
 pub fn grants(
     view: &View,

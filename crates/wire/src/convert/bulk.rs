@@ -1,4 +1,5 @@
-//! Operations in bulk: numbers instead of names, so that no picture of the ledger is needed.
+//! Conversions for bulk operations. They use numbers instead of names, so they need no view of the
+//! ledger.
 
 use crate::convert::booking::{count, overcapacity};
 use crate::convert::{place, request};
@@ -13,10 +14,10 @@ use ledger::operations::{
 };
 use v1::operation::Operation as Asked;
 
-/// The act an operation asks for.
+/// Converts a bulk operation message to a ledger operation.
 ///
 /// # Errors
-/// When it asks for nothing, or a field is wrong.
+/// Fails if no operation is set or a field is invalid.
 pub fn act(operation: &v1::Operation) -> Result<Act, FieldError> {
     let asked = operation.operation.as_ref();
     let asked = asked.ok_or_else(|| FieldError::new("operation", Problem::Missing))?;

@@ -1,4 +1,4 @@
-//! What wards say of their beds, and what that leaves.
+//! Conversions for wards' bed reports and the resulting capacity.
 
 use crate::convert::service;
 use crate::input::{FieldError, InputError, Problem};
@@ -9,10 +9,10 @@ use ledger::operations::{Acknowledge, CountBeds, Report};
 use ledger::{Refusal, View};
 use prost_types::Timestamp;
 
-/// A ward's statement.
+/// Parses a ward's bed report.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn report(view: &View, given: &v1::Report) -> Result<Report, InputError> {
     use v1::report::Service as By;
     let service = match &given.service {
@@ -41,8 +41,8 @@ fn counted_time(given: Option<&Timestamp>) -> Result<Option<Moment>, FieldError>
     given.map(|given| time::moment("counted_time", given)).transpose()
 }
 
-/// The wards that a count is about, each with what is said of it: one, or where all is as before
-/// all of a facility that have reported.
+/// Returns the wards that a count applies to, each with its parsed count. That is one ward or, for
+/// `as_before` on a facility, all of its wards that have reported.
 #[must_use]
 pub fn counts(view: &View, given: &v1::WardCount) -> Vec<(String, Result<CountBeds, InputError>)> {
     let wards = match given.as_before && !given.name.contains("/services/") {
@@ -66,7 +66,7 @@ pub fn counts(view: &View, given: &v1::WardCount) -> Vec<(String, Result<CountBe
     }
 }
 
-/// The wards of a facility that have reported.
+/// Returns the wards of a facility that have reported at least once.
 fn reporting(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
     let facility = view.facility(names::facility(view, "name", name)?);
     let services = facility.into_iter().flat_map(|facility| facility.services.iter());
@@ -81,11 +81,11 @@ fn reporting(view: &View, name: &str) -> Result<Vec<ServiceId>, InputError> {
     }
 }
 
-/// What somebody counted, with what may be left out, and how many of the beds are available;
-/// nothing where all is as before.
+/// Parses a manual count into bed counts, with defaults filled in, and the number of available
+/// beds. Returns `None` for `as_before`.
 ///
 /// # Errors
-/// When something is missing, or given beside what rules it out.
+/// Fails if a field is missing or conflicts with another.
 pub fn counted(given: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldError> {
     if given.as_before {
         let beside = given.beds.map(|_| "beds").or(given.available.map(|_| "available"));
@@ -104,10 +104,10 @@ pub fn counted(given: &v1::WardCount) -> Result<Option<(BedCount, u32)>, FieldEr
     Ok(Some((beds, available)))
 }
 
-/// A ward's word that a bed is free again.
+/// Parses a ward's acknowledgement that a bed is free again.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn acknowledge(view: &View, given: &v1::Acknowledgement) -> Result<Acknowledge, InputError> {
     use v1::acknowledgement::Service as By;
     let service = match &given.service {
@@ -132,7 +132,7 @@ const fn bed_count(given: &v1::BedCount) -> BedCount {
     }
 }
 
-/// A count of beds as a message.
+/// Converts a bed count to a message.
 #[must_use]
 pub const fn bed_count_message(beds: &BedCount) -> v1::BedCount {
     v1::BedCount {
@@ -148,7 +148,7 @@ pub const fn bed_count_message(beds: &BedCount) -> v1::BedCount {
     }
 }
 
-/// How a facility's word has aged at this moment.
+/// Returns the freshness of a ward's last report at `now`.
 #[must_use]
 pub fn freshness(ward: &Ward, now: Moment) -> v1::Freshness {
     if ward.word().is_none() {
@@ -164,7 +164,7 @@ pub fn freshness(ward: &Ward, now: Moment) -> v1::Freshness {
     }
 }
 
-/// The beds of a service as they stand at this moment; `None` when it has none.
+/// Returns a service's bed capacity at `now`, or `None` if the service has no beds.
 #[must_use]
 pub fn message(view: &View, id: ServiceId, found: &Service, now: Moment) -> Option<v1::Capacity> {
     let ward = found.ward.as_ref()?;

@@ -1,4 +1,4 @@
-//! Institutions, facilities and services.
+//! Conversions for institutions, facilities and services.
 
 use crate::convert::schedule;
 use crate::convert::{place, service};
@@ -14,10 +14,10 @@ use ledger::model::{
 use ledger::operations::{PutFacility, PutInstitution, PutService};
 use std::sync::Arc;
 
-/// A row of a catalogue import. Whether its time zone exists is the caller's to say.
+/// Parses a row of a catalogue import. The caller must check that the time zone exists.
 ///
 /// # Errors
-/// When a field is wrong.
+/// Fails if a field is invalid.
 pub fn put_facility(given: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
     at_most("aliases", given.aliases.len(), ALIASES_PER_FACILITY_MAX)?;
     at_most("services", given.services.len(), SERVICES_PER_FACILITY_MAX)?;
@@ -45,7 +45,7 @@ pub fn put_facility(given: &v1::FacilityRecord) -> Result<PutFacility, FieldErro
     })
 }
 
-/// A row of a catalogue import as a message, which [`put_facility`] reads.
+/// Converts a catalogue row to a message; the inverse of [`put_facility`].
 #[must_use]
 pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
     let profile = &row.profile;
@@ -64,10 +64,10 @@ pub fn facility_record(row: &PutFacility) -> v1::FacilityRecord {
     }
 }
 
-/// What a facility's message says of it, as a row of the catalogue does.
+/// Extracts the catalogue profile from a facility message.
 ///
 /// # Errors
-/// When a field is not what this version understands.
+/// Fails if a field has a value that this version does not support.
 pub fn facility_profile(told: &v1::Facility) -> Result<FacilityProfile, FieldError> {
     Ok(FacilityProfile {
         institution: names::institution("institution", &told.institution)?,
@@ -81,18 +81,18 @@ pub fn facility_profile(told: &v1::Facility) -> Result<FacilityProfile, FieldErr
     })
 }
 
-/// What a service's message says of it, as a row of the catalogue does.
+/// Extracts the catalogue profile from a service message.
 ///
 /// # Errors
-/// When a field is not what this version understands.
+/// Fails if a field has a value that this version does not support.
 pub fn service_profile(told: &v1::Service) -> Result<ServiceProfile, FieldError> {
     Ok(ServiceProfile { kind: service::kind("kind", told.kind.as_ref())? })
 }
 
-/// An institution to register or rename.
+/// Parses an institution to register or rename.
 ///
 /// # Errors
-/// When it is missing, or a field of it is wrong.
+/// Fails if the message is missing or a field is invalid.
 pub fn put_institution(given: Option<&v1::Institution>) -> Result<PutInstitution, FieldError> {
     let given = given.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
     let read = || {
@@ -150,21 +150,21 @@ fn text<const MAX: usize>(field: &str, given: &str) -> Result<Text<MAX>, FieldEr
     Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
 
-/// Text that nobody need say: empty is not said.
+/// Parses optional text. An empty string means unset.
 fn added<const MAX: usize>(field: &str, given: &str) -> Result<Added<Text<MAX>>, FieldError> {
     let given = Some(given).filter(|given| !given.is_empty());
     given.map(|given| text(field, given)).transpose().map(Added)
 }
 
-/// Text that somebody may have said; otherwise it is empty.
+/// Returns the text, or an empty string if it is unset.
 fn said<const MAX: usize>(text: &Added<Text<MAX>>) -> String {
     text.0.as_deref().unwrap_or_default().to_owned()
 }
 
-/// A level of care.
+/// Parses a level of care.
 ///
 /// # Errors
-/// When it is none of the published ones.
+/// Fails if the value is not a defined level.
 pub(crate) fn level(given: i32) -> Result<Level, FieldError> {
     let level = u8::try_from(given).ok().and_then(Level::from_number);
     level.ok_or_else(|| FieldError::new("level", Problem::Choice { given }))
@@ -184,7 +184,7 @@ fn at_most(field: &str, given: usize, max: usize) -> Result<(), FieldError> {
     Ok(())
 }
 
-/// An institution as a message.
+/// Converts an institution to a message.
 #[must_use]
 pub fn institution_message(code: InstitutionCode, institution: &Institution) -> v1::Institution {
     v1::Institution {
@@ -196,7 +196,7 @@ pub fn institution_message(code: InstitutionCode, institution: &Institution) -> 
     }
 }
 
-/// A facility as a message.
+/// Converts a facility to a message.
 #[must_use]
 pub fn facility_message(view: &View, id: FacilityId, facility: &Facility) -> v1::Facility {
     let services = facility.services.iter();

@@ -1,4 +1,4 @@
-//! Holds and bookings as messages.
+//! Conversion of holds and bookings to messages.
 
 use crate::convert::request;
 use crate::input::{FieldError, Problem};
@@ -8,7 +8,7 @@ use ledger::model::{
     Commitment, CommitmentId, Contact, Ending, FacilityId, Modality, Moment, Place, Status,
 };
 
-/// Where a commitment stands.
+/// Converts a commitment's status to its protobuf enum.
 #[must_use]
 pub const fn status_message(status: Status) -> v1::CommitmentStatus {
     match status {
@@ -19,7 +19,7 @@ pub const fn status_message(status: Status) -> v1::CommitmentStatus {
     }
 }
 
-/// How a commitment ended.
+/// Converts the way a commitment ended to its protobuf status.
 #[must_use]
 pub const fn ending_message(ending: Ending) -> v1::CommitmentStatus {
     match ending {
@@ -34,10 +34,11 @@ pub const fn ending_message(ending: Ending) -> v1::CommitmentStatus {
     }
 }
 
-/// How a booking ended that stood so; none where its patient had arrived.
+/// Parses the mistakenly recorded status that a correction undoes. Returns the ending, or `None`
+/// for `Arrived`.
 ///
 /// # Errors
-/// When it is nothing that can be recorded by mistake and taken back.
+/// Fails if the status is not one that can be corrected.
 pub fn recorded(field: &str, given: i32) -> Result<Option<Ending>, FieldError> {
     match v1::CommitmentStatus::try_from(given) {
         Ok(v1::CommitmentStatus::Arrived) => Ok(None),
@@ -48,7 +49,7 @@ pub fn recorded(field: &str, given: i32) -> Result<Option<Ending>, FieldError> {
     }
 }
 
-/// A hold or booking as a message.
+/// Converts a hold or booking to a message.
 #[must_use]
 pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitment {
     let rare = found.rare.as_deref();
@@ -69,7 +70,7 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
         overdue: found.overdue,
         referral: found.referral().map(names::referral_name).unwrap_or_default(),
         fencing: found.fencing.0,
-        // An ended one keeps in its deadline when it ended.
+        // An ended commitment stores its end time in `deadline`.
         deadline_time: live.then(|| time::timestamp(found.deadline)).flatten(),
         end_time: (!live).then(|| time::timestamp(found.deadline)).flatten(),
         grant_time: time::timestamp(found.granted),
@@ -93,15 +94,15 @@ pub fn message(view: &View, id: CommitmentId, found: &Commitment) -> v1::Commitm
     }
 }
 
-/// The booking that a waiting-list offer would replace.
+/// Returns the booking that a waiting-list offer would replace.
 fn replaced(view: &View, id: CommitmentId, found: &Commitment) -> Option<CommitmentId> {
     let (service, known) = view.service_of(found.place).filter(|_| found.status == Status::Held)?;
     let waiter = known.waiters().iter().find(|waiter| waiter.hold == Some(id))?;
     view.replaceable(service, waiter, view.start_of(found.place))
 }
 
-/// How the teleconsultation of a commitment is held, and how its specialist is reached. A service
-/// that has only a number holds it by telephone.
+/// Returns a teleconsultation's modality and the specialist's contact details. The modality
+/// defaults to telephone if the service has only a phone number.
 #[must_use]
 pub fn remote(view: &View, id: CommitmentId) -> Option<(Modality, Option<&Contact>)> {
     let specialist = view.commitment(view.specialist(id)?)?;
@@ -121,7 +122,7 @@ pub fn remote_at(
     Some((set.or(usual).unwrap_or(Modality::Video), contact))
 }
 
-/// The time zone of a facility; empty where there is none.
+/// Returns a facility's time zone, or an empty string if the facility is unknown.
 pub(crate) fn zone(view: &View, facility: Option<FacilityId>) -> String {
     let found = facility.and_then(|id| view.facility(id));
     found.map_or_else(String::new, |found| found.profile.zone.to_string())
@@ -131,7 +132,7 @@ fn slot_times(view: &View, place: Place) -> Option<(Moment, Moment)> {
     match place {
         Place::Bed(_) => None,
         Place::Slot(slot) => {
-            // Of a slot that is forgotten the zone is not known either.
+            // An evicted slot has no known time zone either, so report no times.
             let shape = view.agenda(slot.agenda).filter(|agenda| agenda.has(slot))?.shape;
             Some((shape.slot_start(slot.index), shape.slot_end(slot.index)))
         }

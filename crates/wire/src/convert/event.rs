@@ -1,4 +1,4 @@
-//! What happened, as messages.
+//! Conversion of events to messages.
 
 use crate::convert::{agenda, commitment, person_change, referral_change, request};
 use crate::{names, time, v1};
@@ -9,8 +9,8 @@ use ledger::{Crossing, Event, Happening, Scheduled, Shown, View};
 use v1::event::Happening as Said;
 use v1::{agenda_change, capacity_change, catalogue_change, cluster_change, commitment_change};
 
-/// An event in names: the view may be newer than the event, and gives the names of what is still
-/// there.
+/// Converts an event to a message with resource names. The view may be newer than the event; it
+/// supplies the names of the resources that still exist.
 #[must_use]
 pub fn message(view: &View, event: &Event) -> v1::Event {
     let facility = event.facility;
@@ -303,7 +303,8 @@ fn grant(view: &View, happening: &Happening) -> v1::CommitmentChange {
     }
 }
 
-/// A change of a commitment whose place the event does not repeat.
+/// Builds a commitment change for an event that does not include the place, which is looked up in
+/// the view.
 fn going_on(
     view: &View,
     kind: commitment_change::Kind,
@@ -330,7 +331,8 @@ fn going_on(
     }
 }
 
-/// What crosses institutions says for whom and by what right, whatever the view still knows.
+/// Adds the person and legal basis of a crossing from the event itself, since the view may no
+/// longer have them.
 fn crossed(change: v1::CommitmentChange, crossing: Option<&Crossing>) -> v1::CommitmentChange {
     match crossing {
         Some(Crossing { person, basis }) => v1::CommitmentChange {

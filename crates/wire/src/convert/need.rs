@@ -1,17 +1,17 @@
-//! Needs as messages, both ways.
+//! Conversion of needs to and from messages.
 
 use crate::convert::{catalogue, place, service};
 use crate::input::{FieldError, Problem};
 use crate::{time, v1};
 use ledger::model::{Moment, Need, NeedKind, Sex};
 
-/// How far ahead slots are looked for when nobody says, in seconds: thirty days.
+/// Default search window for slots, in seconds: thirty days.
 pub const SLOT_WINDOW_SECONDS_DEFAULT: u64 = 30 * 86_400;
 
-/// What is needed, at this moment.
+/// Parses a need. The slot window starts at `now` by default.
 ///
 /// # Errors
-/// When a field is wrong.
+/// Fails if a field is invalid.
 pub fn read(given: &v1::Need, now: Moment) -> Result<Need, FieldError> {
     let near = given.near.as_ref();
     Ok(Need {
@@ -22,10 +22,10 @@ pub fn read(given: &v1::Need, now: Moment) -> Result<Need, FieldError> {
     })
 }
 
-/// A sex; anybody's when left out.
+/// Parses a sex. Unset means any.
 ///
 /// # Errors
-/// When it is none of the published ones.
+/// Fails if the enum value is undefined.
 pub fn sex(field: &str, given: i32) -> Result<Sex, FieldError> {
     let sex = u8::try_from(given).ok().and_then(Sex::from_number);
     sex.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
@@ -60,7 +60,7 @@ fn slot_kind(given: &v1::SlotNeed, remote: bool, now: Moment) -> Result<NeedKind
     Ok(NeedKind::Slot { specialty, remote, earliest, latest })
 }
 
-/// A need as a message.
+/// Converts a need to a message.
 #[must_use]
 pub fn message(need: &Need) -> v1::Need {
     use v1::need::Kind as Asked;

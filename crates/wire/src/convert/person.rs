@@ -1,4 +1,4 @@
-//! People, what they permit and what is asked of them, as messages.
+//! Conversions for people, their consents and consent requests.
 
 use crate::convert::{commitment, request};
 use crate::input::{FieldError, Problem};
@@ -13,22 +13,22 @@ use ledger::model::{
 };
 use v1::person_reference::Person as Named;
 
-/// Somebody, as a request names them. The identifier is not turned into a token here: only the
-/// edge has the key.
+/// A reference to a person in a request. Identifiers are not tokenized here, because only the
+/// gateway has the key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reference<'a> {
-    /// By number.
+    /// A person ID.
     Number(PersonId),
-    /// By CURP, unread.
+    /// A CURP, not yet validated.
     Curp(&'a str),
-    /// By what a facility calls them.
+    /// A temporary identifier assigned by a facility.
     Temporary(&'a v1::TemporaryIdentifier),
 }
 
-/// Somebody a request must name.
+/// Parses a required person reference.
 ///
 /// # Errors
-/// When nobody is named, the number is none, or biometric data come along.
+/// Fails if the reference is missing, the ID is invalid, or biometric data is present.
 pub fn reference<'a>(
     field: &str,
     given: Option<&'a v1::PersonReference>,
@@ -59,7 +59,7 @@ macro_rules! choices {
         $(#[$doc])*
         ///
         /// # Errors
-        /// When it is none of the published numbers.
+        /// Fails if the enum value is undefined.
         pub fn $read(field: &str, given: i32) -> Result<$type, FieldError> {
             let number = u8::try_from(given).ok().and_then(<$type>::from_number);
             number.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
@@ -68,24 +68,24 @@ macro_rules! choices {
 }
 
 choices! {
-    /// How somebody stands in the register.
+    /// Parses a person's registration status.
     standing(Standing);
-    /// Whether an institution answers for somebody.
+    /// Parses a person's coverage status at an institution.
     coverage(Coverage);
-    /// What something is done for.
+    /// Parses a purpose of use.
     purpose(Purpose);
-    /// How somebody says what they want.
+    /// Parses the channel through which a person gave a consent statement.
     channel(Channel);
-    /// Why an emergency left no time to ask.
+    /// Parses the reason why consent could not be requested in an emergency.
     justification_reason(JustificationReason);
-    /// What kind of right it is.
+    /// Parses a kind of legal basis.
     basis_kind(BasisKind);
 }
 
-/// What becomes of bookings; nothing said when left out.
+/// Parses the disposition of existing bookings. Returns `None` if unset.
 ///
 /// # Errors
-/// When it is none of the published numbers.
+/// Fails if the enum value is undefined.
 pub fn disposal(field: &str, given: i32) -> Result<Option<Disposal>, FieldError> {
     if given == 0 {
         return Ok(None);
@@ -94,20 +94,21 @@ pub fn disposal(field: &str, given: i32) -> Result<Option<Disposal>, FieldError>
     number.map(Some).ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
 }
 
-/// How somebody said it, and who was there.
+/// Parses a consent statement into its channel and witness.
 ///
 /// # Errors
-/// When it is left out, or the channel is none.
+/// Fails if the statement is missing or the channel is invalid.
 pub fn utterance(given: Option<&v1::Utterance>) -> Result<(Channel, Option<u64>), FieldError> {
     let given = given.ok_or_else(|| FieldError::new("given", Problem::Missing))?;
     let channel = channel("channel", given.channel).map_err(|error| error.within("given"))?;
     Ok((channel, given.witness))
 }
 
-/// What a permission covers; where it does not say since when, since it is given.
+/// Parses the scope of a consent or order. Without a start time, it applies from when it is
+/// granted.
 ///
 /// # Errors
-/// When a purpose, an institution or a time is none.
+/// Fails if a purpose, institution or time is invalid.
 pub fn scope(given: Option<&v1::Scope>) -> Result<Scope, FieldError> {
     let given = given.ok_or_else(|| FieldError::new("scope", Problem::Missing))?;
     read_scope(given).map_err(|error| error.within("scope"))
@@ -130,25 +131,25 @@ fn read_scope(given: &v1::Scope) -> Result<Scope, FieldError> {
     })
 }
 
-/// Several purposes.
+/// Parses a set of purposes.
 ///
 /// # Errors
-/// When one of them is none.
+/// Fails if any purpose is invalid.
 pub fn purposes(field: &str, given: &[i32]) -> Result<Purposes, FieldError> {
     given.iter().try_fold(Purposes::default(), |sum, number| {
         purpose(field, *number).map(|purpose| Purposes(sum.0 | purpose as u8))
     })
 }
 
-/// An institution's three letters.
+/// Parses a three-letter institution code.
 ///
 /// # Errors
-/// When they are none.
+/// Fails if the code is malformed.
 pub fn institution(field: &str, code: &str) -> Result<InstitutionCode, FieldError> {
     InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::Institution))
 }
 
-/// An affiliation as a message.
+/// Converts an affiliation to a message.
 #[must_use]
 pub fn affiliation_message(affiliation: &Affiliation) -> v1::Affiliation {
     v1::Affiliation {
@@ -159,7 +160,7 @@ pub fn affiliation_message(affiliation: &Affiliation) -> v1::Affiliation {
     }
 }
 
-/// A credential as a message.
+/// Converts a credential to a message.
 #[must_use]
 pub fn credential_message(credential: &Credential) -> v1::Credential {
     v1::Credential {
@@ -169,7 +170,7 @@ pub fn credential_message(credential: &Credential) -> v1::Credential {
     }
 }
 
-/// A credential's status as a message.
+/// Converts a credential's status to its protobuf enum.
 #[must_use]
 pub const fn credential_status(status: CredentialStatus) -> v1::CredentialStatus {
     match status {
@@ -179,7 +180,7 @@ pub const fn credential_status(status: CredentialStatus) -> v1::CredentialStatus
     }
 }
 
-/// A purpose as a message.
+/// Converts a purpose to its protobuf enum.
 #[must_use]
 pub const fn purpose_message(purpose: Purpose) -> v1::Purpose {
     match purpose {
@@ -191,14 +192,14 @@ pub const fn purpose_message(purpose: Purpose) -> v1::Purpose {
     }
 }
 
-/// Several purposes as messages.
+/// Converts a set of purposes to protobuf enum values.
 #[must_use]
 pub fn purposes_message(purposes: Purposes) -> Vec<i32> {
     let among = Purpose::ALL.into_iter().filter(|purpose| purposes.has(*purpose));
     among.map(|purpose| purpose as i32).collect()
 }
 
-/// A scope as a message.
+/// Converts a scope to a message.
 #[must_use]
 pub fn scope_message(scope: &Scope) -> v1::Scope {
     v1::Scope {
@@ -209,10 +210,10 @@ pub fn scope_message(scope: &Scope) -> v1::Scope {
     }
 }
 
-/// Somebody as the register has them.
+/// Converts a person's registry record to a message.
 ///
 /// # Errors
-/// What the ledger says of a number it does not have.
+/// Returns the ledger's rejection if the ID is unknown.
 pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, ledger::Refusal> {
     let (id, person) = view.person(id)?;
     let answering = view.answering(id, now)?;
@@ -232,7 +233,7 @@ pub fn message(view: &View, id: PersonId, now: Moment) -> Result<v1::Person, led
     })
 }
 
-/// A representation as a message.
+/// Converts a representation to a message.
 #[must_use]
 pub fn representation(known: &Representation) -> v1::Representation {
     v1::Representation {
@@ -243,7 +244,7 @@ pub fn representation(known: &Representation) -> v1::Representation {
     }
 }
 
-/// A consent as a message.
+/// Converts a consent to a message.
 #[must_use]
 pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Consent {
     let given = v1::Utterance { channel: consent.channel as i32, witness: consent.witness };
@@ -268,7 +269,7 @@ pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Con
     }
 }
 
-/// A consent request as a message.
+/// Converts a consent request to a message.
 #[must_use]
 pub fn consent_request_message(
     view: &View,
@@ -295,7 +296,7 @@ fn resting(view: &View, kind: BasisKind, reference: u64) -> Vec<String> {
     view.resting_on(kind, reference).filter_map(name).collect()
 }
 
-/// A judicial order as a message.
+/// Converts a judicial order to a message.
 #[must_use]
 pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
     v1::Order {
@@ -310,7 +311,7 @@ pub fn order_message(id: OrderId, order: &Order) -> v1::Order {
     }
 }
 
-/// A justification that is owed, as a message.
+/// Converts a pending justification to a message.
 #[must_use]
 pub fn justification_message(id: JustificationId, owed: &Justification) -> v1::Justification {
     v1::Justification {

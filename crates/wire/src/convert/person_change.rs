@@ -1,4 +1,4 @@
-//! What happened to people and to what permits what, as messages.
+//! Conversion of events about people and legal bases to messages.
 
 use crate::convert::{person, request};
 use crate::{time, v1};
@@ -7,7 +7,7 @@ use ledger::{Denial, Happening, Shown};
 use v1::ErrorReason;
 use v1::person_change::Kind;
 
-/// A change about a person or about what permits what; nothing for every other happening.
+/// Converts an event about a person or a legal basis. Returns `None` for other events.
 pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
     let about = |kind: Kind| v1::PersonChange {
         kind: kind.into(),
@@ -73,7 +73,7 @@ pub(crate) fn message(happening: &Happening) -> Option<v1::PersonChange> {
     })
 }
 
-/// Consents, consent requests, orders and justifications.
+/// Converts events about consents, consent requests, orders and justifications.
 fn right(
     happening: &Happening,
     about: impl Fn(Kind) -> v1::PersonChange,
@@ -127,7 +127,7 @@ fn right(
     })
 }
 
-/// What a commitment rests on, and its envelope.
+/// Converts events about a commitment's legal basis or envelope.
 fn envelope(
     happening: &Happening,
     about: impl Fn(Kind) -> v1::PersonChange,

@@ -1,17 +1,17 @@
-//! Places by number, and positions.
+//! Numeric encoding of places, and conversions for geographic positions.
 
 use crate::input::{FieldError, InputError, Problem};
 use crate::{names, v1};
 use ledger::View;
 use ledger::model::{AgendaId, Place, Position, ServiceId, SlotId};
 
-/// The largest number of a slot: 32 bits of agenda, 16 of index, and the mark of a slot.
+/// The largest slot number: 32 bits of agenda, 16 of index, and one tag bit.
 const SLOT_NUMBER_MAX: u64 = (1 << 49) - 1;
-/// The largest number of a bed.
+/// The largest bed number.
 const BED_NUMBER_MAX: u64 = (u32::MAX as u64) << 1;
 
-/// A place's number: a bed is twice its service's number; a slot is twice (agenda × 65,536 +
-/// index), plus one.
+/// Encodes a place as a number. A bed is twice its service's number; a slot is twice (agenda ×
+/// 65,536 + index), plus one.
 #[must_use]
 pub const fn number(place: Place) -> u64 {
     match place {
@@ -20,10 +20,10 @@ pub const fn number(place: Place) -> u64 {
     }
 }
 
-/// The place of a number, whether or not there is such a place.
+/// Decodes a place number, without checking that the place exists.
 ///
 /// # Errors
-/// When no place can have this number.
+/// Fails if the number is out of range.
 pub fn from_number(field: &str, number: u64) -> Result<Place, FieldError> {
     let max = if number & 1 == 0 { BED_NUMBER_MAX } else { SLOT_NUMBER_MAX };
     if number > max {
@@ -39,10 +39,10 @@ pub fn from_number(field: &str, number: u64) -> Result<Place, FieldError> {
     })
 }
 
-/// A place by name or number.
+/// Parses a place given by name or number.
 ///
 /// # Errors
-/// When neither is given, or the one given is wrong or leads nowhere.
+/// Fails if neither is set, or the value is malformed or unknown.
 pub fn from_message(view: &View, given: &v1::Place) -> Result<Place, InputError> {
     match &given.place {
         None => Err(FieldError::new("place", Problem::Missing).into()),
@@ -51,10 +51,11 @@ pub fn from_message(view: &View, given: &v1::Place) -> Result<Place, InputError>
     }
 }
 
-/// A position in millionths of a degree.
+/// Parses a position into millionths of a degree.
 ///
 /// # Errors
-/// When it is not on the globe, or no number; or half of it was left out, which reads as 0.
+/// Fails if a coordinate is out of range, not finite, or 0 (which is how an unset coordinate
+/// reads).
 pub fn position(field: &str, given: &v1::Position) -> Result<Position, FieldError> {
     let wrong = || FieldError::new(field, Problem::Position);
     let (latitude, longitude) = (given.latitude, given.longitude);
@@ -71,7 +72,7 @@ pub fn position(field: &str, given: &v1::Position) -> Result<Position, FieldErro
     Ok(Position { latitude_e6: e6(latitude), longitude_e6: e6(longitude) })
 }
 
-/// A position in degrees.
+/// Converts a position to a message, in degrees.
 #[must_use]
 pub fn position_message(position: Position) -> v1::Position {
     v1::Position {

@@ -1,4 +1,4 @@
-//! The policy as a message, both ways.
+//! Conversion of the policy to and from messages.
 
 use crate::convert::{person, referral_times, request};
 use crate::input::{FieldError, Problem};
@@ -11,10 +11,10 @@ use ledger::model::{
 use prost_types::Duration;
 use std::sync::Arc;
 
-/// A policy that a request must bring.
+/// Parses a required policy.
 ///
 /// # Errors
-/// When a field is wrong.
+/// Fails if a field is invalid.
 pub fn read(given: Option<&v1::Policy>) -> Result<Policy, FieldError> {
     let given = given.ok_or_else(|| FieldError::new("policy", Problem::Missing))?;
     policy(given).map_err(|error| error.within("policy"))
@@ -128,7 +128,8 @@ fn rule(given: &v1::Rule) -> Result<Rule, FieldError> {
         deed.map(|deed| Deeds(sum.0 | deed as u8)).ok_or_else(wrong)
     });
     let (basis, deeds) = (person::basis_kind("basis", given.basis)?, deeds?);
-    // The ledger shows nothing by an emergency, whatever a rule says: none may promise it.
+    // The ledger never discloses data on an emergency basis, whatever the rules say, so reject a
+    // rule that claims to allow it.
     if basis == BasisKind::Emergency && deeds.has(Deed::Disclose) {
         return Err(FieldError::new("deeds", Problem::Emergency));
     }
@@ -180,7 +181,7 @@ fn moment(
     given.map_or(Ok(absent), |given| time::moment(field, given))
 }
 
-/// A policy as a message.
+/// Converts a policy to a message.
 #[must_use]
 pub fn message(policy: &Policy) -> v1::Policy {
     let length = |seconds: u32| Some(Duration { seconds: seconds.into(), nanos: 0 });

@@ -1,4 +1,4 @@
-//! Referrals as they are asked for.
+//! Conversions for referral requests.
 
 use crate::convert::{booking, findings, need, request};
 use crate::input::{FieldError, InputError, Problem};
@@ -15,10 +15,10 @@ use ledger::operations::{
 };
 use triage::limits::RULES_MAX;
 
-/// A request for a place, at this moment.
+/// Parses a request for a referral made at `now`.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn request(
     view: &View,
     given: &v1::CreateReferralRequest,
@@ -38,10 +38,10 @@ pub fn request(
     })
 }
 
-/// A facility, where one is named.
+/// Resolves an optional facility name.
 ///
 /// # Errors
-/// When the name has another form, or leads nowhere.
+/// Fails if the name is malformed or unknown.
 pub fn facility(view: &View, field: &str, name: &str) -> Result<Option<FacilityId>, InputError> {
     if name.is_empty() {
         return Ok(None);
@@ -49,8 +49,8 @@ pub fn facility(view: &View, field: &str, name: &str) -> Result<Option<FacilityI
     names::facility(view, field, name).map(Some)
 }
 
-/// What is needed. The search of a referral is widened by the cluster: nobody says beforehand how
-/// far, or where.
+/// Parses a referral's need. The cluster widens the search itself, so the caller may not set a
+/// radius or institutions.
 fn read_need(
     given: &v1::Need,
     now: Moment,
@@ -69,15 +69,15 @@ fn read_need(
     Ok(Need { near: Some(near), ..read })
 }
 
-/// Where the way begins: where it was said, or else at the facility that refers. Where none does,
-/// it may be somebody's home, which would name them in a journal that is kept for years: it is kept
-/// to about a kilometre.
+/// Returns the start of the journey: the given position, or else the referring facility's. Without
+/// a referring facility, the position may be the patient's home and would identify them in a
+/// journal retained for years, so it is rounded to about a kilometre.
 fn begins(view: &View, origin: Option<FacilityId>, said: Option<Position>) -> Option<Position> {
     let Some(origin) = origin else { return said.map(roughly) };
     said.or_else(|| view.facility(origin).map(|known| known.profile.position))
 }
 
-/// A position to a hundredth of a degree.
+/// Rounds a position to a hundredth of a degree.
 fn roughly(position: Position) -> Position {
     const STEP: i32 = 10_000;
     let round = |e6: i32| (e6 + e6.signum() * STEP / 2) / STEP * STEP;
@@ -87,7 +87,8 @@ fn roughly(position: Position) -> Position {
     }
 }
 
-/// What rules say of a patient: another rule set's, or this one's of what was found.
+/// Returns the triage suggestion: either one from an external rule set, or one computed here from
+/// the findings.
 fn suggested(
     given: Option<&v1::Suggestion>,
     found: Option<&v1::Findings>,
@@ -101,7 +102,7 @@ fn suggested(
     }
 }
 
-/// What a rule set says; nothing when left out.
+/// Parses a suggestion from an external rule set. Returns `None` if unset.
 fn suggestion(given: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, FieldError> {
     let read = |given: &v1::Suggestion| {
         let triage = request::triage("triage", given.triage)?;
@@ -120,10 +121,11 @@ fn suggestion(given: Option<&v1::Suggestion>) -> Result<Option<Suggestion>, Fiel
     given.map(read).transpose().map_err(|error: FieldError| error.within("suggestion"))
 }
 
-/// How urgent a referral is said to be.
+/// Parses a request to set a referral's triage level.
 ///
 /// # Errors
-/// When a field is wrong, or nothing is said: of findings of which no rule speaks, a human must.
+/// Fails if a field is invalid, or there is neither a level nor a suggestion. If no rule matches
+/// the findings, a person must set the level.
 pub fn triage(given: &v1::TriageReferralRequest) -> Result<TriageReferral, FieldError> {
     let triage: Option<Triage> = request::triage("triage", given.triage)?;
     let suggested = suggested(given.suggestion.as_ref(), given.findings.as_ref())?;
@@ -134,10 +136,10 @@ pub fn triage(given: &v1::TriageReferralRequest) -> Result<TriageReferral, Field
     Ok(TriageReferral { referral, triage, suggested, advice })
 }
 
-/// What a facility says to an offer.
+/// Parses a facility's answer to an offer.
 ///
 /// # Errors
-/// When a field is wrong: a no needs its reason, and a yes has none.
+/// Fails if a field is invalid. Declining requires a reason, and accepting must not have one.
 pub fn answer(given: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError> {
     let referral = names::referral("name", &given.name)?;
     if given.offer == 0 {
@@ -160,10 +162,10 @@ pub fn answer(given: &v1::AnswerOfferRequest) -> Result<AnswerOffer, FieldError>
     Ok(AnswerOffer { referral, offer: given.offer, answer })
 }
 
-/// How far a patient is.
+/// Parses an update of a patient's progress.
 ///
 /// # Errors
-/// When a field is wrong, or the stage is none that somebody says by hand.
+/// Fails if a field is invalid or the stage cannot be set manually.
 pub fn advance(given: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, FieldError> {
     let referral = names::referral("name", &given.name)?;
     let expected = || {
@@ -186,10 +188,10 @@ pub fn advance(given: &v1::AdvanceReferralRequest) -> Result<AdvanceReferral, Fi
     Ok(AdvanceReferral { referral, progress })
 }
 
-/// Why a referral is no longer asked for.
+/// Parses a request to close a referral.
 ///
 /// # Errors
-/// When a field is wrong, or the reason is none that somebody gives.
+/// Fails if a field is invalid or the reason cannot be set by a caller.
 pub fn close(given: &v1::CloseReferralRequest) -> Result<CloseReferral, FieldError> {
     let referral = names::referral("name", &given.name)?;
     let exit = u8::try_from(given.reason).ok().and_then(Exit::from_number);
@@ -201,10 +203,11 @@ pub fn close(given: &v1::CloseReferralRequest) -> Result<CloseReferral, FieldErr
     Ok(CloseReferral { referral, exit })
 }
 
-/// How a return is seen to.
+/// Parses a counter-referral, which has either a follow-up visit or a reason.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist, or both a visit and a reason are given.
+/// Fails if a field is invalid or names an unknown resource, or if both a visit and a reason are
+/// set.
 pub fn returned(
     view: &View,
     given: &v1::ReturnReferralRequest,
@@ -226,10 +229,10 @@ pub fn returned(
     Ok(ReturnReferral { referral, how })
 }
 
-/// Whom a service takes in.
+/// Parses a service's intake rules.
 ///
 /// # Errors
-/// When a field is wrong or names what does not exist.
+/// Fails if a field is invalid or names an unknown resource.
 pub fn set_intake(view: &View, given: &v1::SetIntakeRequest) -> Result<SetIntake, InputError> {
     let service = names::service(view, "name", &given.name)?;
     let missing = || FieldError::new("intake", Problem::Missing);
@@ -247,10 +250,10 @@ fn intake(given: &v1::Intake) -> Result<Intake, FieldError> {
     Ok(Intake { sex: need::sex("sex", given.sex)?, reserved: reserved?, accepts })
 }
 
-/// The stage by which a list is narrowed, as its number; none when left out.
+/// Parses the stage filter of a list request. Returns `None` if unset.
 ///
 /// # Errors
-/// When it is none of the published ones.
+/// Fails if the enum value is undefined.
 pub fn stage(field: &str, given: i32) -> Result<Option<v1::ReferralStage>, FieldError> {
     if given == 0 {
         return Ok(None);
@@ -259,7 +262,7 @@ pub fn stage(field: &str, given: i32) -> Result<Option<v1::ReferralStage>, Field
     stage.map(Some).map_err(|_| FieldError::new(field, Problem::Choice { given }))
 }
 
-/// A stage that is not over, from its published number; none for one that is.
+/// Converts a protobuf stage to the ledger's. Returns `None` for closed or unspecified.
 #[must_use]
 pub const fn open_stage(stage: v1::ReferralStage) -> Option<Stage> {
     Some(match stage {

@@ -1,4 +1,4 @@
-//! Steps of referrals, as messages.
+//! Conversion of referral events to messages.
 
 use crate::convert::referral_message::{
     answer as answer_message, decision, offered, stage, triage,
@@ -9,7 +9,7 @@ use ledger::model::{Moment, OfferAnswer, OfferKind, ServiceId, Status};
 use ledger::{Happening, Referred, View};
 use v1::referral_change::Kind;
 
-/// A step of a referral; nothing for every other happening.
+/// Converts a referral event. Returns `None` for other events.
 pub(crate) fn message(view: &View, happening: &Happening) -> Option<v1::ReferralChange> {
     let Happening::Referral { referral, person, step } = happening else {
         return None;
@@ -23,7 +23,7 @@ pub(crate) fn message(view: &View, happening: &Happening) -> Option<v1::Referral
     })
 }
 
-/// What a step says beside which referral it is of.
+/// Converts the fields that are specific to the kind of event.
 fn said(view: &View, step: &Referred) -> v1::ReferralChange {
     match step {
         Referred::Requested { origin, need } => v1::ReferralChange {
@@ -76,7 +76,7 @@ fn said(view: &View, step: &Referred) -> v1::ReferralChange {
     }
 }
 
-/// What a step says of an offer.
+/// Converts an event about an offer.
 fn of_offer(view: &View, step: &Referred) -> v1::ReferralChange {
     let about = |kind: Kind, number: u32, service: ServiceId, answer: OfferAnswer| {
         let refusal = match answer {
@@ -121,7 +121,7 @@ fn of_offer(view: &View, step: &Referred) -> v1::ReferralChange {
     }
 }
 
-/// Until when an answer counts: nobody is asked who is told.
+/// Returns the deadline for answering. A notified offer needs no answer, so it has none.
 const fn due(kind: OfferKind, deadline: Moment) -> Moment {
     match kind {
         OfferKind::Notified(_) => Moment::MAX,

@@ -1,4 +1,4 @@
-//! Referrals as messages.
+//! Conversion of referrals to messages.
 
 use crate::convert::{commitment, findings, need, place, request};
 use crate::{names, time, v1};
@@ -8,13 +8,13 @@ use ledger::model::{
     Referral, ReferralId, Row, ServiceClass, ServiceId, Stage, Status, Triage,
 };
 
-/// A referral with all there is to say of it. Its place in the queue is counted, so it takes as
-/// long as the queue before it.
+/// Converts a referral with all its details. Computing the queue position takes time linear in the
+/// number of referrals ahead.
 #[must_use]
 pub fn whole(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
     let passed = found.passed.iter().map(|service| names::service_name(view, *service));
     let position = view.queue_position(id);
-    // In an emergency a nearer one replaces it; until there is one, that is what they have.
+    // In an emergency, a nearer placement replaces the other one. Until then, the patient keeps it.
     let other = || view.placed_elsewhere(id, found).next().map(|(other, _)| other);
     let waits_for = position.and_then(|_| view.held_elsewhere(id).or_else(other));
     v1::Referral {
@@ -29,8 +29,8 @@ pub fn whole(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
     }
 }
 
-/// The beds that wait for the person of a referral for a bed, apart from its own. The one that they
-/// lie in is the one that they are to leave.
+/// For a bed referral, returns the other beds held or booked for the patient. The bed they occupy
+/// is excluded, since it is the one they will leave.
 #[must_use]
 pub fn in_the_way(view: &View, id: ReferralId, found: &Referral) -> Vec<String> {
     let wants_bed =
@@ -45,7 +45,7 @@ pub fn in_the_way(view: &View, id: ReferralId, found: &Referral) -> Vec<String> 
     named.take(ledger::limits::NAMED_COMMITMENTS_MAX).collect()
 }
 
-/// A referral as lists show it: without why, without what is over, and without counting.
+/// Converts a referral for lists, without the decision, ended offers or queue position.
 #[must_use]
 pub fn brief(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
     let owner = owner(found.stage, found.escalated.is_some());
@@ -84,7 +84,8 @@ pub fn brief(view: &View, id: ReferralId, found: &Referral) -> v1::Referral {
     }
 }
 
-/// An open offer as the facility sees it that has to answer: nobody is named in it.
+/// Converts an open offer for the facility that must answer it. The result does not identify the
+/// patient.
 #[must_use]
 pub fn asked(view: &View, id: ReferralId, found: &Referral, offered: &Offer) -> v1::AskedOffer {
     let origin = found.origin.map_or_else(String::new, |id| names::facility_name(view, id));
@@ -98,13 +99,13 @@ pub fn asked(view: &View, id: ReferralId, found: &Referral, offered: &Offer) -> 
     }
 }
 
-/// The name of what a referral lives from at a stage.
+/// Returns the resource name of the hold or booking that backs a referral at a stage.
 #[must_use]
 pub fn lives_from(stage: Stage, id: CommitmentId) -> String {
     names::commitment_name(stage.commitment().unwrap_or(Status::Booked), id)
 }
 
-/// A stage as a message.
+/// Converts a stage to its protobuf enum.
 #[must_use]
 pub const fn stage(stage: Stage) -> v1::ReferralStage {
     match stage {
@@ -122,7 +123,7 @@ pub const fn stage(stage: Stage) -> v1::ReferralStage {
     }
 }
 
-/// Why a referral is over, as a message.
+/// Converts a close reason to its protobuf enum.
 #[must_use]
 pub const fn close_reason(reason: CloseReason) -> v1::CloseReason {
     match reason {
@@ -145,10 +146,11 @@ const fn over(stage: Stage) -> i32 {
     }
 }
 
-/// Whose turn it is: the second column of the table in `ledger::words::Referral`'s file.
+/// Returns the party that must act next. See the second column of the table in the file that
+/// defines `ledger::words::Referral`.
 const fn owner(stage: Stage, escalated: bool) -> v1::ReferralOwner {
     match stage {
-        // What the search did not solve in time is for people to see to.
+        // If the search did not succeed in time, the sender's staff take over.
         Stage::Searching if escalated => v1::ReferralOwner::Sender,
         Stage::Requested | Stage::Accepted | Stage::TransportArranged | Stage::Departed => {
             v1::ReferralOwner::Sender
@@ -174,8 +176,8 @@ fn owner_facility(view: &View, owner: v1::ReferralOwner, found: &Referral) -> Op
     }
 }
 
-/// The facility that receives the patient: where the booking is, or, once they have left, the one
-/// that accepted.
+/// Returns the receiving facility: that of the booking or, after the patient has left, the one that
+/// accepted.
 #[must_use]
 pub fn receiver(view: &View, found: &Referral) -> Option<FacilityId> {
     let booked = found.commitment.and_then(|id| view.commitment(id));
@@ -202,7 +204,7 @@ fn offer(view: &View, offer: &Offer) -> v1::Offer {
     }
 }
 
-/// An offer of a place.
+/// Builds the message for an offer of a place.
 pub(crate) fn offered(
     view: &View,
     service: ServiceId,
@@ -235,7 +237,7 @@ pub(crate) fn offered(
     }
 }
 
-/// What became of an offer, as a message.
+/// Converts an offer's answer to its protobuf enum.
 #[must_use]
 pub const fn answer(answer: OfferAnswer) -> v1::OfferAnswer {
     match answer {
@@ -257,7 +259,7 @@ const fn refusal(answer: OfferAnswer) -> i32 {
     }
 }
 
-/// Why a place was offered and not another.
+/// Converts a routing decision, which explains why one place was offered over others.
 pub(crate) fn decision(view: &View, why: &Decision) -> v1::Decision {
     let exclusions = why.excluded.iter();
     let exclusions = exclusions

@@ -1,4 +1,4 @@
-//! The times of referrals as messages, both ways.
+//! Conversion of referral time limits to and from messages.
 
 use crate::convert::{booking, person};
 use crate::input::{FieldError, Problem};
@@ -6,11 +6,11 @@ use crate::v1;
 use ledger::limits::REFERRAL_INSTITUTIONS_MAX;
 use ledger::model::{Added, ByTriage, InstitutionTimes, Overcapacity, Reach, ReferralTimes};
 
-/// The times of referrals; the usual ones when left out. Whether they can be kept is the ledger's
-/// to say.
+/// Parses the referral time limits, or returns the defaults if unset. The ledger checks whether
+/// they are feasible.
 ///
 /// # Errors
-/// When a field is wrong.
+/// Fails if a field is invalid.
 pub(crate) fn read(given: Option<&v1::ReferralTimes>) -> Result<ReferralTimes, FieldError> {
     let Some(given) = given else {
         return Ok(ReferralTimes::usual());
@@ -80,7 +80,7 @@ fn by_triage(field: &str, given: Option<&v1::TriageSeconds>) -> Result<ByTriage,
     ]))
 }
 
-/// The times of referrals as a message.
+/// Converts the referral time limits to a message.
 pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
     let institutions = times.institutions.iter();
     v1::ReferralTimes {

@@ -1,4 +1,4 @@
-//! Who asks, how urgently, for whom, and under which identity.
+//! Conversions for common request fields: request ID, author, person and triage level.
 
 use crate::input::{FieldError, Problem};
 use crate::limits::PERSON_BYTES;
@@ -7,11 +7,11 @@ use ledger::model::{Author, Basis, Moment, PersonId, PolicyVersion, Role, Triage
 use prost::bytes::Bytes;
 use std::num::NonZeroU128;
 
-/// A request's or stream's UUID. Whether it is of version 7 and of the right age is the ledger's
-/// to say, by the log's moment.
+/// Parses the UUID of a request or stream. The ledger checks its version (7) and its age against
+/// the log's timestamp.
 ///
 /// # Errors
-/// When it is missing or no UUID.
+/// Fails if it is missing or not a UUID.
 pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
     if text.is_empty() {
         return Err(FieldError::new(field, Problem::Missing));
@@ -20,15 +20,15 @@ pub fn uuid(field: &str, text: &str) -> Result<u128, FieldError> {
     parsed.map(|uuid| uuid.as_u128()).map_err(|_| FieldError::new(field, Problem::Uuid))
 }
 
-/// When a request was made, as its UUIDv7 says: what it leaves to the present then means the same
-/// however often it is sent.
+/// Returns a request's creation time from its UUIDv7. Using it as "now" gives every retry the same
+/// defaults.
 #[must_use]
 pub const fn made(uuid: u128) -> Moment {
     Moment::from_micros(uuid_millis(uuid) * 1_000)
 }
 
-/// The identity of one row of a batch that has one request id: the row's number is added to the
-/// random part, so equal batches give equal rows and time stays where it was.
+/// Derives the request ID of one row of a batch by adding the row number to the random part of the
+/// batch's ID. The result is deterministic and keeps the timestamp.
 #[must_use]
 pub const fn row_uuid(batch: u128, row: u32) -> u128 {
     const RANDOM: u128 = (1 << 62) - 1;
@@ -36,10 +36,10 @@ pub const fn row_uuid(batch: u128, row: u32) -> u128 {
     (batch & !RANDOM) | random
 }
 
-/// Who asks; nobody when left out.
+/// Parses the author of a request. Returns `None` if unset.
 ///
 /// # Errors
-/// When the role is none of the published ones.
+/// Fails if the role is undefined.
 pub fn author(given: Option<&v1::Author>) -> Result<Option<Author>, FieldError> {
     given
         .map(|author| {
@@ -52,13 +52,13 @@ pub fn author(given: Option<&v1::Author>) -> Result<Option<Author>, FieldError> 
         .transpose()
 }
 
-/// An author as a message.
+/// Converts an author to a message.
 #[must_use]
 pub fn author_message(author: Author) -> v1::Author {
     v1::Author { principal: author.principal, role: author.role as i32 }
 }
 
-/// An author as people write them: `desk:17`.
+/// Formats an author in its text form, such as `desk:17`.
 #[must_use]
 pub fn author_text(given: &v1::Author) -> String {
     match author(Some(given)) {
@@ -67,16 +67,16 @@ pub fn author_text(given: &v1::Author) -> String {
     }
 }
 
-/// The policy version the sender had in mind.
+/// Converts the policy version that the caller expects.
 #[must_use]
 pub fn policy(given: Option<u32>) -> Option<PolicyVersion> {
     given.map(PolicyVersion)
 }
 
-/// For whom; nobody when empty.
+/// Parses a person ID. Returns `None` if empty.
 ///
 /// # Errors
-/// When it is not 16 bytes, or all of them are zero.
+/// Fails if it is not 16 bytes long or is all zeros.
 pub fn person(field: &str, given: &[u8]) -> Result<Option<PersonId>, FieldError> {
     if given.is_empty() {
         return Ok(None);
@@ -88,16 +88,16 @@ pub fn person(field: &str, given: &[u8]) -> Result<Option<PersonId>, FieldError>
         .ok_or_else(|| FieldError::new(field, Problem::Person { bytes: given.len() }))
 }
 
-/// A person's number as bytes; empty for nobody.
+/// Converts a person ID to bytes, which are empty for `None`.
 #[must_use]
 pub fn person_bytes(person: Option<PersonId>) -> Bytes {
     person.map_or_else(Bytes::new, |person| Bytes::copy_from_slice(&person.0.get().to_be_bytes()))
 }
 
-/// How urgent it is; none when left out.
+/// Parses a triage level. Returns `None` if unset.
 ///
 /// # Errors
-/// When it is none of the published levels.
+/// Fails if the enum value is undefined.
 pub fn triage(field: &str, given: i32) -> Result<Option<Triage>, FieldError> {
     if given == 0 {
         return Ok(None);
@@ -106,7 +106,7 @@ pub fn triage(field: &str, given: i32) -> Result<Option<Triage>, FieldError> {
     level.map(Some).ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
 }
 
-/// A basis as a message.
+/// Converts a legal basis to a message.
 #[must_use]
 pub fn basis_message(basis: &Basis) -> v1::Basis {
     v1::Basis {

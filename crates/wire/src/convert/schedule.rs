@@ -1,4 +1,4 @@
-//! A clinic's hours, from messages and back.
+//! Conversion of a clinic's schedule to and from messages.
 
 use crate::convert::{booking, request};
 use crate::input::{FieldError, Problem};
@@ -11,22 +11,23 @@ use ledger::model::{
     Added, Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text,
 };
 
-/// Days ahead that can be booked where a clinic does not say.
+/// Default booking horizon, in days.
 const HORIZON_DAYS_DEFAULT: u16 = 90;
-/// Days ahead that can be booked at most: a yearly check-up.
+/// Maximum booking horizon, in days; enough for a yearly check-up.
 pub const HORIZON_DAYS_MAX: u16 = 366;
-/// When one more day opens where a clinic does not say: nobody should stay up for midnight.
+/// Default minute of the day at which the next day opens for booking. It is in the morning so that
+/// patients need not stay up until midnight.
 const RELEASE_MINUTE_DEFAULT: u16 = 7 * 60;
 const DAY_MINUTES: u16 = 24 * 60;
-/// The most weeks from one session or visit to the next.
+/// Maximum weeks between two sessions or visits.
 pub const YEAR_WEEKS: u16 = 52;
-/// What stands in a link for the room of an appointment.
+/// The placeholder in a video link for an appointment's room.
 pub const ROOM: &str = "{room}";
 
-/// The hours after a publication.
+/// Returns the schedule that results from applying a publish request to the existing one.
 ///
 /// # Errors
-/// When a field is missing or out of its bounds.
+/// Fails if a field is missing or out of range.
 pub fn published(
     given: &v1::PublishScheduleRequest,
     known: Option<Schedule>,
@@ -57,8 +58,7 @@ fn contact(
     given: &v1::PublishScheduleRequest,
     known: Option<Contact>,
 ) -> Result<Option<Contact>, FieldError> {
-    // The lower half of a UUIDv7 is random, and the same when the request is repeated. A preview
-    // needs none.
+    // The lower half of a UUIDv7 is random, and stable across retries. A preview needs no salt.
     let salt = request::uuid("request_id", &given.request_id).unwrap_or_default() as u64;
     let mut contact = known.unwrap_or(Contact { salt, ..Contact::default() });
     if let Some(link) = &given.video_link {
@@ -89,7 +89,7 @@ fn text(
     Text::new(given).map_err(|error| FieldError::new(field, Problem::Text(error)))
 }
 
-/// The quotas of a shift of so many slots.
+/// Parses the quotas of a shift that has `slots` slots.
 fn quotas(given: v1::Quotas, slots: u16) -> Result<Added<Quotas>, FieldError> {
     let all = [given.walk_in, given.desk, given.app, given.first_visit, given.follow_up];
     let sum: u64 = all.into_iter().map(u64::from).sum();
@@ -101,10 +101,10 @@ fn quotas(given: v1::Quotas, slots: u16) -> Result<Added<Quotas>, FieldError> {
     Ok(Added((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
 }
 
-/// Hours that repeat.
+/// Parses a recurring shift.
 ///
 /// # Errors
-/// When a field is missing or out of its bounds.
+/// Fails if a field is missing or out of range.
 pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
     if given.weekdays.is_empty() {
         return Err(FieldError::new("weekdays", Problem::Missing));
@@ -135,10 +135,11 @@ pub fn shift(given: &v1::Shift) -> Result<Shift, FieldError> {
     })
 }
 
-/// The days and hours of an exception, and its session unless it is a closure.
+/// Parses a schedule exception into its dates and times and, unless it is a closure, its extra
+/// session.
 ///
 /// # Errors
-/// When a field is missing or out of its bounds, or its days are over.
+/// Fails if a field is missing or out of range, or the dates are in the past.
 pub fn exception(
     given: &v1::ScheduleException,
     today: Day,
@@ -199,10 +200,10 @@ fn not_before(field: &str, given: Day, least: Day) -> Result<(), FieldError> {
     Err(FieldError::new(field, Problem::Unfit(texts)))
 }
 
-/// An institution's days of rest, in the order of time.
+/// Parses an institution's public holidays and sorts them by date.
 ///
 /// # Errors
-/// When they are too many, or one lacks its date, name or source.
+/// Fails if there are too many, or one lacks its date, name or source.
 pub fn holidays(given: &v1::Holidays) -> Result<Holidays, FieldError> {
     if given.days.len() > HOLIDAYS_MAX {
         let problem = Problem::Count { given: given.days.len(), max: HOLIDAYS_MAX };
@@ -214,10 +215,10 @@ pub fn holidays(given: &v1::Holidays) -> Result<Holidays, FieldError> {
     Ok(Holidays { days })
 }
 
-/// A day of rest.
+/// Parses a public holiday.
 ///
 /// # Errors
-/// When its date, name or source is missing or wrong.
+/// Fails if its date, name or source is missing or invalid.
 pub fn holiday(given: &v1::Holiday) -> Result<Holiday, FieldError> {
     let said = |field, text: &'_ str| match text {
         "" => Err(FieldError::new(field, Problem::Missing)),
@@ -230,7 +231,7 @@ pub fn holiday(given: &v1::Holiday) -> Result<Holiday, FieldError> {
     })
 }
 
-/// A day of rest as a message.
+/// Converts a public holiday to a message.
 #[must_use]
 pub fn holiday_message(holiday: &Holiday) -> v1::Holiday {
     v1::Holiday {
@@ -240,10 +241,10 @@ pub fn holiday_message(holiday: &Holiday) -> v1::Holiday {
     }
 }
 
-/// A small number within its bounds.
+/// Converts a number to `u16`, checking that it is in `min..=max`.
 ///
 /// # Errors
-/// When it is not.
+/// Fails if it is out of range.
 pub fn within(field: &str, given: impl Into<i64>, min: u16, max: u16) -> Result<u16, FieldError> {
     let given = given.into();
     let problem = Problem::Range { given, min: min.into(), max: max.into() };
@@ -251,10 +252,10 @@ pub fn within(field: &str, given: impl Into<i64>, min: u16, max: u16) -> Result<
     fits.ok_or_else(|| FieldError::new(field, problem))
 }
 
-/// A bit for each of these numbers, which count from 1.
+/// Converts one-based numbers to a bit set.
 ///
 /// # Errors
-/// When one is beyond `max`, which is at most 8.
+/// Fails if a number exceeds `max`, which must be at most 8.
 pub fn bits(field: &str, given: &[impl Into<i64> + Copy], max: u16) -> Result<u8, FieldError> {
     given.iter().try_fold(0, |bits, number| Ok(bits | 1 << (within(field, *number, 1, max)? - 1)))
 }
@@ -263,14 +264,14 @@ fn numbers<T: From<u8>>(bits: u8) -> Vec<T> {
     (0..7_u8).filter(|bit| bits & 1 << bit != 0).map(|bit| T::from(bit + 1)).collect()
 }
 
-/// The days and hours of an extra session.
+/// Returns the dates and times of an extra session.
 #[must_use]
 pub const fn when(extra: &Shift) -> Closure {
     let Shift { first, last, from_minute, until_minute, practitioner, .. } = *extra;
     Closure { first, last, from_minute, until_minute, practitioner }
 }
 
-/// What a clinic said, without what only a calendar knows.
+/// Converts a schedule to a message, leaving the fields that need a calendar unset.
 #[must_use]
 pub fn message(schedule: &Schedule) -> v1::Schedule {
     let exception = |when: Closure, slot_minutes: u16, capacity: u8| v1::ScheduleException {

@@ -1,4 +1,4 @@
-//! Kinds of services.
+//! Conversions for service kinds.
 
 use crate::input::{FieldError, Problem};
 use crate::v1;
@@ -6,10 +6,10 @@ use ledger::model::{Acceptance, Intake};
 use ledger::model::{AgeGroup, BedArea, BedType, ServiceKind, Specialty};
 use v1::service_kind::Kind;
 
-/// A kind of service.
+/// Parses a service kind.
 ///
 /// # Errors
-/// When it is missing, or one of its numbers is none of the published ones.
+/// Fails if it is missing or has an undefined enum value.
 pub fn kind(field: &str, given: Option<&v1::ServiceKind>) -> Result<ServiceKind, FieldError> {
     let missing = || FieldError::new(field, Problem::Missing);
     let given = given.and_then(|kind| kind.kind.as_ref()).ok_or_else(missing)?;
@@ -33,28 +33,28 @@ fn bed_type(given: &v1::BedType) -> Result<BedType, FieldError> {
     })
 }
 
-/// An area of beds.
+/// Parses a bed area.
 ///
 /// # Errors
-/// When it is none of the published ones.
+/// Fails if the enum value is undefined.
 pub fn area(field: &str, given: i32) -> Result<BedArea, FieldError> {
     let area = u8::try_from(given).ok().and_then(BedArea::from_number);
     area.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
 }
 
-/// An age group.
+/// Parses an age group.
 ///
 /// # Errors
-/// When it is none of the published ones.
+/// Fails if the enum value is undefined.
 pub fn age_group(field: &str, given: i32) -> Result<AgeGroup, FieldError> {
     let group = u8::try_from(given).ok().and_then(AgeGroup::from_number);
     group.ok_or_else(|| FieldError::new(field, Problem::Choice { given }))
 }
 
-/// A specialty of the published list.
+/// Parses a specialty.
 ///
 /// # Errors
-/// When it is none of them.
+/// Fails if the enum value is unspecified or undefined.
 pub fn specialty(field: &str, given: i32) -> Result<Specialty, FieldError> {
     let wrong = || FieldError::new(field, Problem::Choice { given });
     match v1::Specialty::try_from(given) {
@@ -63,7 +63,7 @@ pub fn specialty(field: &str, given: i32) -> Result<Specialty, FieldError> {
     }
 }
 
-/// A kind of service as a message.
+/// Converts a service kind to a message.
 #[must_use]
 pub fn kind_message(kind: ServiceKind) -> v1::ServiceKind {
     let kind = match kind {
@@ -80,7 +80,7 @@ pub fn kind_message(kind: ServiceKind) -> v1::ServiceKind {
     v1::ServiceKind { kind: Some(kind) }
 }
 
-/// Whom a service takes in, as a message.
+/// Converts a service's intake rules to a message.
 #[must_use]
 pub const fn intake_message(intake: Intake) -> v1::Intake {
     v1::Intake {

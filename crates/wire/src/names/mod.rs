@@ -1,10 +1,10 @@
-//! Resource names (AIP-122): read from outside, written for outside.
+//! Parsing and formatting of resource names (AIP-122).
 //!
-//! | name | of |
+//! | name | resource |
 //! |---|---|
 //! | `institutions/{code}` | an institution |
 //! | `facilities/{clues}` | a facility, by any of its codes |
-//! | `facilities/{clues}/services/{code}` | a service; as a place, a bed of it |
+//! | `facilities/{clues}/services/{code}` | a service; as a place, one of its beds |
 //! | `facilities/{clues}/slots/{agenda}-{index}` | a slot |
 //! | `holds/{id}`, `bookings/{id}` | a hold, a booking |
 //! | `referrals/{id}` | a referral |
@@ -25,30 +25,30 @@ const COMMITMENT: &str = "bookings/{id} or holds/{id}";
 const REFERRAL: &str = "referrals/{id}";
 const INSTITUTION: &str = "institutions/{code}";
 
-/// The code in a facility's name.
+/// Extracts the CLUES from a facility name.
 ///
 /// # Errors
-/// When it has another form.
+/// Fails if the name is malformed.
 pub fn clues(field: &str, name: &str) -> Result<Clues, FieldError> {
     let code = name.strip_prefix("facilities/").filter(|code| !code.contains('/'));
     let code = code.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: FACILITY }))?;
     Clues::parse(code).map_err(|error| FieldError::new(field, Problem::Clues(error)))
 }
 
-/// The facility of a name.
+/// Resolves a facility name.
 ///
 /// # Errors
-/// When the name has another form, or leads nowhere.
+/// Fails if the name is malformed or unknown.
 pub fn facility(view: &View, field: &str, name: &str) -> Result<FacilityId, InputError> {
     let clues = clues(field, name)?;
     view.resolve(&clues).ok_or_else(|| InputError::unknown(field, name, Refusal::UnknownFacility))
 }
 
-/// The facility of a name that is to be merged into another, or was: its code leads to the survivor
-/// by then, and who repeats the request still means the record that was given up.
+/// Resolves the name of a facility that is being, or has been, merged into `into`. After the merge
+/// its code resolves to the survivor, but a retried request still refers to the retired record.
 ///
 /// # Errors
-/// As [`facility`].
+/// Same as [`facility`].
 pub fn merged(
     view: &View,
     field: &str,
@@ -64,10 +64,10 @@ pub fn merged(
     Ok(former.map_or(found, |(id, _)| id))
 }
 
-/// The service of a name.
+/// Resolves a service name.
 ///
 /// # Errors
-/// When the name has another form, or leads nowhere.
+/// Fails if the name is malformed or unknown.
 pub fn service(view: &View, field: &str, name: &str) -> Result<ServiceId, InputError> {
     let parts = name.split_once("/services/");
     let (facility_name, code) =
@@ -80,10 +80,10 @@ pub fn service(view: &View, field: &str, name: &str) -> Result<ServiceId, InputE
         .ok_or_else(|| InputError::unknown(field, name, Refusal::UnknownService))
 }
 
-/// The place of a name: a bed of a service, or a slot.
+/// Resolves a place name: a bed of a service, or a slot.
 ///
 /// # Errors
-/// When the name has another form, or leads nowhere.
+/// Fails if the name is malformed or unknown.
 pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> {
     if name.contains("/services/") {
         return service(view, field, name).map(Place::Bed);
@@ -94,8 +94,8 @@ pub fn place(view: &View, field: &str, name: &str) -> Result<Place, InputError> 
     let id = facility(view, field, facility_name)?;
     let slot = slot_numbers(numbers)
         .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: SLOT }))?;
-    // An agenda that is not known here is over, or new: the ledger says, and takes the next place
-    // of a list.
+    // An agenda missing from this view may be past or newer than the view. The ledger decides, and
+    // moves on to the next candidate.
     let service = view.agenda(slot.agenda).and_then(|agenda| view.service(agenda.service));
     if service.is_some_and(|service| service.facility != id) {
         return Err(InputError::unknown(field, name, Refusal::UnknownAgenda));
@@ -108,7 +108,7 @@ fn slot_numbers(text: &str) -> Option<SlotId> {
     Some(SlotId { agenda: AgendaId(digits(agenda)?), index: digits(index)? })
 }
 
-/// A number of plain digits: no sign, no space.
+/// Parses a number that consists of digits only, without sign or spaces.
 fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
     if !text.bytes().all(|b| b.is_ascii_digit()) {
         return None;
@@ -116,10 +116,10 @@ fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
     text.parse().ok()
 }
 
-/// The number in a hold's or a booking's name.
+/// Extracts the ID from a hold or booking name.
 ///
 /// # Errors
-/// When it has another form.
+/// Fails if the name is malformed.
 pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
     let number = name.strip_prefix("bookings/").or_else(|| name.strip_prefix("holds/"));
     number
@@ -128,19 +128,19 @@ pub fn commitment(field: &str, name: &str) -> Result<CommitmentId, FieldError> {
         .ok_or_else(|| FieldError::new(field, Problem::Name { pattern: COMMITMENT }))
 }
 
-/// The number in a referral's name.
+/// Extracts the ID from a referral name.
 ///
 /// # Errors
-/// When it has another form.
+/// Fails if the name is malformed.
 pub fn referral(field: &str, name: &str) -> Result<ReferralId, FieldError> {
     let number = name.strip_prefix("referrals/").and_then(digits).map(ReferralId);
     number.ok_or_else(|| FieldError::new(field, Problem::Name { pattern: REFERRAL }))
 }
 
-/// The code in an institution's name.
+/// Extracts the code from an institution name.
 ///
 /// # Errors
-/// When it has another form.
+/// Fails if the name is malformed.
 pub fn institution(field: &str, name: &str) -> Result<InstitutionCode, FieldError> {
     let code = name.strip_prefix("institutions/");
     let code =
@@ -148,20 +148,20 @@ pub fn institution(field: &str, name: &str) -> Result<InstitutionCode, FieldErro
     InstitutionCode::parse(code).ok_or_else(|| FieldError::new(field, Problem::Institution))
 }
 
-/// An institution's name.
+/// Returns an institution's resource name.
 #[must_use]
 pub fn institution_name(code: InstitutionCode) -> String {
     format!("institutions/{code}")
 }
 
-/// A facility's name; empty for one that is not there.
+/// Returns a facility's resource name, or an empty string if it is unknown.
 #[must_use]
 pub fn facility_name(view: &View, id: FacilityId) -> String {
     let clues = view.facility(id).map(|facility| facility.clues.as_str());
     clues.map_or_else(String::new, |clues| ["facilities/", clues].concat())
 }
 
-/// A service's name; empty for one that is not there.
+/// Returns a service's resource name, or an empty string if it is unknown.
 #[must_use]
 pub fn service_name(view: &View, id: ServiceId) -> String {
     let Some(service) = view.service(id) else {
@@ -173,7 +173,7 @@ pub fn service_name(view: &View, id: ServiceId) -> String {
     name
 }
 
-/// A place's name; empty for one that is not there (any more).
+/// Returns a place's resource name, or an empty string if it is unknown or has been evicted.
 #[must_use]
 pub fn place_name(view: &View, place: Place) -> String {
     match place {
@@ -187,7 +187,7 @@ pub fn place_name(view: &View, place: Place) -> String {
     }
 }
 
-/// The name of a hold or booking.
+/// Returns the resource name of a hold or booking, depending on its status.
 #[must_use]
 pub fn commitment_name(status: Status, id: CommitmentId) -> String {
     use ledger::model::Ending;
@@ -195,19 +195,19 @@ pub fn commitment_name(status: Status, id: CommitmentId) -> String {
     if hold { hold_name(id) } else { booking_name(id) }
 }
 
-/// The name of a hold.
+/// Returns a hold's resource name.
 #[must_use]
 pub fn hold_name(id: CommitmentId) -> String {
     format!("holds/{id}")
 }
 
-/// The name of a booking.
+/// Returns a booking's resource name.
 #[must_use]
 pub fn booking_name(id: CommitmentId) -> String {
     format!("bookings/{id}")
 }
 
-/// The name of a referral.
+/// Returns a referral's resource name.
 #[must_use]
 pub fn referral_name(id: ReferralId) -> String {
     format!("referrals/{id}")
@@ -216,7 +216,7 @@ pub fn referral_name(id: ReferralId) -> String {
 #[cfg(test)]
 pub(crate) mod tests;
 
-/// The end of a resource name: the code of `facilities/{code}`.
+/// Returns the last segment of a resource name, such as the code in `facilities/{code}`.
 #[must_use]
 pub fn code(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)

@@ -1,4 +1,4 @@
-//! Names are read as they are written, and refused with the form they should have.
+//! Tests that resource names round-trip, and that errors state the expected pattern.
 
 use crate::convert::place;
 use crate::input::{FieldError, InputError, Problem};
@@ -11,8 +11,8 @@ use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService}
 use ledger::{Act, Command, Ledger, Outcome, Refusal};
 use proptest::prelude::*;
 
-/// A ledger with facility 0, its ward (service 0), its room (service 1) and an agenda of ten slots
-/// there (agenda 0), and facility 1 with nothing.
+/// Builds a ledger with two facilities. Facility 0 has a ward (service 0) and a consulting room
+/// (service 1) with ten slots (agenda 0). Facility 1 is empty.
 pub(crate) fn ledger() -> Ledger {
     let mut ledger = Ledger::new(1);
     let code = InstitutionCode::parse("IMB").expect("three letters");
@@ -83,7 +83,7 @@ fn wrong_places_say_what_is_wrong() {
     check(name, unknown("facilities/OCIMB000034", Refusal::UnknownFacility));
     let name = "facilities/OCIMB000022/services/ward";
     check(name, unknown(name, Refusal::UnknownService));
-    // Of an agenda that is not known here the ledger knows more.
+    // An agenda missing from the view is left for the ledger to check.
     let new = Place::Slot(SlotId { agenda: AgendaId(7), index: 0 });
     assert_eq!(names::place(&view, "name", "facilities/OCIMB000010/slots/7-0"), Ok(new));
     let name = "facilities/OCIMB000022/slots/0-0";

@@ -1,4 +1,4 @@
-//! Refusals as published reasons, and what is told beside them.
+//! Conversion of ledger rejections to public error reasons and their metadata.
 
 use crate::convert::{person, referral_message};
 use crate::v1::{self, ErrorReason};
@@ -14,36 +14,37 @@ use ledger::{Bound, Refusal};
 /// The domain of every [`ErrorReason`] in a google.rpc.ErrorInfo.
 pub const DOMAIN: &str = "cupo.mx";
 
-/// The published reason of a refusal: it has the same number.
+/// Returns the public reason for a rejection. Both have the same number.
 #[must_use]
 pub fn of(refusal: &Refusal) -> ErrorReason {
     ErrorReason::try_from(i32::from(refusal.number())).unwrap_or(ErrorReason::Internal)
 }
 
-/// What there is to say of a reason.
+/// Returns a reason's entry in the error catalogue.
 #[must_use]
 pub fn row(reason: ErrorReason) -> &'static Reason {
     Reason::of(reason.into())
 }
 
-/// A reason as ErrorInfo carries it: its name without the prefix.
+/// Returns a reason's name as used in ErrorInfo, without the prefix.
 #[must_use]
 pub fn name(reason: ErrorReason) -> &'static str {
     short(reason.as_str_name(), "ERROR_REASON_")
 }
 
-/// The reason of an ErrorInfo; `None` for a name that is not published (yet).
+/// Parses the reason of an ErrorInfo. Returns `None` for a name unknown to this version.
 #[must_use]
 pub fn from_name(name: &str) -> Option<ErrorReason> {
     ErrorReason::from_str_name(&format!("ERROR_REASON_{name}"))
 }
 
-/// Makes [`metadata`] of the ledger's list: each field is told under its own name.
+/// Generates [`metadata`] from the ledger's list of rejections. Each field becomes a key of the
+/// same name.
 macro_rules! metadata {
     (pub enum Refusal { $($(#[$_about:meta])* $_number:literal $name:ident
         $({ $($(#[$_which:meta])* $_key:literal $_mode:ident $field:ident: $_type:ty,)* })?,
     )* }) => {
-        /// What is told beside a refusal, by the keys its reason's description names.
+        /// Returns a rejection's metadata, under the keys documented for its reason.
         #[must_use]
         pub fn metadata(refusal: &Refusal) -> Facts {
             let mut facts = Facts::new();
@@ -52,7 +53,8 @@ macro_rules! metadata {
                     $($(facts.extend($field.told().map(|told| (key(stringify!($field)), told)));)*)?
                 })*
             }
-            // The number proves that a hold is somebody's: who has a wrong one is not told it.
+            // The fencing token proves ownership of a hold, so never reveal it to a caller with a
+            // wrong one.
             if matches!(refusal, Refusal::FencingMismatch { .. }) {
                 facts.clear();
             }
@@ -66,7 +68,7 @@ macro_rules! metadata {
 }
 ledger::refusals!(metadata);
 
-/// `accounted_through` as `accountedThrough`.
+/// Converts snake case to camel case: `accounted_through` becomes `accountedThrough`.
 fn key(field: &str) -> String {
     let mut words = field.split('_');
     let first = words.next().unwrap_or_default().to_owned();
@@ -77,7 +79,7 @@ fn short(name: &'static str, prefix: &str) -> &'static str {
     name.trim_start_matches(prefix)
 }
 
-/// A value as metadata have it; none where there is nothing to tell.
+/// Formats a value for error metadata. `None` omits the key.
 trait Told {
     fn told(&self) -> Option<String>;
 }
@@ -128,7 +130,7 @@ impl Told for Option<CommitmentId> {
     }
 }
 
-/// A bound's name in metadata.
+/// Returns a limit's name as used in metadata.
 fn bound_name(bound: Bound) -> String {
     match bound {
         Bound::ReportSequence => "sequence".to_owned(),

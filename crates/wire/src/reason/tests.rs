@@ -1,4 +1,5 @@
-//! Every refusal has its own published reason under its own number, and a row that says what it is.
+//! Tests that every rejection has a public reason with the same number and an entry in the error
+//! catalogue.
 
 use crate::reason::{self, of};
 use crate::v1::ErrorReason;
@@ -12,7 +13,7 @@ use ledger::model::{
 use ledger::{Bound, Refusal};
 use std::collections::BTreeSet;
 
-/// A value of a field, another one for each field of a refusal.
+/// Produces a sample value that differs for each field of a rejection.
 trait Sample {
     fn sample(number: u8) -> Self;
 }
@@ -88,7 +89,7 @@ fn refusals_reasons_and_rows_are_one_to_one() {
     assert_eq!(reason::from_name("NO_SUCH_REASON"), None);
 }
 
-/// What callers of an earlier release saw stays: numbers, names, status codes and exit statuses.
+/// Numbers, names, status codes and exit statuses of released reasons must not change.
 #[test]
 fn what_was_released_stays() {
     let rows = Reason::all()
@@ -96,7 +97,7 @@ fn what_was_released_stays() {
     insta::assert_snapshot!(rows.collect::<Vec<_>>().join("\n"));
 }
 
-/// What each reason's description promises beside it is there.
+/// The metadata documented for each reason is present.
 #[test]
 fn metadata_is_what_the_description_says() {
     let with: Vec<_> = refusals()

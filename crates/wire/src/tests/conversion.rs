@@ -1,4 +1,4 @@
-//! Whatever message comes, a conversion ends in a ledger word or a named field.
+//! Property tests: every message converts to a ledger value or to an error that names a field.
 
 use crate::convert::{
     agenda, booking, bulk, capacity, catalogue, person, policy, referral, request, service,
@@ -17,7 +17,7 @@ use std::sync::LazyLock;
 static POOL: LazyLock<DescriptorPool> =
     LazyLock::new(|| DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("the build wrote it"));
 
-/// Random choices from a seed (SplitMix64).
+/// A seeded random generator (SplitMix64).
 struct Dice(u64);
 
 impl Dice {
@@ -32,7 +32,7 @@ impl Dice {
         self.roll() % bound
     }
 
-    /// Small and large numbers alike.
+    /// Returns a number of random magnitude.
     fn number(&mut self) -> u64 {
         let shift = self.below(64);
         self.roll() >> shift
@@ -102,7 +102,7 @@ impl Dice {
     }
 }
 
-/// A random message of a type.
+/// Generates a random message of type `T`.
 fn random<T: Message + Default>(seed: u64) -> T {
     let name = std::any::type_name::<T>().rsplit("::").next().expect("a type has a name");
     let descriptor = POOL.get_message_by_name(&format!("cupo.v1.{name}"));
@@ -111,7 +111,8 @@ fn random<T: Message + Default>(seed: u64) -> T {
     T::decode(dynamic.encode_to_vec().as_slice()).expect("equal descriptors read each other")
 }
 
-/// An error names a field of the message and says what to do in both languages.
+/// Checks that an error names a field and has a message in both languages. Returns whether the
+/// conversion succeeded.
 fn judge<T>(result: Result<T, impl Into<InputError>>) -> bool {
     match result.map_err(Into::into) {
         Ok(_) => true,
@@ -127,7 +128,7 @@ fn judge<T>(result: Result<T, impl Into<InputError>>) -> bool {
     }
 }
 
-/// Converts a random message of every kind that is asked, and counts what was taken.
+/// Converts one random message of each request type and returns how many were accepted.
 fn convert(view: &View, seed: u64) -> usize {
     let taken = [
         judge(booking::hold(view, &random(seed))),
@@ -198,7 +199,7 @@ proptest! {
     }
 }
 
-/// The random messages are not all refused: the property would say little.
+/// Guards against a vacuous property test in which every message is rejected.
 #[test]
 fn many_random_messages_are_taken() {
     let view = ledger();

@@ -1,4 +1,4 @@
-//! What must hold of every public message and service (AIP 122, 131–136, 155, 158; buf's STANDARD
+//! Style checks for all public messages and services (AIP 122, 131–136, 155, 158; buf's STANDARD
 //! and COMMENTS).
 
 use crate::v1::FILE_DESCRIPTOR_SET;
@@ -37,12 +37,13 @@ fn is_stream(method: &MethodDescriptor) -> bool {
     method.is_server_streaming()
 }
 
-/// It looks at what it is given and at nothing of the cluster's.
+/// Returns whether the method depends only on its request, not on cluster state.
 fn is_pure(method: &MethodDescriptor) -> bool {
     method.name().starts_with("Suggest") || ["GetCaller", "GetSignInPage"].contains(&method.name())
 }
 
-/// Membership is idempotent by what it asks for.
+/// Returns whether the method belongs to the cluster service, whose membership changes are
+/// naturally idempotent.
 fn is_of_cluster(method: &MethodDescriptor) -> bool {
     method.parent_service().name() == "ClusterService"
 }
@@ -67,7 +68,7 @@ fn every_changing_request_is_identified_and_says_who_asks() {
     }
 }
 
-/// By which it is called without gRPC; only who streams needs that.
+/// The path allows calls without gRPC. Only client-streaming methods require gRPC.
 #[test]
 fn every_method_has_a_path() {
     let http = pool().get_extension_by_name("google.api.http").expect("it is declared");
@@ -140,9 +141,9 @@ fn upper_snake(name: &str) -> String {
     snake
 }
 
-/// No field may carry what identifies a person, but those that end at the edge: an identifier
-/// becomes a token there, and a year of birth is judged and forgotten. A facility's telephone is
-/// nobody's own.
+/// No field may carry identifying data, except those that never pass the gateway: it turns an
+/// identifier into a token, and checks and discards a year of birth. A facility's telephone number
+/// is not personal data.
 #[test]
 fn nothing_is_named_after_an_identity() {
     const ALLOWED: [&str; 7] = [
@@ -180,7 +181,7 @@ fn everything_has_a_comment() {
     assert!(commented > 700, "only {commented} were looked at");
 }
 
-/// Where messages, fields, enums, values, services and methods stand in a file.
+/// Returns the source-info paths of a file's messages, fields, enums, values, services and methods.
 fn paths(file: &FileDescriptorProto) -> Vec<Vec<i32>> {
     const MESSAGE: i32 = 4;
     const ENUM: i32 = 5;
@@ -209,7 +210,7 @@ fn message_paths(paths: &mut Vec<Vec<i32>>, own: Vec<i32>, message: &prost_types
         return;
     }
     paths.extend((0..).zip(&message.field).map(|(at, _)| under(FIELD, at)));
-    // An optional field is its own oneof, which nobody wrote.
+    // Skip the synthetic oneof that protobuf generates for each optional field.
     let written = |at: i32| {
         let mut fields = message.field.iter().filter(|field| field.oneof_index == Some(at));
         fields.any(|field| !field.proto3_optional())

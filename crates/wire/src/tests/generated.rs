@@ -1,13 +1,13 @@
-//! The generated code is what `proto/` says today.
+//! Checks that the generated code is up to date with `proto/`.
 //!
-//! `CUPO_GENERATE=1 cargo test -p wire generated` writes it anew after a change there.
+//! Run `CUPO_GENERATE=1 cargo test -p wire generated` to regenerate it after a change.
 
 use prost::Message;
 use prost_reflect::{DescriptorPool, DynamicMessage, Value};
 use prost_types::FileDescriptorSet;
 use std::path::{Path, PathBuf};
 
-/// Generates `cupo.v1.rs`, `cupo.internal.v1.rs` and the descriptors that reflection shows.
+/// Generates `cupo.v1.rs`, `cupo.internal.v1.rs` and the descriptors for reflection.
 fn generate(into: &Path) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../proto");
     let mut public: Vec<PathBuf> = std::fs::read_dir(root.join("cupo/v1"))
@@ -19,20 +19,20 @@ fn generate(into: &Path) {
         let mut compiler = protox::Compiler::new([&root]).expect("proto/ is a root");
         compiler.include_imports(true).include_source_info(true);
         compiler.open_files(files).unwrap_or_else(|error| panic!("{error:?}"));
-        // Only so are the options kept that say how a method is called by HTTP.
+        // Only the encoded form preserves the HTTP annotations of methods.
         compiler.encode_file_descriptor_set()
     };
     let public = commented(&compile(&public));
     std::fs::write(into.join("cupo.v1.bin"), &public).expect("the folder can be written");
     std::fs::write(into.join("changing.rs"), changing(&public)).expect("the folder can be written");
-    // The peers' messages are no part of what reflection shows.
+    // Peer messages are not exposed through reflection.
     let peers = compile(&[root.join("cupo/internal/v1/peer.proto")]);
     for bytes in [public, peers] {
         let mut set = FileDescriptorSet::decode(bytes.as_slice()).expect("it was just compiled");
-        // Options are read from the descriptors, and comments stand in `proto/`.
+        // Options are read from the descriptors, and comments stay in `proto/`.
         set.file.retain(|file| file.package() != "google.api");
         set.file.iter_mut().for_each(|file| file.source_code_info = None);
-        // Maps are ordered, so that equal messages have equal bytes; what is opaque is not copied.
+        // Ordered maps make the encoding deterministic, and `Bytes` avoids copying opaque fields.
         let messages = tonic_prost_build::configure().btree_map(".").bytes(".");
         let messages = messages.emit_rerun_if_changed(false).out_dir(into);
         messages.compile_fds(set).expect("descriptors make code");
@@ -45,8 +45,8 @@ fn generate(into: &Path) {
     rewrite("cupo.internal.v1.rs", unboxed);
 }
 
-/// The same code, whose services are implemented by plain `async fn`. Under the bounds that
-/// `async_trait` adds, the compiler proves anew for each method that the whole replica is `Send`.
+/// Rewrites service traits so that plain `async fn` implements them. With the bounds that
+/// `async_trait` adds, the compiler proves again for every method that the whole replica is `Send`.
 fn unboxed(code: &str) -> String {
     let mut parts = code.split("    #[async_trait]\n");
     let mut made = parts.next().unwrap_or_default().to_owned();
@@ -61,7 +61,7 @@ fn unboxed(code: &str) -> String {
     made
 }
 
-/// The same code, whose unary calls go through `unary.rs`.
+/// Rewrites unary calls to go through `unary.rs`.
 fn as_bytes(code: &str) -> String {
     const CODEC: &str = "tonic_prost::ProstCodec::default()";
     const CLIENT: &str = "crate::unary::answer(self.inner.unary(req.map(crate::unary::encoded), \
@@ -78,7 +78,7 @@ fn as_bytes(code: &str) -> String {
     made
 }
 
-/// The list of requests that change something.
+/// Generates the list of mutating requests.
 fn changing(set: &[u8]) -> String {
     let pool = DescriptorPool::decode(set).expect("it was just compiled");
     let fields = ["request_id", "author", "policy_version"];
@@ -88,8 +88,8 @@ fn changing(set: &[u8]) -> String {
     format!("// This file is @generated from proto/.\nchanging! {{\n{names}}}\n")
 }
 
-/// The same descriptors with comments alone: reflection shows them; where each name stands nobody
-/// asks.
+/// Removes source locations that have no comment. Reflection shows comments but does not need
+/// positions.
 fn commented(set: &[u8]) -> Vec<u8> {
     let kind = DescriptorPool::global().get_message_by_name("google.protobuf.FileDescriptorSet");
     let mut set = DynamicMessage::decode(kind.expect("it is well known"), set).expect("a set");

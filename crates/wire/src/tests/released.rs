@@ -1,8 +1,7 @@
-//! A program that was written against a release works with every later one: what a release
-//! published is still there under the same number, name and type. Only additions pass, as `buf
-//! breaking` has it under FILE and WIRE_JSON.
+//! Backward compatibility check: everything in a released API must keep its number, name and type.
+//! Only additions are allowed, as with `buf breaking` under FILE and WIRE_JSON.
 //!
-//! `CUPO_RELEASE=1 cargo test -p wire released` takes today's messages as released ones.
+//! Run `CUPO_RELEASE=1 cargo test -p wire released_api` to record the current messages as released.
 
 use crate::v1::FILE_DESCRIPTOR_SET;
 use prost::Message;
@@ -38,7 +37,7 @@ fn release(mut today: FileDescriptorSet) {
     std::fs::write(kept, today.encode_to_vec()).expect("the folder can be written");
 }
 
-/// What was published before and is gone or something else now, a line each.
+/// Returns one line for each released item that was removed or changed.
 fn broken(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
     let now = published(now);
     let differs = |(name, was): (String, String)| match now.get(&name) {
@@ -49,7 +48,7 @@ fn broken(before: &FileDescriptorSet, now: &FileDescriptorSet) -> Vec<String> {
     published(before).into_iter().filter_map(differs).collect()
 }
 
-/// All that somebody may rely on, by what must stay the same to find it.
+/// Returns every item that clients may rely on, keyed by its stable identity.
 fn published(set: &FileDescriptorSet) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     for file in set.file.iter().filter(|file| file.package() == PACKAGE) {
@@ -110,7 +109,7 @@ fn add_enum(
     all.insert(name, format!("an enum in {file}"));
 }
 
-/// A field's name, also in JSON, its type, how often it comes, and beside which others.
+/// Describes a field: name, JSON name, type, cardinality and oneof.
 fn described(message: &DescriptorProto, field: &FieldDescriptorProto) -> String {
     let label = match field.label() {
         Label::Repeated => "repeated ",
@@ -141,7 +140,7 @@ fn signature(method: &MethodDescriptorProto) -> String {
     )
 }
 
-/// The check itself is checked: each of these changes would break somebody, and is named.
+/// Tests the checker itself: each of these breaking changes must be reported.
 #[test]
 fn every_breaking_change_is_found() {
     type Change = fn(&mut FileDescriptorSet);

@@ -1,4 +1,5 @@
-//! Who asks on which day: draws from the volumes and the shapes, each day from its own stream.
+//! Generates each day's patients from the volumes and distributions, with one random stream per
+//! day.
 
 use super::shapes::{
     ADMISSION_DAYS, ADMISSION_HOURS, ADMISSION_TRIAGE, ADMISSIONS, VISIT_DAYS, VISIT_HOURS,
@@ -11,16 +12,16 @@ use calendar::Zone;
 use ledger::model::{InstitutionCode, Moment, ServiceKind, Specialty, Triage};
 use synthetic::{Chance, Establishment};
 
-/// Admissions of a day in the sector.
+/// Nationwide admissions per day.
 const ADMISSIONS_A_DAY: u64 = 16_000;
 
-/// Beds for which that many are admitted. Assumed.
+/// The nationwide number of beds behind those admissions. Assumed.
 const BEDS: u64 = 120_000;
 
-/// Visits to specialists of a day: 29.2 and 6 million a year.
+/// Specialist visits per day: 29.2 million plus 6 million a year.
 const VISITS_A_DAY: u64 = 96_000;
 
-/// How much is asked for, and where.
+/// The demand model: volumes and their origins.
 pub struct Volumes {
     seed: u64,
     scale_permille: u64,
@@ -28,11 +29,11 @@ pub struct Volumes {
     surges: Vec<Surge>,
     places: Vec<Place>,
     specialties: Vec<Specialty>,
-    /// Beds of the nation.
+    /// Total number of beds in the country.
     pub beds: u64,
 }
 
-/// An establishment where places are asked for.
+/// A facility at which demand arises.
 #[derive(Clone, Copy)]
 struct Place {
     home: InstitutionCode,
@@ -41,7 +42,7 @@ struct Place {
     beds: u32,
 }
 
-/// What is drawn for a day, and how.
+/// The parameters of one kind of demand on one day.
 #[derive(Clone, Copy)]
 struct Kind<'a> {
     expected: u64,
@@ -82,17 +83,17 @@ impl Volumes {
         }
     }
 
-    /// Admissions of a mean day.
+    /// Returns the mean number of admissions per day.
     pub fn admissions_a_day(&self) -> u64 {
         ADMISSIONS_A_DAY * self.beds * self.scale_permille / (BEDS * 1_000)
     }
 
-    /// Requests for visits of a mean day.
+    /// Returns the mean number of visit requests per day.
     pub fn visits_a_day(&self) -> u64 {
         VISITS_A_DAY * self.beds * self.scale_permille / (BEDS * 1_000)
     }
 
-    /// What an establishment weighs on a day: its own weight, more in a surge.
+    /// Returns each facility's weight on a day, increased during a surge.
     fn weights(&self, day: u32, weight: impl Fn(&Place) -> u32) -> Vec<u32> {
         let all = self.places.iter().map(|place| {
             let surges = self.surges.iter().filter(|surge| {
@@ -105,7 +106,7 @@ impl Volumes {
         all.collect()
     }
 
-    /// How many ask: around what is expected, by tossing a coin for each of twice as many.
+    /// Samples the number of patients, from a binomial distribution around the expected value.
     fn drawn(&self, chance: &mut Chance, kind: &Kind<'_>, usual: u64) -> u64 {
         let weight: u64 = kind.weights.iter().map(|weight| u64::from(*weight)).sum();
         let expected = (kind.expected * weight).checked_div(usual).unwrap_or(0);

@@ -1,5 +1,5 @@
-//! A scenario of the synthetic nation: how many ask for what, when and where, from the volumes that
-//! were published and the shapes that are assumed.
+//! Builds a scenario for the synthetic country. Demand by kind, time and place follows published
+//! volumes and assumed distributions.
 
 mod demand;
 mod shapes;
@@ -12,41 +12,42 @@ use ledger::model::{Moment, ServiceKind, Specialty};
 use std::collections::BTreeSet;
 use synthetic::{Chance, Establishment, Nation};
 
-/// What is drilled.
+/// The parameters of a synthetic scenario.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// What everything is drawn from.
+    /// The RNG seed.
     pub seed: u64,
-    /// Establishments of the nation, those of institutions that do not exchange included.
+    /// Number of facilities, including those of institutions outside the exchange.
     pub facilities: u32,
-    /// Days that are counted.
+    /// Number of days counted in the results.
     pub days: u32,
-    /// How much is asked for, in thousandths of what is usual.
+    /// Demand, in thousandths of the usual volume.
     pub scale_permille: u32,
-    /// More patients than usual; days count from the first that is counted.
+    /// Demand surges. Their days are relative to the first counted day.
     pub surges: Vec<Surge>,
-    /// Facilities that close, by CLUES, with the day.
+    /// Facilities that close: the CLUES and the day.
     pub closures: Vec<(String, u32)>,
 }
 
-/// Days that are lived through before any is counted: until it shows no more how beds were filled.
+/// Days simulated before counting starts, so that the initial occupancy no longer affects the
+/// results.
 const WARM_UP_DAYS: u32 = 3;
 
-/// Of a thousand beds so many are taken when it begins.
+/// Beds occupied at the start, per thousand.
 const FORMER_PERMILLE: u32 = 520;
 
-/// The stream of chance that fills beds; those of days count from 0.
+/// The random stream for the initial occupancy. Streams from 0 up belong to the days.
 const FORMER_STREAM: u64 = u64::MAX;
 
-/// Monday, 1 March 2027: booking and exchange between institutions begin in that year.
+/// Returns Monday, 1 March 2027. Booking and exchange between institutions start in that year.
 fn first_day() -> LocalDate {
     LocalDate::new(2027, 3, 1).expect("a date")
 }
 
-/// The scenario of these options.
+/// Builds the scenario.
 ///
 /// # Errors
-/// What is wrong with them: a state or a code that there is not.
+/// Fails if a closure names an unknown facility.
 pub fn scenario(options: &Options) -> Result<Scenario, String> {
     let nation = Nation { seed: options.seed, facilities: options.facilities };
     let establishments: Vec<Establishment> = nation.establishments().filter_map(within).collect();
@@ -85,14 +86,15 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     })
 }
 
-/// The state with these two letters, by INEGI's number.
+/// Returns the INEGI number of the state with this two-letter code.
 #[must_use]
 pub fn state_of_letters(letters: &str) -> Option<u8> {
     let found = STATES.iter().position(|state| state.letters == letters);
     found.and_then(|found| u8::try_from(found + 1).ok())
 }
 
-/// An establishment under the service that it belongs to, if it is one of the three's.
+/// Assigns a facility to its parent institution. Returns `None` if that is not one of the three in
+/// the exchange.
 fn within(mut one: Establishment) -> Option<Establishment> {
     let institution = belongs_to(one.record.profile.institution.as_str())?;
     one.record.profile.institution = institution;
@@ -119,7 +121,7 @@ fn former(seed: u64, establishments: &[Establishment]) -> Vec<Former> {
     former
 }
 
-/// The specialties that hospitals of this nation see patients for.
+/// Returns the outpatient specialties that the country's hospitals offer.
 fn specialties(establishments: &[Establishment]) -> Vec<Specialty> {
     let hospitals = establishments
         .iter()
@@ -181,7 +183,7 @@ fn assumptions(options: &Options, volumes: &Volumes) -> Vec<Assumption> {
     all
 }
 
-/// Seconds since midnight UTC of a local second of the day at a zone, on the day of `now`.
+/// Converts a local second of the day to a UTC second of the day, using the zone's offset at `now`.
 fn utc_second(zone: Zone, now: Moment, local: u32) -> u64 {
     let ahead = i64::from(zone.local(now).offset_seconds);
     (i64::from(local) - ahead).rem_euclid(86_400).unsigned_abs()

@@ -1,41 +1,41 @@
-//! The shapes of demand: hours, days of the week, urgency, kinds of beds and stays. Each table says
-//! where it is from.
+//! Demand distributions by hour, weekday, urgency and kind of bed, and lengths of stay. Each table
+//! states its source.
 
 use crate::capacity::scenario::Assumption;
 use ledger::model::{AgeGroup, BedArea, Triage};
 
-/// By hour of the local day, how many in a thousand are admitted: emergencies all day, planned
-/// admissions in the morning. Assumed.
+/// Admissions per thousand, by local hour: emergencies all day, planned admissions in the morning.
+/// Assumed.
 pub const ADMISSION_HOURS: [u32; 24] = [
     25, 20, 18, 16, 16, 18, 26, 40, 56, 62, 64, 62, 60, 57, 54, 52, 51, 50, 49, 48, 46, 42, 37, 31,
 ];
 
-/// By hour of the local day, how many in a thousand ask for a visit: 57 % in the morning shift and
-/// 36 % in the afternoon's, as visits to IMSS's specialists are (2025).
+/// Visit requests per thousand, by local hour: 57 % in the morning shift and 36 % in the afternoon
+/// shift, like IMSS specialist visits (2025).
 pub const VISIT_HOURS: [u32; 24] =
     [0, 0, 0, 0, 0, 5, 15, 40, 110, 120, 110, 90, 75, 65, 75, 75, 65, 60, 45, 40, 10, 0, 0, 0];
 
-/// By day of the week from Monday, admissions in thousandths of the mean. Assumed.
+/// Admissions by weekday from Monday, in thousandths of the mean. Assumed.
 pub const ADMISSION_DAYS: [u32; 7] = [1_120, 1_060, 1_040, 1_030, 1_020, 880, 850];
 
-/// By day of the week from Monday, requests for visits in thousandths of the mean. Assumed: on
-/// Monday most, at weekends by application only.
+/// Visit requests by weekday from Monday, in thousandths of the mean. Assumed: most on Monday, and
+/// only through the app at weekends.
 pub const VISIT_DAYS: [u32; 7] = [1_600, 1_450, 1_350, 1_250, 1_100, 150, 100];
 
-/// How urgent admissions are, in thousandths, red to green. Assumed.
+/// Admissions per thousand by triage level, red to green. Assumed.
 pub const ADMISSION_TRIAGE: [(Triage, u32); 4] =
     [(Triage::Red, 50), (Triage::Orange, 200), (Triage::Yellow, 450), (Triage::Green, 300)];
 
 /// A kind of admission.
 #[derive(Clone, Copy, Debug)]
 pub struct Admission {
-    /// Where.
+    /// The bed area.
     pub area: BedArea,
-    /// Whom.
+    /// The age group.
     pub age: AgeGroup,
-    /// With a ventilator.
+    /// Whether a ventilator is needed.
     pub ventilator: bool,
-    /// How many in a thousand.
+    /// Share of all admissions, per thousand.
     pub permille: u32,
 }
 
@@ -54,7 +54,7 @@ pub const ADMISSIONS: [Admission; 7] = [
     admission(BedArea::Psychiatric, AgeGroup::Adult, false, 10),
 ];
 
-/// The mean stay in a bed of an area, in seconds. Assumed.
+/// Returns the mean length of stay in a bed area, in seconds. Assumed.
 pub const fn stay_seconds(area: BedArea) -> u32 {
     const HOUR: u32 = 3_600;
     match area {
@@ -67,9 +67,9 @@ pub const fn stay_seconds(area: BedArea) -> u32 {
     }
 }
 
-/// How long somebody waits for a bed before the search is given up, in seconds: nobody is more than
-/// 12 hours in emergency for causes of the service (NOM-027-SSA3-2013, 5.6); planned admissions
-/// three days, assumed.
+/// Returns how long a patient waits for a bed before giving up, in seconds. No patient may stay in
+/// the emergency department over 12 hours for reasons attributable to the service
+/// (NOM-027-SSA3-2013, 5.6). Three days are assumed for planned admissions.
 pub const fn patience_seconds(triage: Triage) -> u32 {
     match triage {
         Triage::Red | Triage::Orange | Triage::Yellow => 12 * 3_600,
@@ -77,10 +77,10 @@ pub const fn patience_seconds(triage: Triage) -> u32 {
     }
 }
 
-/// How long somebody waits for an offer of a visit before they ask elsewhere, in seconds. Assumed.
+/// How long a patient waits for a visit offer before going elsewhere, in seconds. Assumed.
 pub const VISIT_PATIENCE_SECONDS: u32 = 72 * 3_600;
 
-/// What these tables assume, for a report.
+/// Returns these assumptions for the report.
 pub fn assumptions() -> Vec<Assumption> {
     let told = |about, value: &str, source| Assumption { about, value: value.into(), source };
     vec![

@@ -1,4 +1,4 @@
-//! What a percentage becomes: patients who arrive, and how long they stay.
+//! Derives patient arrivals and lengths of stay from occupancy percentages.
 
 use super::Options;
 use super::hospitals::Hospital;
@@ -7,24 +7,25 @@ use crate::capacity::scenario::Former;
 use ledger::model::{InstitutionCode, Moment, Triage};
 use synthetic::Chance;
 
-/// From this percentage on a hospital takes nobody in, and who arrives is not seen in its numbers.
+/// Occupancy from which a hospital counts as full. It then admits no one, so its data hides the
+/// real arrivals.
 pub const FULL_PERCENT: u8 = 95;
 
-/// The days below that from which is told who arrives while it is full.
+/// Number of earlier non-full days used to estimate the arrivals while a hospital is full.
 pub const UNCENSORED_DAYS: usize = 28;
 
-/// While it is full, at most so many times as many arrive as leave: a small hospital may have
-/// filled in a day, and does not fill in one every day.
+/// Maximum ratio of arrivals to discharges while a hospital is full. A small hospital may have
+/// filled in one day, but does not do so every day.
 pub const FULL_TIMES_MAX: i64 = 2;
 
-/// How long somebody waits for a bed, in seconds: nobody is more than 12 hours in emergency for
-/// causes of the service (NOM-027-SSA3-2013, 5.6).
+/// How long a patient waits for a bed, in seconds. No patient may stay in the emergency department
+/// over 12 hours for reasons attributable to the service (NOM-027-SSA3-2013, 5.6).
 pub const PATIENCE_SECONDS: u32 = 12 * 3_600;
 
-/// The stream of chance that fills beds; those of days count from 0.
+/// The random stream for the initial occupancy. Streams from 0 up belong to the days.
 const FORMER_STREAM: u64 = u64::MAX;
 
-/// Who arrives, where and when.
+/// The derived arrivals of all hospitals.
 pub struct Arrivals {
     seed: u64,
     start: Moment,
@@ -34,12 +35,12 @@ pub struct Arrivals {
     hospitals: Vec<Series>,
 }
 
-/// What is made of one hospital's percentages.
+/// The values derived from one hospital's percentages.
 struct Series {
     home: InstitutionCode,
-    /// Who lies in its beds when it begins.
+    /// Number of beds occupied at the start.
     former: u32,
-    /// How many arrive, day by day.
+    /// Number of arrivals on each day.
     arrivals: Vec<u32>,
 }
 
@@ -67,8 +68,8 @@ impl Arrivals {
         }
     }
 
-    /// Who lies in the beds when it begins: for as long again as the mean stay at most, for those
-    /// who are found in a bed have been there for a while.
+    /// Generates the patients who are in beds at the start. Their remaining stay is uniform, up to
+    /// twice the mean.
     pub fn former(&self) -> Vec<Former> {
         let mut chance = Chance::new(self.seed, FORMER_STREAM);
         let all = self.hospitals.iter().enumerate();
@@ -80,7 +81,7 @@ impl Arrivals {
         former.collect()
     }
 
-    /// Who arrives on a day.
+    /// Generates the patients who arrive on a day.
     pub fn patients(&self, day: u32) -> Vec<Patient> {
         let mut chance = Chance::new(self.seed, day.into());
         let midnight = self.start.plus_seconds(u64::from(day) * 86_400);
@@ -95,7 +96,7 @@ impl Arrivals {
                     wants: self.wants,
                     triage: if urgent { Triage::Orange } else { Triage::Yellow },
                     permits_from: u16::try_from(chance.between(1, 1_000)).unwrap_or(1_000),
-                    // A third to five thirds of the mean.
+                    // Uniform from one third to five thirds of the mean.
                     stay_seconds: self.stay_seconds / 3 + chance.below(self.stay_seconds / 3 * 4),
                     patience_seconds: PATIENCE_SECONDS,
                     chance: u64::try_from(chance.bits() >> 64).unwrap_or(0),
@@ -107,10 +108,10 @@ impl Arrivals {
     }
 }
 
-/// How many arrive each day: what the next day's occupancy needs beside who stays. Fractions are
-/// carried to the next day, and so is what there were too many of where more left than the mean
-/// stay says: numbers that go up and down do not add up to more patients than there were. Where a
-/// hospital is full, not fewer arrive than on the days before it was.
+/// Returns the arrivals on each day: the next day's occupancy minus the patients who stay.
+/// Fractions and negative values carry over to the next day, so that fluctuating data does not
+/// inflate the total. While a hospital is full, arrivals are at least the mean of the days before,
+/// up to `FULL_TIMES_MAX` times its discharges.
 fn arrivals(percent: &[Option<u8>], beds: u32, stay_days: u32) -> Vec<u32> {
     const THOUSANDTHS: i64 = 1_000;
     let taken = |percent: u8| i64::from(beds) * i64::from(percent) * THOUSANDTHS / 100;
@@ -153,20 +154,20 @@ mod tests {
 
     #[test]
     fn whoever_is_needed_beside_those_who_stay_arrives() {
-        // As many as leave: a tenth of fifty each day.
+        // Arrivals equal discharges: a tenth of fifty each day.
         assert_eq!(of(&[50; 4], 100, 10), [5, 5, 5, 5]);
-        // Ten more on the second day, and nobody until as many are left as would stay.
+        // Ten more on the second day, then none until discharges have caught up with the drop.
         assert_eq!(of(&[50, 60, 40, 40, 40, 40], 100, 10), [15, 0, 0, 0, 0, 2]);
         // Fractions are carried: half a patient a day.
         assert_eq!(of(&[50; 6], 10, 10), [0, 1, 0, 1, 0, 1]);
-        // A silent hospital sees nobody.
+        // A hospital without data has no arrivals.
         assert_eq!(of(&[50, -1, -1, 50], 100, 10), [5, 0, 0, 5]);
         assert_eq!(of(&[], 100, 10), [0; 0]);
     }
 
     #[test]
     fn at_a_full_hospital_as_many_arrive_as_before_it_was() {
-        // Twenty a day until it is full; then its own numbers would say ten.
+        // Twenty a day until it is full; after that its own data would give only ten.
         let filling = [40, 54, 68, 80, 92, 100, 100, 100];
         let arriving = of(&filling, 100, 10);
         let before: u32 = arriving[..5].iter().sum::<u32>() / 5;

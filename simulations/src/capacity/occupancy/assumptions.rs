@@ -1,10 +1,10 @@
-//! What is assumed where hospitals published less than a replay needs.
+//! The assumptions that fill the gaps in the published hospital data.
 
 use super::hospitals::{self, Hospital};
 use super::{Options, arrivals, series};
 use crate::capacity::scenario::{Assumption, habits};
 
-/// All that is assumed, for a report.
+/// Returns all assumptions for the report.
 pub fn assumptions(
     options: &Options,
     hospitals: &[Hospital],
@@ -51,7 +51,7 @@ pub fn assumptions(
     all
 }
 
-/// What is made of the numbers.
+/// Returns the assumptions about cleaning and interpreting the data.
 fn of_numbers(options: &Options) -> Vec<Assumption> {
     let told = |about, value: String, source| Assumption { about, value, source };
     let kind = options.beds;

@@ -1,4 +1,4 @@
-//! What a hospital of the replay is: its beds and its position, where they were not published.
+//! Estimates the beds and position of each hospital where they were not published.
 
 use super::Options;
 use super::reading::{Read, Reported};
@@ -11,20 +11,20 @@ use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
 use synthetic::{Chance, Establishment};
 
-/// The least number of beds of the kind.
+/// Minimum number of beds of the simulated kind.
 pub const BEDS_MIN: u32 = 2;
 
-/// A hospital of IMSS has so many beds in the mean: 56,753 in 276 hospitals (2022).
+/// Mean number of beds of an IMSS hospital: 56,753 in 276 hospitals (2022).
 const IMSS_BEDS: u32 = 205;
 
-/// A hospital of ISSSTE has so many beds in the mean. Assumed.
+/// Mean number of beds of an ISSSTE hospital. Assumed.
 pub const ISSSTE_BEDS: u32 = 100;
 
-/// A hospital of the states or IMSS-Bienestar where no band is known: the mean of the known bands
-/// stands for it, or this where there is none.
+/// Number of beds of a state or IMSS-Bienestar hospital if no size range is known for any.
+/// Otherwise the mean of the known ranges is used.
 const OTHER_BEDS: u32 = 60;
 
-/// About 5 km in micro-degrees: how far from the centre of its town a hospital may be.
+/// Maximum distance of a hospital from its town centre, in micro-degrees: about 5 km.
 const TOWN_REACH: u32 = 45_000;
 
 /// A hospital of the replay.
@@ -32,22 +32,22 @@ pub struct Hospital {
     pub establishment: Establishment,
     pub institution: InstitutionCode,
     pub beds: u32,
-    /// Whether its band is known; otherwise its beds are its institution's mean.
+    /// Whether its size range is known. Otherwise its beds are its institution's mean.
     pub beds_are_banded: bool,
-    /// Whether the catalogue says where it is; otherwise that is drawn.
+    /// Whether its position comes from the catalogue. Otherwise it is random.
     pub position_is_real: bool,
-    /// Day by day how full it was, in percent; none where it was silent.
+    /// Occupancy on each day, in percent. `None` where it did not report.
     pub percent: Vec<Option<u8>>,
 }
 
 impl Hospital {
-    /// Day by day whether it says nothing.
+    /// Returns, for each day, whether the hospital did not report.
     pub fn silent(&self) -> Vec<bool> {
         self.percent.iter().map(Option::is_none).collect()
     }
 }
 
-/// The hospitals of what was read; those whose code is no CLUES cannot be registered.
+/// Builds the hospitals from the data. Skips those whose code is not a valid CLUES.
 pub fn of(read: &Read, options: &Options) -> Vec<Hospital> {
     let bands = read.hospitals.iter().filter_map(|one| one.band.map(middle));
     let (sum, count) = bands.fold((0_u32, 0), |(sum, count), beds| (sum + beds, count + 1));
@@ -93,7 +93,7 @@ fn hospital(one: &Reported, mean: u32, options: &Options) -> Option<Hospital> {
     })
 }
 
-/// The middle of a band; of one without an end, its beginning.
+/// Returns the midpoint of a size range, or its start if it is open-ended.
 fn middle((least, most): (u32, Option<u32>)) -> u32 {
     most.map_or(least, |most| u32::midpoint(least, most))
 }
@@ -104,8 +104,8 @@ fn real((latitude, longitude): (f64, f64)) -> Option<Position> {
     position.is_on_earth().then_some(position)
 }
 
-/// A place in one of the state's main towns, drawn by population from the code; and the town's
-/// municipality, which also tells the zone.
+/// Picks a position in one of the state's main towns, weighted by population and seeded by the
+/// CLUES. Also returns the town's municipality, which determines the time zone.
 fn place(one: &Reported, seed: u64) -> Option<(Position, u16)> {
     const HUNDREDTH: i32 = 10_000;
     let state = STATES.get(usize::from(one.state).checked_sub(1)?)?;

@@ -1,8 +1,8 @@
-//! A scenario of what hospitals reported in 2020 and 2021: the daily occupancy of their beds, in
-//! percent, from which beds, arrivals and stays are made as `assumptions.rs` says.
+//! Builds a scenario from the daily bed occupancy, in percent, that hospitals reported in 2020
+//! and 2021. Beds, arrivals and stays are derived as described in `assumptions.rs`.
 //!
-//! Enter at [`scenario`]. Files are read in `reading.rs`, cleaned in `series.rs`; what a percentage
-//! becomes is in `hospitals.rs` (beds, positions) and `arrivals.rs` (patients).
+//! Start at [`scenario`]. `reading.rs` reads the files and `series.rs` cleans them; `hospitals.rs`
+//! derives beds and positions, and `arrivals.rs` patients.
 
 mod arrivals;
 mod assumptions;
@@ -19,24 +19,24 @@ use hospitals::Hospital;
 use ledger::model::{AgeGroup, BedArea, BedType, Moment};
 use std::path::PathBuf;
 
-/// What is replayed.
+/// The parameters of a replay.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// Where the files are.
+    /// The directory of the data files.
     pub data: PathBuf,
     /// The first day, `YYYY-MM-DD`.
     pub from: LocalDate,
     /// The last day.
     pub until: LocalDate,
-    /// Which beds.
+    /// The kind of beds.
     pub beds: Beds,
-    /// Of a thousand patients so many are emergencies.
+    /// Emergencies per thousand patients.
     pub emergencies_permille: u16,
-    /// What chance draws from.
+    /// The RNG seed.
     pub seed: u64,
 }
 
-/// Beds of which hospitals reported the occupancy.
+/// The kinds of beds whose occupancy hospitals reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Beds {
     /// Beds with a ventilator
@@ -48,8 +48,8 @@ pub enum Beds {
 }
 
 impl Beds {
-    /// Of a thousand beds of a hospital so many were of this kind for respiratory patients in the
-    /// epidemic. Assumed.
+    /// Returns how many of a hospital's beds per thousand were of this kind and used for
+    /// respiratory patients in the epidemic. Assumed.
     const fn permille(self) -> u32 {
         match self {
             Self::Ventilator => 100,
@@ -58,7 +58,7 @@ impl Beds {
         }
     }
 
-    /// The mean stay, in days. Assumed.
+    /// Returns the mean length of stay, in days. Assumed.
     const fn stay_days(self) -> u32 {
         match self {
             Self::Ventilator | Self::Intensive => 11,
@@ -84,10 +84,11 @@ impl Beds {
     }
 }
 
-/// The scenario of these options.
+/// Builds the scenario.
 ///
 /// # Errors
-/// What is missing or cannot be read, and what to do.
+/// Fails if the dates are invalid, a file is missing or unreadable, or no hospital reported in the
+/// period.
 pub fn scenario(options: &Options) -> Result<Scenario, String> {
     let (first, last) = (day_number(options.from), day_number(options.until));
     if first > last {
@@ -130,7 +131,7 @@ pub fn scenario(options: &Options) -> Result<Scenario, String> {
     })
 }
 
-/// A day, counted from 1970.
+/// Returns the number of days since 1970.
 fn day_number(date: LocalDate) -> u64 {
     let midnight = LocalTime::new(0, 0, 0).expect("midnight");
     let begins = Zone::UTC.moment(date, midnight).expect("UTC has every time once");

@@ -1,4 +1,4 @@
-//! Reads the files: comma separated, with a header, plain or gzipped.
+//! Reads the data files: CSV with a header, plain or gzipped.
 
 use super::Beds;
 use super::series::Series;
@@ -13,15 +13,15 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-/// Where the files are from, for whoever does not have them.
+/// The source of the files, for the error message when they are missing.
 const WHERE: &str = "the daily files of Red IRAG as RodrigoZepeda/CapacidadHospitalariaMX on \
                      GitHub keeps them, joined to the catalogue of IMSS-Bienestar";
 
-/// What the files say.
+/// The contents of the data files.
 pub struct Read {
-    /// Hospitals of the three services that reported.
+    /// Hospitals of the three institutions that reported enough data.
     pub hospitals: Vec<Reported>,
-    /// How many others there were, and why they are left out.
+    /// The reasons for excluding other hospitals, each with a count.
     pub left_out: Vec<(&'static str, usize)>,
 }
 
@@ -33,7 +33,7 @@ pub struct Reported {
     pub state: u8,
     /// Latitude and longitude in degrees, where the catalogue has them.
     pub position: Option<(f64, f64)>,
-    /// The least and the greatest number of beds of its band.
+    /// The minimum and maximum number of beds of its published size range.
     pub band: Option<(u32, Option<u32>)>,
     pub series: Series,
 }
@@ -65,7 +65,7 @@ struct UnitRow {
     camas_max: Option<u32>,
 }
 
-/// Reads the three files of a directory.
+/// Reads the three files from a directory.
 pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, String> {
     let units: Vec<UnitRow> = rows(data, "clues_imss_bienestar.csv")?;
     let bands: BTreeMap<String, (u32, Option<u32>)> = units
@@ -115,7 +115,7 @@ pub fn read(data: &Path, beds: Beds, first: u64, days: u32) -> Result<Read, Stri
     Ok(Read { hospitals, left_out })
 }
 
-/// To which of the three services a hospital belongs, as Red IRAG names institutions.
+/// Maps a Red IRAG institution name to one of the three institutions.
 fn service_of(institution: &str) -> Option<InstitutionCode> {
     belongs_to(match institution {
         "IMSS" => "IMS",
@@ -126,7 +126,7 @@ fn service_of(institution: &str) -> Option<InstitutionCode> {
     })
 }
 
-/// The rows of a file, be it plain or gzipped.
+/// Reads the rows of a plain or gzipped file.
 fn rows<T: DeserializeOwned>(data: &Path, name: &str) -> Result<Vec<T>, String> {
     let (plain, zipped) = (data.join(name), data.join(format!("{name}.gz")));
     let file = match (File::open(&zipped), File::open(&plain)) {

@@ -1,37 +1,37 @@
-//! One hospital's numbers, day by day, cleaned.
+//! One hospital's cleaned daily occupancy.
 
-/// A day without a number repeats the last one for at most so many days.
+/// Maximum number of days for which a missing value repeats the last one.
 pub const CARRIED_DAYS: usize = 14;
 
-/// Fewer numbers than this say too little.
+/// Minimum number of values for a hospital to be included.
 pub const REPORTS_MIN: usize = 30;
 
-/// What one hospital said of its beds, in percent, for every day of the replay.
+/// One hospital's reported occupancy, in percent, for every day of the replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Series(Vec<Option<u8>>);
 
 impl Series {
-    /// Nothing yet, for so many days.
+    /// Creates an empty series of `days` days.
     pub fn of(days: u32) -> Self {
         Self(vec![None; days as usize])
     }
 
-    /// A day's number: it was from −400 to 567, and is a percentage.
+    /// Sets a day's value, clamped to 0–100. The raw data ranges from −400 to 567.
     pub fn put(&mut self, day: u32, percent: i32) {
         if let Some(at) = self.0.get_mut(day as usize) {
             *at = u8::try_from(percent.clamp(0, 100)).ok();
         }
     }
 
-    /// Whether it says enough: so many numbers, or one for every other day of a short replay, and
-    /// not only that nobody was there, which is what hospitals without such beds said.
+    /// Returns whether there is enough data: `REPORTS_MIN` values, or one for every other day of a
+    /// short replay. They must not all be zero, which is what hospitals without such beds reported.
     pub fn is_told(&self) -> bool {
         let wanted = REPORTS_MIN.min(self.0.len() / 2).max(1);
         self.0.iter().flatten().count() >= wanted && self.0.iter().flatten().any(|day| *day > 0)
     }
 
-    /// Every day's number; none where the hospital is silent. Before the first it repeats that one
-    /// as it repeats the last, for a hospital had its patients before it began to report.
+    /// Returns the series with short gaps filled, and `None` for the remaining days. The first
+    /// value is also carried backwards, because a hospital had patients before it began to report.
     pub fn filled(&self) -> Vec<Option<u8>> {
         let mut filled = Vec::with_capacity(self.0.len());
         let mut last: Option<(usize, u8)> = None;

@@ -1,4 +1,4 @@
-//! Every number, as comma separated values.
+//! The results as CSV.
 
 use super::state_name;
 use crate::capacity::{Lane, Lived, Scenario, Shown, Spread};
@@ -16,7 +16,7 @@ fn written(header: &[&str], rows: impl Iterator<Item = Row>) -> Result<String, S
     String::from_utf8(bytes).map_err(|error| error.to_string())
 }
 
-/// By exchange, lane, institution and state: what came of everybody.
+/// Returns the outcomes by exchange mode, category, institution and state.
 pub fn places(lived: &[Lived]) -> Result<String, String> {
     let header = [
         "exchange",
@@ -66,7 +66,8 @@ pub fn places(lived: &[Lived]) -> Result<String, String> {
     written(&header, rows.map(Iterator::collect))
 }
 
-/// By exchange, lane and day: how many asked, and how many had no place in time and near.
+/// Returns, by exchange mode, category and day, the number of requests and of those without a
+/// timely, nearby place.
 pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     let rows = lived.iter().flat_map(|one| {
         Lane::ALL.into_iter().flat_map(move |lane| {
@@ -82,8 +83,8 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     written(&["exchange", "lane", "day", "asked", "wanting"], rows)
 }
 
-/// By exchange and state, and for all states together: who treated whose patients, as it may be
-/// published; what is suppressed is empty.
+/// Returns the publishable exchange balance by mode and state, with totals. Suppressed cells are
+/// empty.
 pub fn balance(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     let (codes, states) = (scenario.codes(), scenario.states());
     let sum = [String::from("all")];

@@ -1,12 +1,13 @@
-//! What exchange by permission buys, in a few sentences, with what the law gives anyway apart.
+//! Summarises the benefit of consent-based exchange in a few sentences, separately from the
+//! emergencies that the law already covers.
 
 use crate::capacity::{Exchange, Lane, Lived};
 
-/// The exchange of which the headline speaks.
+/// The exchange mode that the headline quotes.
 const SPOKEN_OF: Exchange = Exchange::Consent(600);
 
-/// The headline: for beds and visits that are no emergency what 60 % consent buys, then what
-/// emergencies have in any case.
+/// Returns the headline: the gain from 60 % consent for non-emergency beds and visits, followed by
+/// the results for emergencies.
 #[must_use]
 pub fn headline(lived: &[Lived]) -> String {
     let of = |exchange| lived.iter().find(|one| one.exchange == exchange);
@@ -49,13 +50,13 @@ pub fn headline(lived: &[Lived]) -> String {
     sentences.join("\n\n")
 }
 
-/// A gain, or a loss, with its thousands apart.
+/// Formats a gain or loss with thousands separators.
 fn signed(gained: i128) -> String {
     let number = grouped(u64::try_from(gained.unsigned_abs()).unwrap_or(u64::MAX));
     if gained < 0 { format!("−{number}") } else { number }
 }
 
-/// A share in percent, to the nearest tenth.
+/// Formats a share as a percentage with one decimal.
 pub fn percent(part: i128, whole: u64) -> String {
     if whole == 0 {
         return String::from("–");
@@ -66,7 +67,7 @@ pub fn percent(part: i128, whole: u64) -> String {
     format!("{sign}{}.{} %", tenths / 10, tenths % 10)
 }
 
-/// A number with its thousands apart.
+/// Formats a number with thousands separators.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! The report as text: headline, tables, assumptions.
+//! The Markdown report: headline, tables and assumptions.
 
 use super::headline::{grouped, headline, percent};
 use super::state_name;
@@ -6,7 +6,7 @@ use crate::capacity::{Counts, Exchange, Group, Lane, Lived, SMALLEST, Scenario, 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-/// The lanes in the order of the report, with what they are called.
+/// The categories in report order, with their titles.
 const LANES: [(Lane, &str); 3] = [
     (Lane::Bed, "Beds, no emergency"),
     (Lane::Emergency, "Emergencies"),
@@ -123,7 +123,7 @@ fn row(
     line(text, &format!("| {name} | {} | {} |", grouped(asked), shown.join(" | ")));
 }
 
-/// Rows are whose patients they are, columns who treated them.
+/// Writes the balance table. Rows are the patients' institutions, and columns the treating ones.
 fn balance(text: &mut String, scenario: &Scenario, lived: &[Lived], exchange: Exchange) {
     let Some(one) = lived.iter().find(|one| one.exchange == exchange) else { return };
     let (codes, states) = (scenario.codes(), scenario.states());
@@ -150,7 +150,7 @@ With {exchange}; counts below {SMALLEST}, and what would tell them, are"
     }
 }
 
-/// What is shown of a count.
+/// Formats a cell.
 fn cell(shown: Shown) -> String {
     match shown {
         Shown::Count(count) => grouped(count),

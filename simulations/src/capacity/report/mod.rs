@@ -1,7 +1,7 @@
-//! A report of what was compared: a headline, tables, plots, and the numbers as data.
+//! Writes the comparison report: a headline, tables, plots and CSV data.
 //!
-//! Enter at [`write()`]: `report.md` says it, `places.csv`, `days.csv` and `balance.csv` have every
-//! number, the plots are SVG. Equal results give equal files, byte by byte.
+//! Start at [`write()`]. `report.md` is the report; `places.csv`, `days.csv` and `balance.csv` have
+//! all the numbers; the plots are SVG. Equal results give identical files.
 
 mod data;
 mod headline;
@@ -15,10 +15,10 @@ use super::scenario::Scenario;
 use std::fs;
 use std::path::Path;
 
-/// Writes the report into a directory, which is made if it is not there.
+/// Writes the report into a directory, which is created if needed.
 ///
 /// # Errors
-/// Which file could not be written, and why.
+/// Fails if a file cannot be generated or written.
 pub fn write(to: &Path, scenario: &Scenario, lived: &[Lived]) -> Result<(), String> {
     fs::create_dir_all(to).map_err(|error| format!("{}: {error}", to.display()))?;
     let files = [
@@ -37,7 +37,7 @@ pub fn write(to: &Path, scenario: &Scenario, lived: &[Lived]) -> Result<(), Stri
     Ok(())
 }
 
-/// What a state is called.
+/// Returns the name of a state.
 fn state_name(state: u8) -> &'static str {
     let index = usize::from(state).checked_sub(1);
     index.and_then(|index| geography::STATES.get(index)).map_or("?", |state| state.name)

@@ -1,5 +1,5 @@
-//! The plots: one typeface, axes with units, colours that the colour-blind tell apart (Okabe and
-//! Ito, 2008).
+//! The SVG plots: one typeface, axes with units, and a colour-blind-safe palette (Okabe and Ito,
+//! 2008).
 
 use super::state_name;
 use crate::capacity::{Exchange, Lane, Lived, Scenario};
@@ -17,7 +17,7 @@ const GRID: RGBColor = RGBColor(225, 225, 225);
 
 type Area<'a> = DrawingArea<SVGBackend<'a>, Shift>;
 
-/// The colour of an exchange.
+/// Returns the colour of an exchange mode.
 const fn colour(exchange: Exchange) -> RGBColor {
     match exchange {
         Exchange::Alone => RGBColor(213, 94, 0),
@@ -46,7 +46,7 @@ fn failed(error: impl std::fmt::Display) -> String {
     format!("a plot could not be drawn: {error}")
 }
 
-/// The lane the plots are about: beds, or visits where no bed is asked for.
+/// Returns the category to plot: beds, or visits if no bed was requested.
 fn lane(lived: &[Lived]) -> Lane {
     let beds = lived.iter().any(|one| one.tally.sum(Lane::Bed, |_| true).asked > 0);
     if beds { Lane::Bed } else { Lane::Visit }
@@ -60,14 +60,14 @@ const fn whom(lane: Lane) -> &'static str {
     }
 }
 
-/// Day by day, how many had no place in time and near.
+/// Plots the daily number of patients without a timely, nearby place.
 pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     let lane = lane(lived);
     let days: Vec<u32> = (scenario.warm_up..scenario.days).collect();
     let most = lived.iter().flat_map(|one| days.iter().map(|day| one.tally.day(lane, *day)[1]));
     let most = most.max().unwrap_or(0).max(1);
     let last = u32::try_from(days.len()).unwrap_or(u32::MAX);
-    // One day alone makes no line.
+    // A single day makes no line, so draw it as a point.
     let point = if last == 1 { 4 } else { 0 };
     drawn(HEIGHT, |area| {
         let title = format!("Without a place in time and near, by day: {}", whom(lane));
@@ -110,7 +110,8 @@ pub fn days(scenario: &Scenario, lived: &[Lived]) -> Result<String, String> {
     })
 }
 
-/// State by state, the share that had no place in time and near: alone, and with 60 % consent.
+/// Plots each state's share of patients without a timely, nearby place, without exchange and with
+/// 60 % consent.
 pub fn states(lived: &[Lived]) -> Result<String, String> {
     let lane = lane(lived);
     let shown = [Exchange::Alone, Exchange::Consent(600)];
@@ -159,7 +160,7 @@ pub fn states(lived: &[Lived]) -> Result<String, String> {
     })
 }
 
-/// How far those with a place travelled.
+/// Plots the cumulative distribution of distances to the place.
 pub fn kilometres(lived: &[Lived]) -> Result<String, String> {
     const FARTHEST: u32 = 500;
     let lane = lane(lived);

@@ -1,4 +1,4 @@
-//! How a nation begins: institutions, facilities, the policy, and what every ward says first.
+//! Sets up a simulation: institutions, facilities, the policy and each ward's first report.
 
 use super::queue::{Due, Queue};
 use super::ward::Ward;
@@ -17,11 +17,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The cluster's incarnation.
 const INCARNATION: u64 = 1;
 
-/// How long before the scenario's first day it is founded, in seconds.
+/// How long before the first day the setup happens, in seconds.
 const BEFORE_SECONDS: u64 = 3_600;
 
 impl<'a> World<'a> {
-    /// A nation as it is when the scenario's first day begins.
+    /// Creates the world as it is at the start of the scenario's first day.
     pub(super) fn found(
         scenario: &'a Scenario,
         exchange: Exchange,
@@ -79,7 +79,7 @@ impl<'a> World<'a> {
         }
     }
 
-    /// The services of a facility in the order of the scenario.
+    /// Returns a facility's service IDs, in scenario order.
     fn services_of(&self, id: FacilityId) -> Vec<ServiceId> {
         let establishment = &self.scenario.establishments[self.services.len()];
         let facility = self.ledger.facility(id).expect("it was registered");
@@ -87,7 +87,7 @@ impl<'a> World<'a> {
         services.map(|put| facility.service(&put.code).expect("it was registered too")).collect()
     }
 
-    /// Nobody is asked about a visit: it is taken.
+    /// Makes all appointment services accept offers automatically.
     fn let_in(&mut self, now: Moment) {
         let visits = self.ledger.services_from(ServiceId(0));
         let visits = visits.filter(|(_, service)| !service.profile.kind.is_bed());
@@ -98,7 +98,7 @@ impl<'a> World<'a> {
         self.atlas = Atlas::draw(&self.ledger);
     }
 
-    /// Who lies in beds already.
+    /// Creates the wards and their initial patients.
     fn lay_in_beds(&mut self, start: Moment) {
         for (establishment, services) in self.scenario.establishments.iter().zip(&self.services) {
             for (put, id) in establishment.record.services.iter().zip(services) {
@@ -118,7 +118,7 @@ impl<'a> World<'a> {
         }
     }
 
-    /// Carries out what must succeed, and gives back what came of it.
+    /// Applies operations that must succeed, and returns their outcomes.
     pub(super) fn all_done(&mut self, now: Moment, acts: Vec<Act>) -> Vec<Outcome> {
         let commands: Vec<Command> = acts.into_iter().map(|act| by(Role::Operator, act)).collect();
         let mut outcomes = Vec::with_capacity(commands.len());

@@ -1,47 +1,47 @@
-//! How facilities answer and how long things take: assumptions, by draws of the patient's own.
+//! The assumed behaviour of facilities and patients, sampled from each patient's own seed.
 //!
-//! A draw depends on the patient, the service and what is drawn, and on nothing that came before:
-//! so the same hospital answers the same patient alike under every exchange.
+//! A sample depends only on the patient, the service and its purpose. So a hospital gives a patient
+//! the same answer in every exchange mode.
 
 use crate::capacity::Patient;
 use ledger::model::ServiceId;
 use synthetic::Chance;
 
-/// Of a thousand offers so many are accepted.
+/// Offers accepted, per thousand.
 pub const ACCEPTED_PERMILLE: u32 = 940;
 
-/// Of a thousand offers so many are refused; the others are not answered.
+/// Offers declined, per thousand. The rest are not answered.
 pub const REFUSED_PERMILLE: u32 = 40;
 
-/// An answer takes from so many seconds …
+/// Minimum time to answer an offer, in seconds.
 pub const ANSWER_SECONDS_MIN: u32 = 120;
 
-/// … to so many.
+/// Maximum time to answer an offer, in seconds.
 pub const ANSWER_SECONDS_MAX: u32 = 480;
 
-/// From acceptance to departure it takes so many seconds: papers and an ambulance.
+/// Time from acceptance to departure, in seconds, for paperwork and an ambulance.
 pub const DEPARTURE_SECONDS: u64 = 1_800;
 
-/// Of a thousand visits so many are not kept.
+/// No-shows per thousand visits.
 pub const NO_SHOW_PERMILLE: u32 = 100;
 
-/// What is drawn.
+/// The purpose of a random sample.
 #[derive(Clone, Copy)]
 enum Draw {
     Answer = 1,
     Show = 2,
 }
 
-/// How an offer is answered.
+/// A facility's answer to an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// After so many seconds.
+    /// The delay, in seconds.
     pub seconds: u64,
-    /// Yes or no.
+    /// Whether the offer is accepted.
     pub accepts: bool,
 }
 
-/// How a service answers an offer for a patient; none when it does not.
+/// Returns a service's answer to an offer for a patient, or `None` if it does not answer.
 pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
     let mut chance = chance(patient, Draw::Answer, service.0);
     let drawn = chance.below(1_000);
@@ -55,7 +55,7 @@ pub fn answer(patient: &Patient, service: ServiceId) -> Option<Answer> {
     }
 }
 
-/// Whether a patient keeps a visit.
+/// Returns whether a patient attends a visit.
 pub fn shows_up(patient: &Patient) -> bool {
     chance(patient, Draw::Show, 0).below(1_000) >= NO_SHOW_PERMILLE
 }

@@ -1,8 +1,8 @@
-//! A nation of one node that lives through a scenario: the real ledger, the real router, and
-//! patients, facilities and wards that do what they do.
+//! A discrete-event simulation on one node: the real ledger and router, with simulated patients,
+//! facilities and wards.
 //!
-//! Enter at [`live`]. Time jumps from one thing that is due to the next; whatever the ledger says
-//! happened is heard by a listener first, and then by those whom it concerns.
+//! Start at [`live`]. Time jumps to the next scheduled event. Each ledger event goes first to a
+//! listener and then to the simulated actors.
 
 mod founding;
 pub mod habits;
@@ -24,38 +24,39 @@ use router::{Atlas, Turns};
 use std::collections::{BTreeMap, BTreeSet};
 use ward::Ward;
 
-/// How long after the last day it goes on, in seconds: until everybody has a place or gave up.
+/// How long the simulation continues after the last day, in seconds, so that every patient gets a
+/// place or gives up.
 const AFTER_SECONDS: u64 = 4 * 86_400;
 
-/// How a nation is in the end.
+/// The ledger's state at the end of a simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// Commands that were carried out or refused.
+    /// Number of commands, whether applied or rejected.
     pub commands: u64,
-    /// The ledger's digest: equal scenarios, equal digests.
+    /// The ledger's digest. Equal scenarios give equal digests.
     pub digest: Digest,
 }
 
-/// Who hears of every event; the view is as it is afterwards.
+/// A callback for every event. The view is the state after the event.
 pub type Listener<'a> = dyn FnMut(&Event, &View) + 'a;
 
-/// A nation of one node.
+/// The state of a running simulation.
 struct World<'a> {
     scenario: &'a Scenario,
     exchange: Exchange,
     ledger: Ledger,
     atlas: Atlas,
     turns: Turns,
-    /// When the worker looks next.
+    /// The time of the dispatcher's next planning pass.
     looks: Option<Moment>,
     queue: Queue,
     listener: &'a mut Listener<'a>,
-    /// Numbers of facilities and services, by the scenario's places.
+    /// The ledger IDs of facilities and services, by their index in the scenario.
     facilities: Vec<FacilityId>,
     services: Vec<Vec<ServiceId>>,
     closed: BTreeSet<usize>,
     wards: BTreeMap<ServiceId, Ward>,
-    /// Wards that have something to say.
+    /// Wards that need to send a report.
     changed: BTreeSet<ServiceId>,
     today: Vec<Patient>,
     day: u32,
@@ -64,17 +65,17 @@ struct World<'a> {
     people: u64,
 }
 
-/// A patient on the way.
+/// The state of a patient with an open referral.
 #[derive(Clone, Copy, Debug)]
 struct Life {
     patient: Patient,
     /// The booking, once there is one.
     booking: Option<CommitmentId>,
-    /// How long the way there takes, in seconds.
+    /// Travel time to the place, in seconds.
     way_seconds: u64,
 }
 
-/// Lives through a scenario under an exchange, and tells the listener all that the journal says.
+/// Simulates a scenario under one exchange mode, and passes every journal event to the listener.
 pub fn live<'a>(
     scenario: &'a Scenario,
     exchange: Exchange,
@@ -83,7 +84,7 @@ pub fn live<'a>(
     let mut world = World::found(scenario, exchange, listener);
     let end = scenario.start.plus_seconds(u64::from(scenario.days) * 86_400 + AFTER_SECONDS);
     while let Some(now) = world.next().filter(|now| *now <= end) {
-        // What falls due by itself comes first, so that whoever hears of it acts no earlier.
+        // Fire the ledger's timers first, so that actors react no earlier than these.
         if world.ledger.next_due().is_some_and(|due| due <= now) {
             world.apply(now, &[Command::natural(Act::Tick)]);
         } else if let Some(due) = world.queue.take() {
@@ -110,13 +111,13 @@ impl World<'_> {
         }
     }
 
-    /// When something happens next.
+    /// Returns the time of the next event.
     fn next(&self) -> Option<Moment> {
         let due = self.ledger.next_due().map(|due| due.max(self.ledger.moment()));
         [due, self.queue.next()].into_iter().flatten().min()
     }
 
-    /// Carries out one entry of the log.
+    /// Applies one log entry and dispatches its events.
     fn apply(&mut self, now: Moment, commands: &[Command]) -> Vec<Applied> {
         let mut events = Vec::new();
         let applied = self.ledger.apply(now, commands, &mut events);
@@ -127,7 +128,7 @@ impl World<'_> {
         applied
     }
 
-    /// One act that is somebody's; whether it was carried out.
+    /// Applies one operation as `role`. Returns whether it succeeded.
     fn act(&mut self, now: Moment, role: Role, act: Act) -> bool {
         let applied = self.apply(now, &[by(role, act)]);
         applied.iter().all(|one| matches!(one.outcome, Outcome::Done(_)))
@@ -144,7 +145,7 @@ impl World<'_> {
     }
 }
 
-/// An act of somebody of this role: all of a role are one principal.
+/// Builds a command authored by `role`. Each role has a single principal.
 fn by(role: Role, act: Act) -> Command {
     let author = Author { principal: role as u64, role };
     Command { author: Some(author), ..Command::natural(act) }

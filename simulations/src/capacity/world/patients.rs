@@ -1,4 +1,4 @@
-//! What patients go through, and what those around them do for it.
+//! The simulated patient's path, from request to discharge.
 
 use super::queue::Due;
 use super::worker::ASKED_SECONDS;
@@ -17,14 +17,15 @@ use ledger::operations::{
 use ledger::{Act, Command, Done, Outcome, Referred};
 use std::num::NonZeroU128;
 
-/// Who bears witness to what is permitted at a counter.
+/// The witness of consents given at a counter.
 const WITNESS: u64 = 1;
 
-/// How long a visit takes, in seconds.
+/// Duration of a visit, in seconds.
 const VISIT_SECONDS: u64 = 1_800;
 
 impl World<'_> {
-    /// The next of the day's patients is registered, permits or not, and asks.
+    /// Registers the day's next patient, records their consent if they give it, and requests a
+    /// referral.
     pub(super) fn somebody_asks(&mut self, now: Moment, number: u32) {
         let patient = self.today[number as usize];
         if let Some(next) = self.today.get(number as usize + 1) {
@@ -46,7 +47,7 @@ impl World<'_> {
 
     fn introduce(&mut self, patient: &Patient) -> Vec<Command> {
         self.people += 1;
-        // Numbers of people are drawn at random, and the register relies on their being spread.
+        // Real person numbers are random, and the registry relies on their even distribution.
         let number = u128::from(patient.chance) << 64 | u128::from(self.people);
         let person = PersonId(NonZeroU128::MIN.saturating_add(number));
         let sequence = self.feeds.entry(patient.home).or_default();
@@ -96,7 +97,7 @@ impl World<'_> {
 
     pub(super) fn hear_of_referral(&mut self, now: Moment, id: ReferralId, step: &Referred) {
         match step {
-            // Whoever is notified is not asked.
+            // A notification needs no answer.
             Referred::Offered { kind: OfferKind::Notified(_), .. } => {}
             Referred::Offered { offer, service, .. } => self.offered(now, id, *offer, *service),
             Referred::Accepted { service, commitment, .. } => {
@@ -106,7 +107,7 @@ impl World<'_> {
                 self.look_by(now, ASKED_SECONDS);
             }
             Referred::Reopened { .. } => {
-                // The booking is gone, with the facility that had it.
+                // The booking was lost, together with its facility.
                 if let Some(life) = self.patients.get_mut(&id) {
                     life.booking = None;
                 }
@@ -117,7 +118,7 @@ impl World<'_> {
         }
     }
 
-    /// A facility is asked: it answers, or does not.
+    /// Schedules a facility's answer to an offer, if it gives one.
     fn offered(&mut self, now: Moment, referral: ReferralId, offer: u32, service: ServiceId) {
         let Some(life) = self.patients.get(&referral) else { return };
         if let Some(answer) = habits::answer(&life.patient, service) {
@@ -127,14 +128,14 @@ impl World<'_> {
     }
 
     pub(super) fn answer(&mut self, now: Moment, referral: ReferralId, offer: u32, accepts: bool) {
-        // Another may have been faster, or the patient gone.
+        // Another facility may have accepted first, or the patient may have given up.
         let known = self.ledger.referral(referral).and_then(|referral| referral.offer(offer));
         if !known.is_some_and(|offer| offer.answer.is_open()) {
             return;
         }
         let no = OfferReply::Refuse(RefusalReason::NoStaff);
         let answer = if accepts { OfferReply::Accept } else { no };
-        // The last bed may have gone meanwhile: then the offer stays unanswered.
+        // If the last bed was taken meanwhile, the acceptance is rejected and the offer stays open.
         self.act(now, Role::Facility, Act::AnswerOffer(AnswerOffer { referral, offer, answer }));
     }
 
@@ -147,7 +148,7 @@ impl World<'_> {
         let kept = self.ledger.commitment(booking).map(|booking| booking.place);
         match life.patient.wants {
             Wants::Bed { .. } => {
-                // Whoever is there already goes nowhere.
+                // A patient who is already at the facility needs no transport.
                 let prepares = if way_seconds > 0 { habits::DEPARTURE_SECONDS } else { 0 };
                 self.queue.plan(now.plus_seconds(prepares), Due::Depart(id));
             }
@@ -197,7 +198,8 @@ impl World<'_> {
         }
     }
 
-    /// Whoever has no place by now is taken elsewhere: out of sight of this system.
+    /// Closes the referral of a patient who still has no place. They are treated outside the
+    /// system.
     pub(super) fn give_up(&mut self, now: Moment, id: ReferralId) {
         if self.living(id).is_some_and(|life| life.booking.is_none()) {
             self.close(now, id, Exit::TakenElsewhere);

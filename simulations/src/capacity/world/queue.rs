@@ -1,42 +1,42 @@
-//! What is due, in the order of time; what is due at once, in the order in which it was planned.
+//! The event queue, ordered by time and then by insertion.
 
 use ledger::model::{Moment, ReferralId, ServiceId};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Something that happens in a drill without being a consequence of a command.
+/// A scheduled simulation event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Due {
-    /// A day begins, counted from the scenario's first.
+    /// A day starts, counted from the scenario's first.
     Day(u32),
-    /// An hour begins: facilities say that what they said still stands.
+    /// An hour starts, and facilities send heartbeats.
     Hour,
-    /// The next of the day's patients asks.
+    /// The day's patient with this index requests a place.
     Patient(u32),
-    /// The worker looks for places.
+    /// The dispatcher runs a planning pass.
     Look,
     /// A facility answers an offer.
     Answer {
-        /// Which referral's.
+        /// The referral.
         referral: ReferralId,
-        /// Which offer.
+        /// The offer's number.
         offer: u32,
-        /// Whether it says yes.
+        /// Whether the offer is accepted.
         accepts: bool,
     },
     /// A patient departs.
     Depart(ReferralId),
-    /// A patient is there.
+    /// A patient arrives.
     Arrive(ReferralId),
-    /// A patient leaves the bed, or the visit is over.
+    /// A patient is discharged, or the visit ends.
     Leave(ReferralId),
-    /// A patient waits no longer.
+    /// A patient gives up waiting.
     GiveUp(ReferralId),
-    /// Somebody leaves a bed of this service who was in it when the drill began.
+    /// One of this service's initial patients is discharged.
     FormerLeaves(ServiceId),
 }
 
-/// What is due.
+/// A priority queue of scheduled events.
 #[derive(Debug, Default)]
 pub struct Queue {
     heap: BinaryHeap<Reverse<(Moment, u64, Due)>>,
@@ -44,18 +44,18 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// Plans something.
+    /// Schedules an event.
     pub fn plan(&mut self, at: Moment, due: Due) {
         self.planned += 1;
         self.heap.push(Reverse((at, self.planned, due)));
     }
 
-    /// When the next is due.
+    /// Returns the time of the next event.
     pub fn next(&self) -> Option<Moment> {
         self.heap.peek().map(|Reverse((at, ..))| *at)
     }
 
-    /// Takes what is due next.
+    /// Removes and returns the next event.
     pub fn take(&mut self) -> Option<Due> {
         self.heap.pop().map(|Reverse((_, _, due))| due)
     }

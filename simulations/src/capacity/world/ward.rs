@@ -1,30 +1,30 @@
-//! A ward in a drill: it knows its beds and says so at once. Drills compare ways of exchange, not
-//! ways of counting.
+//! A ward that reports its beds accurately and immediately. The simulation compares exchange modes,
+//! not reporting quality.
 
 use ledger::View;
 use ledger::model::{Added, BedCount, ServiceId};
 use ledger::operations::Report;
 
-/// A ward.
+/// A simulated ward.
 #[derive(Clone, Copy, Debug)]
 pub struct Ward {
-    /// Its beds.
+    /// Number of beds.
     pub beds: u32,
-    /// Beds with patients who were there when the drill began.
+    /// Number of beds occupied by initial patients.
     pub former: u32,
-    /// Whether it takes nobody in any more.
+    /// Whether it has stopped admitting patients.
     pub closed: bool,
-    /// Its last report's number.
+    /// The sequence number of its last report.
     said: u64,
 }
 
 impl Ward {
-    /// A ward of so many beds, with so many patients.
+    /// Creates a ward with `beds` beds and `former` initial patients.
     pub const fn new(beds: u32, former: u32) -> Self {
         Self { beds, former, closed: false, said: 0 }
     }
 
-    /// What it says now: every commitment it was given takes a bed.
+    /// Returns the ward's current report. Each live commitment takes one bed.
     pub fn report(&mut self, service: ServiceId, view: &View) -> Report {
         let known = view.service(service);
         let given = known.map_or(0, |service| view.live_of(service).count());

@@ -1,4 +1,4 @@
-//! What facilities do by themselves: days, hours, reports.
+//! The facilities' periodic activity: daily setup, hourly heartbeats and ward reports.
 
 use super::queue::Due;
 use super::{World, by};
@@ -8,11 +8,11 @@ use ledger::Act;
 use ledger::model::{AgendaId, Moment, Place, Role, ServiceId};
 use ledger::operations::{BlockSlots, Heartbeat, PublishAgenda};
 
-/// Agendas are published once a week, and so many days ahead.
+/// Interval between agenda publications, in days.
 const WEEK: u16 = 7;
 
-/// A freed bed is thought of by the worker at the next of these, in seconds: whoever waits for one
-/// waits for hours.
+/// After a bed is freed, the dispatcher plans at the next multiple of this many seconds. That is
+/// soon enough, because patients wait for hours.
 pub const FREED_SECONDS: u64 = 600;
 
 impl World<'_> {
@@ -31,7 +31,8 @@ impl World<'_> {
         }
     }
 
-    /// A facility that closes takes nobody in any more; who is there stays as long as planned.
+    /// Closes the facilities due today. They admit no new patients, but current ones stay as
+    /// planned.
     fn close_facilities(&mut self, now: Moment, day: u32) {
         let closing = self.scenario.closures.iter().filter(|closure| closure.day == day);
         for establishment in closing.map(|closure| closure.establishment) {
@@ -55,7 +56,7 @@ impl World<'_> {
         Some(Act::BlockSlots(BlockSlots { agenda, first: 0, count, blocked: true }))
     }
 
-    /// Publishes the week behind the last one; on the first day all weeks until then.
+    /// Publishes the next week of agendas or, on the first day, the whole horizon.
     fn publish(&mut self, now: Moment) {
         let ahead = u16::try_from(VISIT_LATEST_SECONDS / 86_400).unwrap_or(WEEK) + WEEK;
         let mut acts = Vec::new();
@@ -110,7 +111,7 @@ impl World<'_> {
         }
     }
 
-    /// Wards whose beds changed say so.
+    /// Sends a report for each ward whose beds changed.
     pub(super) fn wards_speak(&mut self, now: Moment) {
         while let Some(service) = self.changed.pop_first() {
             let Some(ward) = self.wards.get_mut(&service) else { continue };
@@ -121,7 +122,7 @@ impl World<'_> {
     }
 }
 
-/// The agendas of one service's hours.
+/// Returns the operations that publish the agendas for one service's schedule.
 fn published(
     service: Option<ServiceId>,
     first: Option<LocalDate>,

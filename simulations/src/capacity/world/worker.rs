@@ -1,5 +1,5 @@
-//! The worker that finds places, as the leader of a cluster has one: the very turns and plans of
-//! the product, with a slower clock.
+//! The referral dispatcher, as on a cluster's leader: the product's own queue and planner, with a
+//! slower clock.
 
 use super::World;
 use super::queue::Due;
@@ -7,19 +7,19 @@ use ledger::model::{Moment, Stage};
 use ledger::{Act, Command};
 use std::time::Duration;
 
-/// Whoever asks is thought of at the next of these, in seconds.
+/// After a request, the dispatcher plans at the next multiple of this many seconds.
 pub const ASKED_SECONDS: u64 = 10;
 
-/// Whoever waits is thought of again at the next of these at the latest, in seconds.
+/// Maximum interval between planning passes while a patient is waiting, in seconds.
 const WAITING_SECONDS: u64 = 900;
 
-/// How much slower the worker's clock is than the drill's: what it looks at again after five
-/// seconds in a cluster it looks at again after a quarter of an hour here, where people wait for
-/// hours and months pass in minutes.
+/// How much slower the dispatcher's clock runs than simulated time. A cluster replans after five
+/// seconds; here that becomes 15 minutes, because patients wait for hours and months are simulated
+/// in minutes.
 const SLOWER: u64 = 180;
 
 impl World<'_> {
-    /// The worker looks by the next multiple of so many seconds.
+    /// Schedules a planning pass no later than the next multiple of `seconds`.
     pub(super) fn look_by(&mut self, now: Moment, seconds: u64) {
         let next = (now.seconds() / seconds + 1) * seconds;
         let next = Moment::from_seconds(next);
@@ -31,7 +31,7 @@ impl World<'_> {
 
     pub(super) fn look(&mut self, now: Moment) {
         if self.looks != Some(now) {
-            return; // It looked earlier than was planned first.
+            return; // This pass was superseded by an earlier one.
         }
         self.looks = None;
         let clock = Duration::from_micros(now.micros() / SLOWER);

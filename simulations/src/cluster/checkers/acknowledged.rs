@@ -1,5 +1,6 @@
-//! What was acknowledged happened, once, at the revision that was told; what was refused did not;
-//! nothing was granted that nobody asked for; and who asked twice under one id was told the same.
+//! Checks that every acknowledged write took effect once, at the returned revision; that rejected
+//! writes had no effect; that nothing was granted without a request; and that duplicate requests
+//! got the same response.
 
 use crate::cluster::record::{Asked, Notes};
 use ledger::model::{CommitmentId, ConsentId, Ending};
@@ -57,7 +58,7 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
                 }
                 found.extend(judge_visits(one, &granted));
             }
-            // What is granted for a referral is in the name of who asked for that.
+            // Grants for a referral carry the principal that requested the referral.
             Act::RequestReferral(_) => drop(grants.remove(&one.principal)),
             Act::GrantConsent(_) | Act::RevokeConsent(_) => {
                 found.extend(judge_consent(one, &consents));
@@ -67,7 +68,7 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
             | Act::Release(_)
             | Act::Cancel(_)
             | Act::Discharge(_) => found.extend(judge_change(one, &changes)),
-            // What else is said of people is judged where it matters: by what rests on it.
+            // Other operations on people are validated by the legal-basis checker.
             _ => {}
         }
     }
@@ -79,7 +80,7 @@ pub fn judge(events: &[Event], notes: &Notes) -> Vec<String> {
 enum Change {
     Booked,
     Arrived,
-    /// By the number of the ending.
+    /// The commitment ended, with this `Ending` discriminant.
     Ended(u8),
 }
 
@@ -102,14 +103,15 @@ fn judge_grant(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String>
             })
         }
         Outcome::Done(done) => Some(format!("a hold was answered {done:?}")),
-        // This refusal says that nobody remembers: it may have been carried out.
+        // This rejection means that the request was evicted, so it may have been applied.
         Outcome::Refused(Refusal::RequestTooOld) => None,
         Outcome::Refused(refusal) => (!granted.is_empty())
             .then(|| format!("refused with {refusal:?} and granted {granted:?}: {:?}", asked.act)),
     }
 }
 
-/// A clinic asks many times in one name: at the revision of each answer it got what that says.
+/// A clinic sends many requests as one principal, so check the grants at the revision of each
+/// response.
 fn judge_visits(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String> {
     let (_, applied) = asked.answer.as_ref()?;
     let (first, count) = match &applied.outcome {
@@ -122,7 +124,7 @@ fn judge_visits(asked: &Asked, granted: &[(u64, CommitmentId)]) -> Option<String
     (!so).then(|| format!("{:?} was answered {applied:?}, and has {granted:?}", asked.act))
 }
 
-/// Whoever was told that they have permitted or withdrawn something has, and nobody else.
+/// Checks that a consent was granted or revoked if and only if the response says so.
 fn judge_consent(asked: &Asked, consents: &BTreeSet<(u64, ConsentId, bool)>) -> Option<String> {
     let (_, applied) = asked.answer.as_ref()?;
     let (revision, outcome) = (applied.revision.0, &applied.outcome);
@@ -153,7 +155,7 @@ fn judge_change(asked: &Asked, changes: &BTreeSet<(u64, CommitmentId, Change)>) 
     }
     let done = matches!(applied.outcome, Outcome::Done(_));
     let happened = changes.contains(&(applied.revision.0, commitment, change));
-    // What became of a patient may be said again: then it happened before.
+    // Arrivals and discharges are idempotent, so the change may have happened earlier.
     let before = |(at, one, what): &(u64, CommitmentId, Change)| {
         *at < applied.revision.0 && *one == commitment && *what == change
     };

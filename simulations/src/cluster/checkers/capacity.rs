@@ -1,7 +1,7 @@
-//! A place is never given twice: nothing is granted where as many commitments live as the journal
-//! says that there is room for, at that revision. Beds may be registered or taken back meanwhile.
-//! Whoever is in danger may be sent to a full ward: so many as policy says, and no more until the
-//! ward has had room to spare. An hour of a service is one place, in whichever agenda.
+//! Checks that no grant exceeds the capacity that the journal shows for its place at that revision.
+//! The confirmed beds may change meanwhile. Emergency patients may be sent to a full ward, up to
+//! the policy's limit, until the ward has free beds again. A service's slots with the same start
+//! time count as one place, whichever agenda they are in.
 
 use crate::cluster::clients::people::BEYOND;
 use crate::cluster::nation::SLOT_CAPACITY;
@@ -9,7 +9,7 @@ use ledger::model::{AgendaId, AgendaShape, CommitmentId, Moment, Place, ServiceI
 use ledger::{Event, Happening};
 use std::collections::BTreeMap;
 
-/// A service, and the beginning of a slot there.
+/// A service, and the start time of a slot (`None` for beds).
 type Spot = (ServiceId, Option<Moment>);
 
 pub fn judge(events: &[Event]) -> Vec<String> {

@@ -1,5 +1,5 @@
-//! Every hold ends at the log's moment: none is left once an entry of its deadline, or of a later
-//! moment, has been carried out; none is booked then; and none expires before.
+//! Checks hold expiry against log time: no hold remains or is confirmed once an entry at or after
+//! its deadline is applied, and none expires earlier.
 
 use crate::cluster::run::History;
 use ledger::model::{CommitmentId, Ending, Moment};
@@ -13,7 +13,8 @@ pub fn judge(agreed: &History) -> Vec<String> {
         for event in events {
             found.extend(note(event, &mut held));
         }
-        // Entries without events have passed as well: an overdue hold is seen at the next event.
+        // Entries without events are invisible here, so an overdue hold is detected at the next
+        // event.
         if let Some(event) = events.last() {
             found.extend(overdue(&held, event.moment, event.revision.0));
         }
@@ -22,7 +23,7 @@ pub fn judge(agreed: &History) -> Vec<String> {
     found
 }
 
-/// What an event says that cannot be, given what is held.
+/// Applies an event to the set of holds, and returns a violation if there is one.
 fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<String> {
     let (revision, moment) = (event.revision.0, event.moment);
     match event.happening {
@@ -31,7 +32,7 @@ fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Stri
             None
         }
         Happening::Extended { commitment, deadline } => {
-            // A bed that waits for who has departed is booked, and held no more.
+            // Bookings are extended too, when the patient has departed. They are not in `held`.
             if let Some(known) = held.get_mut(&commitment) {
                 *known = deadline;
             }
@@ -49,7 +50,7 @@ fn note(event: &Event, held: &mut BTreeMap<CommitmentId, Moment>) -> Option<Stri
     }
 }
 
-/// The holds whose deadline has passed.
+/// Returns a violation if a hold's deadline has passed.
 fn overdue(held: &BTreeMap<CommitmentId, Moment>, moment: Moment, revision: u64) -> Option<String> {
     let (commitment, deadline) = held.iter().find(|(_, deadline)| **deadline <= moment)?;
     Some(format!("at revision {revision}, {moment}, {commitment:?} is held that ended {deadline}"))

@@ -1,4 +1,4 @@
-//! One revision, one state: whoever read a revision, anywhere, at any time, read the same.
+//! Checks that all reads of one revision returned the same state, at any node and any time.
 
 use crate::cluster::record::Seen;
 use crate::cluster::run::History;

@@ -1,20 +1,20 @@
-//! Neither log nor checkpoints grow for ever: nodes take checkpoints by themselves, what one covers
-//! leaves the log, and what it takes the place of leaves the disk.
+//! Checks that storage stays bounded: nodes take checkpoints on their own, purge the log entries
+//! that these cover, and delete superseded checkpoints.
 
 use super::Evidence;
 use store::limits::CHECKPOINTS_KEPT;
 
-/// Entries beside those that count for a checkpoint: of elections, of changes of the membership,
-/// and those that come while one is being taken.
+/// Allowance for entries that do not count towards a checkpoint: elections, membership changes, and
+/// entries written while one is taken.
 const BESIDE: u64 = 60;
-/// Entries that stay longer than they have to.
+/// Allowance for entries that are purged late.
 const LINGERING: u64 = 2;
 
 pub fn judge(evidence: &Evidence) -> Vec<String> {
     let mut found = Vec::new();
     for history in &evidence.histories {
         let (node, now, policy) = (history.node, history.log, history.checkpoint);
-        // What healing waits for is not named twice.
+        // The recovery check already reports a node that never became idle.
         let Some(rested) = evidence.rested.get(&node).copied() else { continue };
         let bare = rested.last.saturating_sub(rested.covered);
         if bare > policy.log_entries + BESIDE {
@@ -23,7 +23,7 @@ pub fn judge(evidence: &Evidence) -> Vec<String> {
                 "node {node} takes a checkpoint after {after} entries, and none covers {bare}"
             ));
         }
-        // A node that starts again may have missed its turn to purge: the next checkpoint is it.
+        // A restarted node may have missed a purge, so check only after its next checkpoint.
         let kept = now.covered.saturating_sub(now.purged);
         if now.covered > rested.covered && kept > policy.entries_kept + LINGERING {
             let most = policy.entries_kept;

@@ -1,11 +1,11 @@
-//! What people are called outside is on no disk and in no message: names and CURPs that are planted
-//! at the edge are looked for in every byte. And nothing is looked for in vain: links were made of
-//! them and envelopes hold them.
+//! Checks that no personal identifier appears on a disk or in a message, by scanning every byte for
+//! the canary names and CURPs. Also checks that the test is not vacuous: links must have been made
+//! from them.
 
 use crate::cluster::run::History;
 use ledger::Happening;
 
-/// Leaks that are told of.
+/// Maximum number of leaks to report.
 const TOLD_MAX: usize = 3;
 
 pub fn judge(agreed: &History, leaks: &[String]) -> Vec<String> {

@@ -1,9 +1,10 @@
-//! Those vote who are there: who was lost has no vote any more, and who came in his place has one.
+//! Checks that the voters are exactly the existing nodes: a lost node has no vote, and its
+//! replacement has one.
 
 use super::Evidence;
 
 pub fn judge(evidence: &Evidence) -> Vec<String> {
-    // A replacement that is still under way is what healing waits for.
+    // The recovery check already reports an unfinished replacement.
     if !evidence.healed {
         return Vec::new();
     }

@@ -1,4 +1,4 @@
-//! The judges: each looks at one promise.
+//! The checkers. Each validates one invariant.
 
 mod acknowledged;
 mod capacity;
@@ -23,61 +23,62 @@ use replica::LogStatus;
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Who found that a promise was broken.
+/// The checker that found a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum)]
 pub enum Judge {
-    /// The cluster must begin, and take the nation in.
+    /// The cluster bootstraps and loads the initial data.
     Founding,
-    /// A node starts again from what a fault left.
+    /// A node restarts from whatever a fault left on disk.
     Starts,
-    /// A node neither drifts from the others nor fails over an entry.
+    /// No node diverges from the others or fails to apply an entry.
     Soundness,
-    /// All is well soon after nothing breaks any more.
+    /// The cluster recovers soon after the faults end.
     Healing,
-    /// All nodes tell one history and have one state.
+    /// All nodes have the same history and state.
     Sameness,
-    /// A place is never given twice.
+    /// No place is granted beyond its capacity.
     Capacity,
-    /// A ward's words never go back.
+    /// A ward's reports never go backwards.
     Reports,
-    /// What was acknowledged happened, and nothing else did.
+    /// Every acknowledged write took effect, and no rejected one did.
     Acknowledged,
-    /// What was refused could not be had.
+    /// A request is rejected as taken only if there was no free capacity.
     Refusals,
-    /// Real time and the log agree.
+    /// The log order is consistent with real time.
     Order,
-    /// One revision, one state.
+    /// Each revision has one state digest.
     Digests,
-    /// Watchers see everything once.
+    /// Watchers see every event exactly once.
     Watchers,
-    /// Those vote who are there, and nobody else.
+    /// The voters are exactly the existing nodes.
     Membership,
-    /// The log's time follows most clocks.
+    /// The log's time follows the majority of clocks.
     Time,
     /// Nothing panics.
     Panics,
-    /// No node ends itself without a reason.
+    /// No node exits without cause.
     Endings,
-    /// Every hold ends at the log's moment.
+    /// Every hold expires at its deadline in log time.
     Deadlines,
-    /// Neither log nor checkpoints grow for ever.
+    /// Neither the log nor the checkpoints grow without limit.
     Growth,
-    /// Nothing crosses institutions without a right.
+    /// No care crosses institutions without a legal basis.
     Permission,
-    /// One acceptance a search, one place a referral, and an end to each.
+    /// Each search has at most one acceptance, each referral at most one place, and every referral
+    /// ends.
     Referral,
-    /// What people are called outside is on no disk and in no message.
+    /// No personal identifier appears on a disk or in a message.
     Identity,
-    /// When all is well every kind of request is served, everywhere.
+    /// A healthy cluster serves every kind of request at every node.
     Service,
 }
 
-/// A promise that was broken.
+/// A violated invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// Who saw it.
+    /// The checker that found it.
     pub judge: Judge,
-    /// What was seen.
+    /// A description of the violation.
     pub what: String,
 }
 
@@ -94,34 +95,35 @@ impl fmt::Display for Violation {
 }
 
 impl Judge {
-    /// What this judge says of it.
+    /// Creates a violation found by this checker.
     pub const fn finds(self, what: String) -> Violation {
         Violation { judge: self, what }
     }
 }
 
-/// What is known once a run is over, besides what clients noted.
+/// The data collected after a run, in addition to the clients' history.
 pub struct Evidence {
     /// Every node's journal.
     pub histories: Vec<History>,
-    /// Every watcher's diary: what it saw, and up to which revision.
+    /// Each watcher's log: the events it saw, and the revision it reached.
     pub diaries: Vec<(Vec<Event>, u64)>,
-    /// Where what was planted at the edge was found.
+    /// The places where a canary was found.
     pub leaks: Vec<String>,
-    /// The machines there are.
+    /// The IDs of the existing machines.
     pub machines: Vec<u64>,
-    /// How each node's log stood when everything had come to rest, before each was asked for a
-    /// checkpoint; none of it where nothing did.
+    /// Each node's log status once the cluster was idle, before a checkpoint was requested. Empty
+    /// if it never became idle.
     pub rested: BTreeMap<u64, LogStatus>,
-    /// Whether everything came to rest.
+    /// Whether the cluster recovered and became idle.
     pub healed: bool,
     /// Whether so many clocks were far ahead that the log's time may have followed them.
     pub misled: bool,
 }
 
-/// What must not be, and is.
+/// Runs all checkers and returns the violations.
 pub fn judge(evidence: &Evidence, notes: &Notes) -> Vec<Violation> {
-    // Whoever is behind is named once, by who waits for it, and not by all that it does not know.
+    // Check against the longest history, so that a lagging node is reported once and not for every
+    // event it lacks.
     let longest = evidence.histories.iter().max_by_key(|history| history.revision);
     let Some(agreed) = longest else {
         let nobody = String::from("no node is left to tell what happened");

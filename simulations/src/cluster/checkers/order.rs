@@ -1,11 +1,11 @@
-//! Real time and the log agree: what began after another was acknowledged comes after it, a
-//! linearizable read shows everything that was acknowledged before it began, and the others what
-//! they promise.
+//! Checks the log order against real time: a write that started after another was acknowledged
+//! comes later, a linearizable read includes everything acknowledged before it started, and weaker
+//! reads meet their own guarantees.
 //!
-//! This is what makes the history linearizable, together with the judges of what happened at each
-//! revision. A search for a legal order (Wing and Gong) is not needed: every answer names its
-//! revision, so the order is given, and only has to be checked. That takes `n log n`, so a history
-//! of any length is decided. An order that fails the check is refused even if another would pass.
+//! Together with the checkers of each revision's effects, this establishes linearizability. No
+//! search for a legal order (Wing and Gong) is needed, because every response includes its
+//! revision, so the order only has to be verified. That takes `n log n` for a history of any
+//! length. If this order fails the check, the run fails even if another order would pass.
 
 use crate::cluster::record::{Asked, Seen};
 use replica::Consistency;
@@ -17,7 +17,7 @@ pub fn judge(asked: &[Asked], seen: &[Seen]) -> Vec<String> {
         .map(|(at, a)| (*at, a.revision.0))
         .collect();
     told.sort_unstable();
-    // For each acknowledgement, the greatest revision acknowledged by then.
+    // For each acknowledgement, the highest revision acknowledged so far.
     let mut greatest = 0;
     let known: Vec<(u64, u64)> = told
         .into_iter()

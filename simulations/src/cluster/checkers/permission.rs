@@ -1,8 +1,8 @@
-//! Nothing crosses institutions without a right that holds at that revision: who answers for whom,
-//! who permitted and withdrew what, who ordered and countersigned, and which version of the policy
-//! is in force, all of it is read in the journal once more. And what rested on a right that is gone
-//! is given up, rests on another, is kept by its person's word, or waits for it; who has arrived
-//! stays.
+//! Checks that no care crosses institutions without a legal basis that is valid at that revision.
+//! Affiliations, consents, judicial orders and the policy version are rebuilt independently from
+//! the journal. When a basis ends, each commitment that depends on it must be released, get another
+//! basis, be kept by the patient's decision, or await that decision. Patients who have arrived
+//! stay.
 
 use crate::cluster::clients::people::{institution, policy};
 use crate::cluster::nation::institution_of;
@@ -31,29 +31,30 @@ pub fn judge(agreed: &History) -> Vec<String> {
     found
 }
 
-/// Everything that the journal says of people.
+/// The legal state of all people, rebuilt from the journal.
 #[derive(Default)]
 struct Law {
     affiliations: BTreeMap<PersonId, BTreeMap<InstitutionCode, Affiliation>>,
     consents: BTreeMap<u64, Consent>,
     orders: BTreeMap<u64, Order>,
-    /// Whom somebody asks, and until when.
+    /// Open consent requests: the person asked, and the deadline.
     requests: BTreeMap<u64, (PersonId, Moment)>,
-    /// The institutions of the places that somebody is asked about.
+    /// The institutions of the places that each consent request is about.
     about: BTreeMap<u64, BTreeSet<InstitutionCode>>,
-    /// Emergencies that were to be justified.
+    /// Emergencies that require a justification.
     owed: BTreeMap<u64, PersonId>,
-    /// What is live and for somebody.
+    /// Live commitments that have a patient.
     live: BTreeMap<CommitmentId, Live>,
-    /// Rights that are gone, of which something may be left.
+    /// Ended legal bases, on which commitments may still depend.
     gone: BTreeSet<(BasisKind, u64)>,
 }
 
 struct Consent {
     person: PersonId,
     purposes: Purposes,
-    /// Where; everywhere when it says nowhere. How many it names the journal says: whoever names
-    /// one of themselves names the first, and whoever answers names what was asked about.
+    /// The institutions covered, or empty for all. The journal has only their count, so they are
+    /// inferred: a direct grant names the first institution, and an answer names those of the
+    /// request.
     institutions: BTreeSet<InstitutionCode>,
     until: Moment,
     over: bool,
@@ -76,7 +77,7 @@ struct Live {
 }
 
 impl Law {
-    /// What an event says that cannot be lawful.
+    /// Applies an event, and returns a violation if it is unlawful.
     fn note(&mut self, event: &Event) -> Option<String> {
         self.papers(&event.happening);
         match event.happening {
@@ -128,7 +129,7 @@ impl Law {
         }
     }
 
-    /// Takes in what is on paper.
+    /// Updates the records of affiliations and legal bases.
     fn papers(&mut self, happening: &Happening) {
         match *happening {
             Happening::AffiliationChanged { person, affiliation } => {
@@ -190,7 +191,7 @@ impl Law {
         }
     }
 
-    /// Whether a deed was lawful by what it names.
+    /// Checks that an action was lawful under the basis that it names.
     fn judge(
         &self,
         event: &Event,
@@ -217,7 +218,7 @@ impl Law {
             .then(|| format!("{deed:?} of {id:?} at {now} under {:?}: {basis:?}", event.policy))
     }
 
-    /// Whether a right has not ended, and does not before the visit begins.
+    /// Returns whether a basis is still valid and stays valid until the visit starts.
     fn lasts(&self, live: &Live, basis: Basis, deed: Deed, now: Moment) -> bool {
         match basis.kind {
             BasisKind::Consent => self.consents.get(&basis.reference).is_some_and(|consent| {
@@ -235,8 +236,8 @@ impl Law {
         }
     }
 
-    /// Whether a facility was invited to take somebody whom it could not take. Nothing is kept for
-    /// an invitation: its person is asked, and an emergency owes its reason, once it is accepted.
+    /// Checks that an invitation to a facility has a legal basis. An invitation holds nothing, so
+    /// the consent request or justification is created only on acceptance.
     fn invited(
         &self,
         event: &Event,
@@ -269,7 +270,7 @@ impl Law {
         })
     }
 
-    /// Whether an institution answers for somebody.
+    /// Returns whether an institution covers a person.
     fn answers(&self, person: PersonId, institution: InstitutionCode, now: Moment) -> bool {
         let said = self.affiliations.get(&person).and_then(|said| said.get(&institution));
         let today = Day::of(now);
@@ -279,7 +280,7 @@ impl Law {
         })
     }
 
-    /// Whether a right is somebody's, and about what rests on it.
+    /// Returns whether a basis exists, belongs to the patient, and applies to the commitment.
     fn is_there(&self, live: &Live, basis: Basis, now: Moment) -> bool {
         let number = basis.reference;
         match basis.kind {
@@ -296,17 +297,19 @@ impl Law {
                 self.requests.get(&number).is_some_and(|(person, _)| *person == live.person)
             }
             BasisKind::Emergency => self.owed.get(&number) == Some(&live.person),
-            // It is named by the number of what was withdrawn.
+            // This basis refers to the number of the one that ended.
             BasisKind::Kept => {
                 let kinds = [BasisKind::Consent, BasisKind::JudicialOrder, BasisKind::Emergency];
                 let withdrawn = kinds.iter().any(|kind| self.gone.contains(&(*kind, number)));
-                // Or by none, where their own institution answers for them no longer by then.
+                // Or it refers to none, if the patient's own institution no longer covers them by
+                // then.
                 withdrawn || !self.answers(live.person, live.institution, live.start)
             }
         }
     }
 
-    /// What is live, and rests on what is gone or waits for too long.
+    /// Returns a violation for a live commitment that depends on an ended basis or has awaited a
+    /// decision for too long.
     fn left_behind(&self, now: Moment) -> Option<String> {
         let left = self.live.iter().find(|(_, live)| {
             let rests = live.basis.is_some_and(|b| self.gone.contains(&(b.kind, b.reference)));
@@ -320,7 +323,7 @@ impl Law {
     }
 }
 
-/// Whether a version of the policy lets this kind of right suffice for a deed.
+/// Returns whether a policy version accepts this kind of basis for an action.
 fn suffices(version: PolicyVersion, kind: BasisKind, deed: Deed, now: Moment) -> bool {
     policy(version).rules.iter().any(|rule| {
         rule.basis == kind && rule.deeds.has(deed) && rule.from <= now && now < rule.until

@@ -1,8 +1,7 @@
-//! Referrals, by the journal alone: of a search at most one offer is accepted, takes one place, and
-//! ends all others in the same step; what was kept for an offer ends with it, and what was taken
-//! for a referral ends with that; a place that is lost is searched for again; rounds never go back;
-//! a request is carried out once. And, when time goes on and nobody says anything any more,
-//! everything has an end.
+//! Checks referrals from the journal alone. Each search has at most one accepted offer, which takes
+//! one place and ends the other offers in the same revision. A place held for an offer or a
+//! referral is released when that ends. A lost place reopens the search. Rounds never go backwards.
+//! Each request is applied once. Without further input, every referral eventually ends.
 
 use crate::cluster::record::Asked;
 use crate::cluster::run::History;
@@ -10,7 +9,8 @@ use ledger::model::{CommitmentId, OfferKind, ReferralId, Stage};
 use ledger::{Act, Command, Done, Event, Happening, Outcome, Referred, View};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Deadlines that are let pass to see whether everything ends: each referral has some ten.
+/// Maximum number of deadlines to run through when checking that everything ends. Each referral has
+/// about ten.
 const DEADLINES: usize = 4_000;
 
 pub fn judge(agreed: &History, asked: &[Asked]) -> Vec<String> {
@@ -29,17 +29,17 @@ pub fn judge(agreed: &History, asked: &[Asked]) -> Vec<String> {
     found
 }
 
-/// What the journal says of all referrals.
+/// The state of all referrals, rebuilt from the journal.
 #[derive(Default)]
 struct Desk {
     known: BTreeMap<ReferralId, Known>,
-    /// Commitments that live.
+    /// Live commitments.
     live: BTreeSet<CommitmentId>,
-    /// For whom a commitment was taken.
+    /// The referral that each commitment belongs to.
     taken_for: BTreeMap<CommitmentId, ReferralId>,
-    /// Whom something was said of in this step.
+    /// Referrals that changed in the current revision.
     touched: BTreeSet<ReferralId>,
-    /// Each request by its author's number and revision, and the referral that came of it.
+    /// The referral created by each request, keyed by principal and revision.
     requested: BTreeMap<(u64, u64), ReferralId>,
 }
 
@@ -47,19 +47,19 @@ struct Desk {
 struct Known {
     /// The round of the last decision.
     round: Option<u32>,
-    /// Open offers, and what keeps their places.
+    /// Open offers, each with the commitment that holds its place.
     open: BTreeMap<u32, Option<CommitmentId>>,
-    /// What it lives from.
+    /// The referral's current commitment.
     lives_from: Option<CommitmentId>,
-    /// What it lived from, and what ended in this step.
+    /// The referral's commitment, if it ended in the current revision.
     lost: Option<CommitmentId>,
-    /// Whether its patient has arrived there.
+    /// Whether the patient has arrived.
     arrived: bool,
     closed: bool,
 }
 
 impl Desk {
-    /// What an event says that cannot be.
+    /// Applies an event, and returns a violation if there is one.
     fn note(&mut self, event: &Event) -> Option<String> {
         match &event.happening {
             Happening::Granted { commitment, .. } => {
@@ -153,13 +153,13 @@ impl Desk {
         found.or_else(|| was_closed.then(after_the_end))
     }
 
-    /// A commitment is a referral's, and nobody else's.
+    /// Assigns a commitment to a referral. Returns a violation if it belongs to another one.
     fn take(&mut self, id: ReferralId, commitment: CommitmentId) -> Option<String> {
         let other = self.taken_for.insert(commitment, id).filter(|other| *other != id);
         other.map(|other| format!("{commitment:?} is for {other:?} and for {id:?}"))
     }
 
-    /// What a step has left behind, of those of whom it said something.
+    /// Checks the referrals that changed in this revision for leftover offers and commitments.
     fn left_behind(&mut self) -> std::vec::IntoIter<String> {
         let mut found = Vec::new();
         for id in std::mem::take(&mut self.touched) {
@@ -175,7 +175,7 @@ impl Desk {
                 known.open.values().flatten().chain(&known.lives_from).copied().collect();
             let own = self.taken_for.iter().filter(|(_, whose)| **whose == id);
             let own = own.map(|(commitment, _)| *commitment).filter(|c| self.live.contains(c));
-            // Who has arrived stays where they are, whatever became of the referral.
+            // A patient who has arrived keeps the bed, whatever happens to the referral.
             let left = own.filter(|own| {
                 let there = known.arrived && known.lives_from == Some(*own);
                 !there && (known.closed || !kept.contains(own))
@@ -189,7 +189,7 @@ impl Desk {
     }
 }
 
-/// A desk that was told that its request was taken finds it, once; and one that was not does not.
+/// Checks that each acknowledged request created exactly one referral, and each rejected one none.
 fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Vec<String> {
     let mut found = Vec::new();
     for one in asked.iter().filter(|one| matches!(one.act, Act::RequestReferral(_))) {
@@ -203,7 +203,7 @@ fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Ve
             Outcome::Done(Done::Referral { referral, .. }) => {
                 vec![(applied.revision.0, *referral)]
             }
-            // This refusal says that nobody remembers: it may have been carried out.
+            // This rejection means that the request was evicted, so it may have been applied.
             Outcome::Refused(ledger::Refusal::RequestTooOld) => continue,
             _ => Vec::new(),
         };
@@ -215,9 +215,8 @@ fn requests(asked: &[Asked], requested: &BTreeMap<(u64, u64), ReferralId>) -> Ve
     found
 }
 
-/// Lets time pass over a state in which nobody says anything any more. Who lies in a bed stays
-/// there, and whoever must act is reminded; all others are gone in the end, and what was taken for
-/// them with them.
+/// Advances time without further input. Referrals whose patient has arrived may remain; all others
+/// must end and release their commitments.
 fn never_ends(view: &View) -> Vec<String> {
     let mut ledger = view.clone();
     let waits = |ledger: &View| {

@@ -1,7 +1,7 @@
-//! Nobody is told that a slot is taken while it has room beside those who were invited there: what
-//! was refused is as true as what was granted. Of beds only their ward knows, so that a hold which
-//! may have one is not judged here; and where the log's time may have followed clocks that were far
-//! ahead, slots may have begun.
+//! Checks that a slot is rejected as taken only if it had no free capacity, counting pending
+//! invitations. Requests with bed candidates are not checked, because only the ward knows its beds.
+//! The check is skipped if the log's time may have followed fast clocks, because slots may then
+//! have begun.
 
 use crate::cluster::nation::SLOT_CAPACITY;
 use crate::cluster::record::Asked;
@@ -26,7 +26,7 @@ pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {
     let mut events = events.iter().peekable();
     let mut found = Vec::new();
     for (revision, one) in refused {
-        // What time brought about at its own revision came before it was judged.
+        // Expirations at the same revision happened before the request was evaluated.
         while let Some(event) = events.next_if(|event| event.revision.0 <= revision) {
             slots.note(event);
         }
@@ -46,7 +46,7 @@ pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {
     found
 }
 
-/// How often each slot is taken, or somebody was invited to it.
+/// The number of commitments and pending invitations for each slot.
 #[derive(Default)]
 struct Slots {
     invited: BTreeMap<(ReferralId, u32), SlotId>,

@@ -1,8 +1,8 @@
-//! A ward's words never go backwards: no older report replaces a newer one.
+//! Checks that an older ward report never replaces a newer one.
 //!
-//! That an honest ward may be *overcommitted* for a while is no fault: a bed that it counted as
-//! taken may have been given back and granted again before its report came, and only its next one
-//! says so.
+//! A correct ward may be *overcommitted* for a while, which is not a violation: a bed that it
+//! counted as taken may have been released and granted again before its report arrived, and only
+//! its next report shows that.
 
 use ledger::model::ServiceId;
 use ledger::{Event, Happening};

@@ -1,5 +1,5 @@
-//! All nodes tell the same history and have the same state, no state breaks its own rules, and
-//! every disk holds what was written.
+//! Checks that all nodes have the same history and state, that no state violates a ledger
+//! invariant, and that every disk passes the integrity check.
 
 use crate::cluster::run::History;
 

@@ -1,4 +1,5 @@
-//! The log's time follows most clocks: one that is an hour or a year ahead moves nobody's deadline.
+//! Checks that the log's time follows the majority of clocks, so that one clock that is an hour or
+//! a year ahead moves no deadline.
 
 use crate::cluster::clock::{DRIFT_MAX_PARTS_PER_MILLION, FAR_SECONDS, right};
 use crate::cluster::record::Asked;
@@ -6,8 +7,8 @@ use ledger::Event;
 use ledger::model::Moment;
 use std::collections::BTreeMap;
 
-/// How far a moment may be ahead beside what clocks drift: the leader's own bound of a second, a
-/// small jump of most clocks, and a little.
+/// How far a timestamp may be ahead, in addition to drift: the leader's one-second limit, a small
+/// jump of most clocks, and a margin.
 const AHEAD_MICROS: u64 = (1 + FAR_SECONDS) * 1_000_000 + 500_000;
 
 pub fn judge(events: &[Event], asked: &[Asked], misled: bool) -> Vec<String> {

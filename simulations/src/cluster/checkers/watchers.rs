@@ -1,4 +1,5 @@
-//! Watchers see everything once and in order, and when all is well they see all of it.
+//! Checks that watchers see events exactly once and in order, and that they catch up after
+//! recovery.
 
 use crate::cluster::run::History;
 use ledger::Event;
@@ -10,7 +11,7 @@ pub fn judge(agreed: &History, diaries: &[(Vec<Event>, u64)], healed: bool) -> V
             let all = agreed.revision;
             found.push(format!("watcher {number} was told up to {through}, and {all} is agreed"));
         }
-        // A watcher may have gone on while the journals were read, or be behind them.
+        // A watcher may be ahead of the journals, which were read earlier, or behind them.
         let through = agreed.revision.min(*through);
         let upto = |events: &[Event]| events.partition_point(|event| event.revision.0 <= through);
         let (seen, happened) = (&seen[..upto(seen)], &agreed.events[..upto(&agreed.events)]);

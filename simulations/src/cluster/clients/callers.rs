@@ -1,4 +1,5 @@
-//! People of whom one after the other does something, each at whatever node there is.
+//! A generic simulated client that sends one generated operation after another, each to a random
+//! node.
 
 use super::desk::Counter;
 use crate::cluster::tally::Fate;
@@ -9,29 +10,29 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError};
 use std::time::Duration;
 
-/// How long one waits for an answer.
+/// Timeout of one request.
 const PATIENCE: Duration = Duration::from_millis(800);
 
-/// Who they are, and what they do.
+/// The identity and behaviour of a group of callers.
 pub struct Callers {
-    /// Their number among the clients.
+    /// The client number in the recorded history.
     pub client: u32,
-    /// What the trace calls one of them.
+    /// The label used in the trace.
     pub name: &'static str,
-    /// The longest pause between two, in milliseconds.
+    /// Maximum pause between two requests, in milliseconds.
     pub pause_millis_max: u64,
-    /// What somebody does next, and who they are.
+    /// Generates the next operation and its author.
     pub wish: fn(&View, &mut ChaCha8Rng) -> Option<(Author, Act)>,
 }
 
 impl Callers {
-    /// All of them, one after the other, until then.
+    /// Sends requests one after another until `until`.
     pub async fn call(self, counter: Counter, mut chance: ChaCha8Rng, until: Instant) {
         while Instant::now() < until {
             let pause = chance.random_range(20..=self.pause_millis_max);
             tokio::time::sleep(Duration::from_millis(pause)).await;
             let Some((_, replica)) = counter.mesh.somebody(&mut chance) else { continue };
-            // What somebody acts upon may be old.
+            // The view that the operation is based on may be stale.
             let Some((author, act)) = (self.wish)(&replica.view(), &mut chance) else { continue };
             let Some((node, replica)) = counter.mesh.somebody(&mut chance) else { continue };
             let Counter { record, trace, mesh, .. } = &counter;

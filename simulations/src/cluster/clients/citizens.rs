@@ -1,5 +1,6 @@
-//! Citizens, courts and authorities: they permit and withdraw, answer what they are asked, order,
-//! and change the policy, each at whatever node there is, while desks hold what rests on it.
+//! Simulated citizens, courts and authorities. They grant and revoke consent, answer consent
+//! requests, enter judicial orders and change the policy, while desks hold places that depend on
+//! them.
 
 use super::callers::Callers;
 use super::people::{changed, institution, ordered, policy, scope, somebody};
@@ -17,14 +18,14 @@ use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
-/// Consents of which somebody thinks when one is to be withdrawn: the newest.
+/// A revocation picks from this many of the newest consents.
 const REMEMBERED: u64 = 24;
 
-/// Whoever permits, withdraws, answers or orders.
+/// The callers that grant, revoke and answer consents and enter orders.
 pub const CITIZENS: Callers =
     Callers { client: 2_000, name: "citizen", pause_millis_max: 160, wish };
 
-/// What somebody does next, and who they are.
+/// Generates the next operation and its author.
 fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
     let citizen = Author { principal: 500, role: Role::Citizen };
     let officer = |principal| Author { principal, role: Role::Operator };
@@ -39,7 +40,7 @@ fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
             let unsigned = unsigned.filter(|(_, order)| order.countersigned.is_none());
             let orders: Vec<_> = unsigned.map(|(id, _)| id).collect();
             let order = *orders.choose(chance)?;
-            // The first officer is refused.
+            // A countersignature by the first officer is rejected.
             let second = officer(if chance.random_ratio(1, 6) { 700 } else { 701 });
             (second, Act::CountersignOrder(CountersignOrder { order }))
         }
@@ -50,7 +51,7 @@ fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
         }
         29 => {
             let (justification, _) = view.justifications_from(JustificationId(0)).next()?;
-            // Every other emergency was none.
+            // Every other emergency is declared an error.
             let reason = match justification.0 % 2 {
                 0 => JustificationReason::LifeInDanger,
                 _ => JustificationReason::DeclaredInError,
@@ -86,7 +87,7 @@ fn revoke(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
     let newest = ConsentId(view.meta().next_consent.saturating_sub(REMEMBERED));
     let standing = view.consents_from(newest).filter(|(_, c)| c.revoked == Moment::ZERO);
     let standing: Vec<_> = standing.map(|(id, _)| id).collect();
-    // Mostly one on which something rests.
+    // Prefer a consent that a commitment depends on.
     let rests = |id: &ConsentId| view.resting_on(BasisKind::Consent, id.0).next().is_some();
     let resting: Vec<_> = standing.iter().copied().filter(rests).collect();
     let about = if chance.random_ratio(2, 3) { &resting } else { &standing };
@@ -113,7 +114,7 @@ fn answer(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
     }))
 }
 
-/// What becomes of a booking that waits for somebody's word.
+/// Generates a decision for a booking that awaits one.
 fn decide(view: &View, chance: &mut ChaCha8Rng) -> Option<Act> {
     let all = view.commitments_from(CommitmentId(0));
     let waiting = all.filter(|(_, commitment)| {

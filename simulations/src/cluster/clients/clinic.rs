@@ -1,5 +1,5 @@
-//! A clinic: says its hours and quotas, opens more weeks of them, and sees to its appointments
-//! and its waiting list. Until the feature level is raised none of it enters the log.
+//! A simulated clinic that publishes its schedule and quotas, opens more weeks, and manages its
+//! appointments and waiting list. None of this enters the log until the feature level is raised.
 
 use super::callers::Callers;
 use super::people::somebody;
@@ -21,7 +21,7 @@ use rand_chacha::ChaCha8Rng;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// Its staff.
+/// The clinic's staff.
 pub const CLINIC: Callers = Callers { client: 4_000, name: "clinic", pause_millis_max: 160, wish };
 
 const SLOTS: u64 = 8;
@@ -37,7 +37,8 @@ fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
     let booked = |chance: &mut ChaCha8Rng| view.live_of(known).choose(chance);
     let act = match chance.random_range(0..if version == Revision::ZERO { 1 } else { 14 }) {
         0 => {
-            // Now and then it wants fewer weeks than are open, which must not open any twice.
+            // Sometimes request fewer weeks than are already open, which must not open any week
+            // twice.
             let least = if chance.random_ratio(1, 4) { 1 } else { weeks };
             let weeks = chance.random_range(1..=WEEKS_MAX / 2).max(least);
             let ((shapes, sessions), strands) = (hours(chance, 0..weeks), chance.random());
@@ -103,7 +104,8 @@ fn start(week: u64, slot: u64) -> Moment {
     Moment::from_seconds(START_SECONDS + 72_000 + later)
 }
 
-/// Its one session a week, mostly whole and at times closed, the first few slots kept for some.
+/// Generates one session per week, usually complete and sometimes closed, with quotas on the first
+/// slots.
 fn hours(chance: &mut ChaCha8Rng, weeks: Range<u64>) -> (Vec<AgendaShape>, Added<Sessions>) {
     let [walk_in, desk, app, first_visit, follow_up] = [(); 5].map(|()| chance.random_range(0..2));
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };

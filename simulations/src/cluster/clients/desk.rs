@@ -1,4 +1,5 @@
-//! A desk: asks for places, keeps, gives back, and asks again under the same id until it is told.
+//! A simulated desk that holds, books and releases places, and retries with the same request ID
+//! until it gets a response.
 
 use super::people::somebody;
 use super::referrals::request;
@@ -23,7 +24,7 @@ use router::Atlas;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// What a client works with.
+/// The shared resources of a simulated client.
 #[derive(Clone)]
 pub struct Counter {
     pub mesh: Arc<Mesh>,
@@ -33,10 +34,10 @@ pub struct Counter {
 }
 
 impl Counter {
-    /// Reads at a node, and notes what it showed.
+    /// Reads from a node and records the result.
     ///
     /// # Errors
-    /// When it showed nothing.
+    /// Returns the replica's error if the read fails.
     pub async fn read(
         &self,
         replica: &Replica,
@@ -56,29 +57,29 @@ impl Counter {
     }
 }
 
-/// A desk.
+/// A simulated booking desk.
 pub struct Desk {
     number: u32,
     counter: Counter,
     chance: ChaCha8Rng,
     asked: u64,
     mine: Vec<Mine>,
-    /// What it has let go of lately.
+    /// Commitments that it recently gave up.
     gone: Vec<Mine>,
-    /// The newest revision it was told of.
+    /// The highest revision in any response.
     told: Revision,
-    /// Asked, and not told: numbers in the record, and what was sent.
+    /// Requests without a response: their index in the history, and the command.
     open: Vec<(usize, Command)>,
 }
 
-/// What a desk has been granted.
+/// A commitment that was granted to the desk.
 #[derive(Clone, Copy)]
 struct Mine {
     commitment: CommitmentId,
     fencing: Revision,
     stage: Stage,
     bed: bool,
-    /// Under which number it was asked for.
+    /// The principal that requested it.
     principal: u64,
 }
 
@@ -89,15 +90,15 @@ enum Stage {
     Arrived,
 }
 
-/// How old a read may be that need not be the truth.
+/// Maximum staleness of a stale read.
 const STALE: Duration = Duration::from_millis(1_000);
-/// How long one try may take.
+/// Timeout of one attempt.
 const TRY: Duration = Duration::from_millis(1_500);
-/// How much of what it has let go of a desk remembers.
+/// Number of given-up commitments that a desk remembers.
 const GONE_MAX: usize = 8;
 
 impl Desk {
-    /// A desk that has asked for nothing yet.
+    /// Creates a desk without any requests.
     pub fn new(number: u32, counter: Counter, chance: ChaCha8Rng) -> Self {
         Self {
             number,
@@ -111,7 +112,7 @@ impl Desk {
         }
     }
 
-    /// Works until then, and then until everything it asked has an answer.
+    /// Sends requests until `until`, then retries until every open request has a response.
     pub async fn work(mut self, until: Instant) {
         while Instant::now() < until {
             let pause = self.chance.random_range(1..=60);
@@ -127,7 +128,8 @@ impl Desk {
         }
     }
 
-    /// Reads somewhere: mostly the truth, sometimes its own last answer, sometimes what is there.
+    /// Reads from a random node: usually linearizably, sometimes at its last known revision or with
+    /// bounded staleness.
     async fn look(&mut self) {
         let Some((node, replica)) = self.counter.mesh.somebody(&mut self.chance) else {
             return;
@@ -145,7 +147,7 @@ impl Desk {
         trace.line(format_args!("desk {} sees {revision} {digest:?} at {node}", self.number));
     }
 
-    /// Asks for something.
+    /// Sends one random write request.
     async fn act(&mut self) {
         if self.chance.random_ratio(1, 16) {
             return self.come_back().await;
@@ -175,10 +177,12 @@ impl Desk {
             Some(Applied { outcome: Outcome::Done(_), .. }) if then.is_some() => {
                 self.mine[index].stage = then.unwrap_or(stage);
             }
-            // The law is against it for now: it is still there, and somebody may permit it.
+            // Rejected for lack of a legal basis. The commitment is still live, and consent may be
+            // granted later.
             Some(Applied { outcome: Outcome::Refused(refusal), .. })
                 if refusal.denial().is_some() || refusal == Refusal::PersonMissing => {}
-            // Ended, or refused for good; where nobody knows, the desk lets go as well.
+            // The commitment ended or was finally rejected. The desk also gives it up if the
+            // outcome is unknown.
             _ => {
                 let gone = self.mine.swap_remove(index);
                 self.gone.truncate(GONE_MAX - 1);
@@ -187,7 +191,7 @@ impl Desk {
         }
     }
 
-    /// Asks for something of what it has let go of, as somebody does who looks at an old page.
+    /// Sends an operation for a commitment that it has given up, like a user with an outdated page.
     async fn come_back(&mut self) {
         let Some(Mine { commitment, fencing, principal, .. }) =
             self.gone.choose(&mut self.chance).copied()
@@ -206,14 +210,14 @@ impl Desk {
 
     async fn book(&mut self) {
         if self.chance.random_ratio(1, 10) {
-            // A desk that refers is told what came of it by looking at it.
+            // The desk does not track its referrals.
             let principal = self.next_principal();
             let mut asked = request(&mut self.chance);
-            // For every other it is left to the worker to find a place.
+            // Half of the referrals leave the search to the dispatcher.
             let advised = self.chance.random_ratio(1, 2);
             let found = self.counter.mesh.somebody(&mut self.chance).filter(|_| advised);
             if let Some((_, replica)) = found {
-                // What is found beforehand may be old: then it is looked for anew.
+                // This advice may be stale, in which case the search is repeated.
                 let (view, author) = (replica.view(), Author { principal, role: Role::Desk });
                 let atlas = Atlas::draw(&view);
                 asked.advice = router::advise(&atlas, &view, &asked, author, view.moment());
@@ -249,8 +253,8 @@ impl Desk {
             return;
         };
         if let Outcome::Done(Done::Granted(granted)) = applied.outcome {
-            // What was granted together ends together: only the first is kept in mind, and only
-            // where it stands alone may its patient arrive.
+            // Places granted together end together, so track only the first. Record an arrival only
+            // if it was granted alone.
             let choice = usize::from(granted.choices[0]);
             let bed = matches!(legs[0].candidates[choice], Place::Bed(_)) && granted.legs == 1;
             let stage = if held { Stage::Held } else { Stage::Booked };
@@ -259,12 +263,13 @@ impl Desk {
         }
     }
 
-    /// Of those who ask for a place each asks once.
+    /// Returns a new principal, so that each request for a place has its own.
     fn next_principal(&self) -> u64 {
         (u64::from(self.number) + 1) << 32 | (self.asked + 1)
     }
 
-    /// Asks until it is told, or its patience ends; what is open then is asked again at the end.
+    /// Sends a request with up to three attempts. If it stays without a response, it is retried at
+    /// the end of the run.
     async fn ask(&mut self, principal: u64, act: Act) -> Option<Applied> {
         let begun = self.counter.trace.micros();
         let number = self.counter.record.ask(self.number, principal, act.clone(), begun);
@@ -288,7 +293,8 @@ impl Desk {
         None
     }
 
-    /// Asks two nodes at once under one id: both must say the same, or that nobody remembers.
+    /// Sends the same request to two nodes at once. Both must return the same outcome, or
+    /// `RequestTooOld`.
     async fn ask_twice(
         &mut self,
         replica: &Replica,
@@ -315,7 +321,8 @@ impl Desk {
                 Ok(one)
             }
             (Ok(told), Err(_)) | (Err(_), Ok(told)) => Ok(told),
-            // What one of them may have carried out is not known, whatever the other says.
+            // If either attempt may have been applied, the outcome is unknown whatever the other
+            // returned.
             (Err(ProposeError::OutcomeUnknown), Err(_)) => Err(ProposeError::OutcomeUnknown),
             (Err(_), Err(other)) => Err(other),
         }
@@ -330,7 +337,7 @@ impl Desk {
         Command { request, author, ..Command::natural(act) }
     }
 
-    /// One try, at some node. True when it was told.
+    /// Makes one attempt at a random node. Returns whether it got a response.
     async fn ask_once(&mut self, number: usize, command: &Command) -> bool {
         let Some((node, replica)) = self.counter.mesh.somebody(&mut self.chance) else {
             tokio::time::sleep(Duration::from_millis(200)).await;

@@ -1,19 +1,19 @@
-//! What is in a call by which one node forwards commands to another, as the network sees it.
+//! Decodes the messages that forward commands between nodes, for the simulated network.
 
 use ledger::Act;
 use ledger::model::RequestId;
 use prost::encoding::decode_varint;
 use replica::codec;
 
-/// Bytes by which every call of a peer says what it is: its format, cluster and configuration, who
-/// calls, and the data it means.
+/// Size of the header of every peer message: format, cluster, configuration, sender and data
+/// identity.
 const HEADING: usize = 1 + 16 + 32 + 8 + 16;
-/// The tag of a command: field 1, with a length.
+/// The protobuf tag of a command: field 1, length-delimited.
 const COMMAND: u64 = 1 << 3 | 2;
 
-/// Whether all that is forwarded may come twice: it has ids by which it is known again, or is a
-/// report, whose number says so. What a caller without an id has asked for is sent once, and so
-/// carried at most once: that much a connection promises.
+/// Returns whether the network may duplicate this message: every command has a request ID, or is a
+/// report with a sequence number. A command without an ID is sent once, and a real connection
+/// delivers it at most once.
 pub fn may_come_twice(body: &[u8]) -> bool {
     let Some(mut words) = body.get(HEADING..) else { return false };
     let mut commands = 0;
@@ -46,7 +46,7 @@ mod tests {
     use ledger::model::{Added, BedCount, CommitmentId, ServiceId};
     use ledger::operations::{Cancel, Report};
 
-    /// A call that forwards these, as a node writes it.
+    /// Encodes a forwarding message as a node does.
     fn call(commands: &[Command]) -> Vec<u8> {
         let mut body = vec![2; HEADING];
         for command in codec::encode_commands(commands) {

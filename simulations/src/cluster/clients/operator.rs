@@ -1,4 +1,4 @@
-//! An operator: puts a new machine, under a new number, in the place of one that lost its disk.
+//! A simulated operator who replaces a machine that lost its disk with a new one under a new ID.
 
 use crate::cluster::mesh::Mesh;
 use rand_chacha::ChaCha8Rng;
@@ -7,39 +7,39 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinHandle;
 
-/// Asks for a replacement, at one node after the other, until it has taken place.
+/// Requests a replacement at random nodes until it succeeds.
 pub struct Operator {
     chance: ChaCha8Rng,
-    /// Who is gone, and who comes in his place.
+    /// The pending replacement: the IDs of the lost node and the new one.
     wanted: Option<(u64, u64)>,
     attempt: Option<JoinHandle<bool>>,
 }
 
-/// How long one attempt may take.
+/// Timeout of one attempt.
 const PATIENCE: Duration = Duration::from_secs(6);
 
-/// A node as the membership knows it.
+/// Returns the membership entry of a node.
 pub fn member(id: u64) -> Member {
     Member { id: NodeId(id), address: format!("node-{id}") }
 }
 
 impl Operator {
-    /// One with nothing to do.
+    /// Creates an idle operator.
     pub const fn new(chance: ChaCha8Rng) -> Self {
         Self { chance, wanted: None, attempt: None }
     }
 
-    /// Whether a replacement is under way.
+    /// Returns whether a replacement is in progress.
     pub const fn is_busy(&self) -> bool {
         self.wanted.is_some()
     }
 
-    /// Wants a node replaced.
+    /// Schedules the replacement of a node.
     pub fn replace(&mut self, dead: u64, new: u64) {
         self.wanted = Some((dead, new));
     }
 
-    /// Looks whether it has been done, and asks again if not.
+    /// Checks whether the replacement has succeeded, and retries if not.
     pub async fn work(&mut self, mesh: &Arc<Mesh>) {
         let Some((dead, new)) = self.wanted else { return };
         if let Some(attempt) = self.attempt.take_if(|attempt| attempt.is_finished())

@@ -1,6 +1,6 @@
-//! The people of a run: few, so that everybody's permissions matter; of two institutions, so that
-//! half of all places are another's; and the versions of the policy, which follow from their
-//! numbers alone, so that a judge knows them from the journal.
+//! The people and policies of a run. There are few people, so that every consent matters, and two
+//! institutions, so that half of all bookings cross institutions. Each policy version is derived
+//! from its number alone, so that a checker can rebuild it from the journal.
 
 use crate::cluster::clock::right;
 use crate::cluster::edge::link;
@@ -16,19 +16,20 @@ use rand::Rng;
 use rand_chacha::ChaCha8Rng;
 use std::num::NonZeroU128;
 
-/// People of a run.
+/// Number of people.
 pub const PEOPLE: u32 = 24;
-/// From one version's own moment to the next one's, in microseconds: a version whose rules begin
-/// later is put before they do, or after.
+/// Interval between the start times of consecutive policy versions, in microseconds. A version with
+/// delayed rules may be installed before or after they start.
 const STEP_MICROS: u64 = 3_000_000;
 
-/// An institution: one answers for every other person, and owns every other facility.
+/// Returns one of the two institutions. Each covers every other person and owns every other
+/// facility.
 pub fn institution(number: u32) -> InstitutionCode {
     let code = if number.is_multiple_of(2) { "IMB" } else { "IMS" };
     InstitutionCode::parse(code).expect("three letters")
 }
 
-/// Somebody.
+/// Picks a random person.
 pub fn somebody(chance: &mut ChaCha8Rng) -> PersonId {
     person(chance.random_range(0..PEOPLE))
 }
@@ -38,7 +39,7 @@ fn person(number: u32) -> PersonId {
     PersonId(NonZeroU128::MIN.saturating_add(number << 64 | number))
 }
 
-/// What registers everybody, and puts the first policy.
+/// Returns the commands that register everyone and install the first policy.
 pub fn founding() -> Vec<Command> {
     let feeds = (0..2).map(|institution| {
         let theirs = (0..PEOPLE).filter(|number| number % 2 == institution);
@@ -51,7 +52,8 @@ pub fn founding() -> Vec<Command> {
     commands
 }
 
-/// A part of an institution's feed: it answers for one of its own, or not for now.
+/// Generates a feed part that activates or suspends the coverage of one of the institution's
+/// people.
 pub fn changed(chance: &mut ChaCha8Rng, institution: u32, sequence: u64) -> Act {
     let number = 2 * chance.random_range(0..PEOPLE / 2) + institution;
     let suspended = chance.random_ratio(1, 3);
@@ -74,8 +76,7 @@ fn line(number: u32, coverage: Coverage) -> AffiliationLine {
     }
 }
 
-/// What somebody permits: everything, or only to be shown; everywhere, or at the first institution
-/// alone.
+/// Generates a consent scope: all purposes or only viewing, at all institutions or only the first.
 pub fn scope(chance: &mut ChaCha8Rng, now: Moment) -> Scope {
     let shown = Purposes(Purpose::Availability as u8 | Purpose::ReferralDocuments as u8);
     let seconds = [3, 10, 3_600, 90_000, 200_000, 200_000];
@@ -87,7 +88,7 @@ pub fn scope(chance: &mut ChaCha8Rng, now: Moment) -> Scope {
     }
 }
 
-/// What every court orders: everything, for longer than any run.
+/// Returns the scope of every judicial order: all purposes, without expiry.
 pub fn ordered() -> Scope {
     Scope {
         purposes: Purposes::ALL,
@@ -97,11 +98,11 @@ pub fn ordered() -> Scope {
     }
 }
 
-/// How many are sent to a full ward at most.
+/// Maximum number of patients sent to a full ward.
 pub const BEYOND: u32 = 2;
 
-/// A version of the policy. Consents suffice always, or from a moment of the version's own; orders,
-/// emergencies and questions suffice in some versions and in others not.
+/// Returns a policy version. Consent is always a valid basis, or from the version's start time.
+/// Orders, emergencies and consent requests are valid only in some versions.
 pub fn policy(version: PolicyVersion) -> Policy {
     let number = version.0;
     let own = right(u64::from(number) * STEP_MICROS);

@@ -1,6 +1,5 @@
-//! Those who refer and those who receive: they say how urgent somebody is, answer offers, bring
-//! patients, take them in and send them back, each at whatever node there is; desks ask for the
-//! referrals themselves.
+//! Simulated referring and receiving staff. They triage, answer offers, transport, admit and
+//! counter-refer patients, each at a random node. The referrals themselves are requested by desks.
 
 use super::callers::Callers;
 use super::people::somebody;
@@ -19,7 +18,7 @@ use rand::Rng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
 
-/// What a desk asks for: mostly a bed, for somebody or for nobody who is known.
+/// Generates a referral request: usually for a bed, with or without a registered patient.
 pub fn request(chance: &mut ChaCha8Rng) -> RequestReferral {
     let near = Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 });
     let kind = if chance.random_ratio(1, 4) {
@@ -45,11 +44,11 @@ fn urgency(chance: &mut ChaCha8Rng) -> Triage {
     all[chance.random_range(0..all.len())]
 }
 
-/// Whoever refers, receives or brings a patient.
+/// The callers that refer, receive and transport patients.
 pub const REFERRERS: Callers =
     Callers { client: 3_000, name: "referrer", pause_millis_max: 120, wish };
 
-/// What somebody does next, and who they are.
+/// Generates the next operation and its author.
 fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
     let ward_of = Author { principal: 801, role: Role::Facility };
     if chance.random_ratio(1, 16) {
@@ -66,7 +65,7 @@ fn wish(view: &View, chance: &mut ChaCha8Rng) -> Option<(Author, Act)> {
         return Some((own, Act::CloseReferral(CloseReferral { referral: id, exit })));
     }
     step(view, chance, id, referral).map(|act| {
-        // Who sent the patient says how they fare; who receives them, that they are there.
+        // The referrer reports triage and transport. The receiving facility does the rest.
         let sends = matches!(
             act,
             Act::TriageReferral(_)
@@ -89,7 +88,7 @@ fn intake(chance: &mut ChaCha8Rng) -> Act {
     Act::SetIntake(SetIntake { service, intake })
 }
 
-/// The next step of a referral, by whose turn it is.
+/// Generates the next operation for a referral, according to its stage.
 fn step(view: &View, chance: &mut ChaCha8Rng, id: ReferralId, referral: &Referral) -> Option<Act> {
     let expected = view.moment().plus_seconds(chance.random_range(5..=60));
     Some(match referral.stage {
@@ -98,13 +97,13 @@ fn step(view: &View, chance: &mut ChaCha8Rng, id: ReferralId, referral: &Referra
             let advice = Advice::default();
             Act::TriageReferral(TriageReferral { referral: id, triage, suggested, advice })
         }
-        // Some get worse while a facility is asked.
+        // Some patients are triaged again while an offer is open.
         Stage::Offered if chance.random_ratio(1, 8) => {
             let (triage, suggested, advice) = (Some(urgency(chance)), None, Advice::default());
             Act::TriageReferral(TriageReferral { referral: id, triage, suggested, advice })
         }
         Stage::Offered | Stage::Searching => {
-            // Now and then one that is over already is answered.
+            // Sometimes answer an offer that has already ended.
             let offers = &referral.offers;
             let open: Vec<_> = referral.open_offers().map(|offer| offer.number).collect();
             let any = offers.choose(chance).map(|offer| offer.number);
@@ -139,7 +138,7 @@ fn step(view: &View, chance: &mut ChaCha8Rng, id: ReferralId, referral: &Referra
     })
 }
 
-/// A visit at the origin, or a reason why there is none.
+/// Generates a counter-referral: a visit at the origin, or a reason why there is none.
 fn back(chance: &mut ChaCha8Rng, referral: ReferralId, known: &Referral) -> Option<ReturnReferral> {
     let at = facility_of(known.origin?);
     let how = if chance.random_ratio(1, 2) {

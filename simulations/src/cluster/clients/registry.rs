@@ -1,5 +1,5 @@
-//! The registry: registers another number of beds for a ward now and then, and in the end so many
-//! that there is room.
+//! A simulated facility registry. It occasionally changes a ward's confirmed beds, and finally adds
+//! enough for free capacity.
 
 use super::desk::Counter;
 use crate::cluster::nation::{BEDS, FACILITIES, operator, ward};
@@ -12,10 +12,10 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Instant, Replica};
 use std::time::Duration;
 
-/// How long it waits for an answer.
+/// Timeout of one request.
 const PATIENCE: Duration = Duration::from_millis(800);
 
-/// Registers one bed more or less than there were in the beginning, or as many, until then.
+/// Until `until`, repeatedly confirms a ward's initial number of beds, plus or minus one.
 pub async fn register(counter: Counter, mut chance: ChaCha8Rng, until: Instant) {
     while Instant::now() < until {
         let pause = chance.random_range(1_000..=5_000);
@@ -34,13 +34,13 @@ pub async fn register(counter: Counter, mut chance: ChaCha8Rng, until: Instant) 
     }
 }
 
-/// Beds that every ward is given in the end, beyond those it had.
+/// Number of beds added to every ward at the end.
 const MORE: u32 = 3;
-/// The number of a ward's last report: behind all that it said itself.
+/// Sequence number of the final report: higher than any that the ward sent itself.
 const LAST_WORD: u64 = 1 << 32;
 
-/// Gives every ward more beds, and has it count all free that nobody was promised: whoever still
-/// searches then must be offered one.
+/// Adds beds to every ward and reports all uncommitted ones as free. Every referral that is still
+/// searching must then get an offer.
 pub async fn make_room(replica: &Replica) {
     let view = replica.view();
     let mut commands = Vec::new();
@@ -67,6 +67,6 @@ pub async fn make_room(replica: &Replica) {
         commands.push(Command { author, ..Command::natural(confirm) });
         commands.push(Command::natural(report));
     }
-    // Without an answer there is room all the same, or as little as before.
+    // If the proposal fails, capacity is either added or unchanged. Both are fine.
     drop(replica.propose(commands, Instant::now() + 2 * PATIENCE).await);
 }

@@ -1,5 +1,5 @@
-//! A visitor: asks for one place without an id by which anybody would know it again, once, and
-//! believes what it is told.
+//! A simulated client that requests one place without a request ID, never retries, and trusts the
+//! response.
 
 use super::desk::Counter;
 use crate::cluster::nation::places;
@@ -13,12 +13,12 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Instant, ProposeError, Replica};
 use std::time::Duration;
 
-/// The visitors' number among the clients.
+/// The visitors' client number.
 const CLIENT: u32 = 1_000;
-/// How long one waits.
+/// Timeout of one request.
 const PATIENCE: Duration = Duration::from_millis(800);
 
-/// Visitors come one after the other until then.
+/// Sends one visitor's request after another until `until`.
 pub async fn visit(counter: Counter, chance: ChaCha8Rng, until: Instant) {
     let mut visitor = Visitor::new(counter, chance);
     while Instant::now() < until {
@@ -31,22 +31,23 @@ pub async fn visit(counter: Counter, chance: ChaCha8Rng, until: Instant) {
     }
 }
 
-/// One visitor after the other.
+/// Generates the requests of successive visitors.
 pub struct Visitor {
     counter: Counter,
     chance: ChaCha8Rng,
-    /// The number of the last one, which no other visitor has.
+    /// The last visitor's unique principal.
     number: u64,
 }
 
 impl Visitor {
-    /// None has come yet.
+    /// Creates a generator that has sent no request yet.
     pub fn new(counter: Counter, mut chance: ChaCha8Rng) -> Self {
         let number = u64::from(CLIENT) << 48 | u64::from(chance.random::<u16>()) << 24;
         Self { counter, chance, number }
     }
 
-    /// The next one asks a node. At which revision its answer took effect; none without one.
+    /// Sends the next visitor's request to a node. Returns the response's revision, or `None` if
+    /// there was no response.
     pub async fn ask(&mut self, replica: &Replica, patience: Duration) -> Option<Revision> {
         self.number += 1;
         let visitor = self.number;
@@ -66,7 +67,7 @@ impl Visitor {
                 return Some(revision);
             }
             Err(ProposeError::OutcomeUnknown) => {}
-            // Every other error says that nothing was carried out, and never will be.
+            // Any other error means that the command was not applied and never will be.
             Err(_) => record.denied(number),
         }
         mesh.tally.wrote(&act, Fate::Unknown);
@@ -74,7 +75,7 @@ impl Visitor {
     }
 }
 
-/// Some place or another, for a short while, and nobody says for whom.
+/// Generates a short anonymous hold with two random candidates.
 fn wish(chance: &mut ChaCha8Rng) -> Hold {
     let candidates = places().choose_multiple(chance, 2).copied().collect();
     Hold {

@@ -1,4 +1,4 @@
-//! A ward: looks at what cupo promised of its beds, and reports what is left.
+//! A simulated ward that reads its commitments and reports the remaining beds.
 
 use super::desk::Counter;
 use crate::cluster::mutant::Mutant;
@@ -12,8 +12,8 @@ use rand_chacha::ChaCha8Rng;
 use replica::{Consistency, Instant};
 use std::time::Duration;
 
-/// A facility's ward. It sees commitments late, and sends a report until it is heard, or a newer
-/// one takes its place.
+/// A facility's ward. It sees commitments late, and retries a report until it gets a response or a
+/// newer report replaces it.
 pub struct Ward {
     facility: u32,
     counter: Counter,
@@ -22,16 +22,16 @@ pub struct Ward {
     accounted: u64,
 }
 
-/// How old what a ward looks at may be.
+/// Maximum staleness of the ward's reads.
 const AGE_MAX: Duration = Duration::from_secs(30);
 
 impl Ward {
-    /// A ward that has said nothing yet.
+    /// Creates a ward that has not reported yet.
     pub fn new(facility: u32, counter: Counter, chance: ChaCha8Rng) -> Self {
         Self { facility, counter, chance, sequence: 0, accounted: 0 }
     }
 
-    /// Reports for ever.
+    /// Sends reports until the task is aborted.
     pub async fn work(mut self) {
         loop {
             let Some(report) = self.look().await else {
@@ -63,7 +63,7 @@ impl Ward {
         tokio::time::sleep(Duration::from_millis(millis)).await;
     }
 
-    /// What the ward says after a look at some node.
+    /// Reads the ward's state from a random node and builds the next report.
     async fn look(&mut self) -> Option<Report> {
         let (_, replica) = self.counter.mesh.somebody(&mut self.chance)?;
         let want = Consistency::Stale { age_max: AGE_MAX };
@@ -71,10 +71,10 @@ impl Ward {
         let service = ward(self.facility);
         let state = view.service(service)?.ward.as_ref()?.clone();
         if state.last_number < self.accounted {
-            // An older picture than the last one: nothing is to be learnt from it.
+            // This view is older than the previous one, so skip it.
             return None;
         }
-        // Between looking and counting something may be granted.
+        // A bed may be granted between the read and the report.
         self.pause().await;
         self.accounted = state.last_number;
         self.sequence += 1;
@@ -82,7 +82,7 @@ impl Ward {
         let Registered::Confirmed(beds) = state.registered else { return None };
         let overlooked = self.counter.mutant == Some(Mutant::WardsOverlookCommitments);
         let free = if overlooked { beds } else { beds.saturating_sub(live) };
-        // Now and then a ward takes back what it had accounted for, and is not believed.
+        // Occasionally lower the watermark, so that the report is rejected.
         let slip = u64::from(self.chance.random_ratio(1, 16));
         Some(Report {
             service,

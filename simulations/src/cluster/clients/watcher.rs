@@ -1,4 +1,4 @@
-//! A watcher: follows what happens, at one node after the other, and must see everything once.
+//! A simulated watcher that follows events across nodes and must see each exactly once.
 
 use super::desk::Counter;
 use crate::cluster::mutant::Mutant;
@@ -11,12 +11,12 @@ use replica::Happenings;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-/// What a watcher has seen: every event, and up to where it has been told everything.
+/// The events that a watcher has seen, and the revision up to which they are complete.
 #[derive(Clone, Default)]
 pub struct Diary(Arc<Mutex<(Vec<Event>, u64)>>);
 
 impl Diary {
-    /// The events seen, and the revision they reach to.
+    /// Returns the events and the revision that they reach.
     pub fn read(&self) -> (Vec<Event>, u64) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -32,14 +32,14 @@ impl Diary {
     }
 }
 
-/// Where a watcher goes on that is cut off while it takes an entry in: now and then, within it.
+/// Occasionally picks a revision within a batch at which to disconnect and resume.
 fn middle(happenings: &Happenings, chance: &mut ChaCha8Rng) -> Option<Revision> {
     let revisions = happenings.events.iter().map(|event| event.revision);
     let earlier: Vec<_> = revisions.filter(|revision| *revision < happenings.through).collect();
     earlier.choose(chance).copied().filter(|_| chance.random_ratio(1, 8))
 }
 
-/// Watches for ever. A watch that breaks is taken up where it broke, at another node.
+/// Watches indefinitely. A broken watch resumes where it stopped, at a random node.
 pub async fn watch(counter: Counter, mut chance: ChaCha8Rng, diary: Diary) {
     loop {
         tokio::time::sleep(Duration::from_millis(50)).await;
@@ -56,7 +56,7 @@ pub async fn watch(counter: Counter, mut chance: ChaCha8Rng, diary: Diary) {
             continue;
         };
         loop {
-            // A node that is gone says nothing more: the watcher must notice by itself.
+            // A stopped node sends nothing, so the watcher needs its own timeout.
             let next = tokio::time::timeout(Duration::from_secs(2), watch.next()).await;
             match next {
                 Ok(Ok(happenings)) => {
@@ -67,7 +67,8 @@ pub async fn watch(counter: Counter, mut chance: ChaCha8Rng, diary: Diary) {
                     }
                     diary.write(&happenings.events, happenings.through.0);
                 }
-                // Too slow, ahead of this node, stopping, silent: it is taken up elsewhere.
+                // The watcher is too slow or ahead of this node, or the node is stopping or silent.
+                // Resume elsewhere.
                 _ => break,
             }
         }

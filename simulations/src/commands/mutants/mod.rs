@@ -1,9 +1,9 @@
-//! `simulations mutants`: the judges judged, by every bug there is.
+//! `simulations mutants`: mutation testing of the checkers.
 //!
-//! Some bugs sit at the seams, in disk, network and clients, and are switched on ([`seams`]). The
-//! others are in the product itself, which has no switch for them: each is a text that replaces
-//! another ([`planted`]) in a copy of the source that has all of them, each behind a switch
-//! ([`switches`]); the copy is built once and run for each ([`workshop`]).
+//! Some mutants are in the simulated disk, network and clients, and are switched on at run time
+//! ([`seams`]). The others are text replacements in the product's source ([`planted`]). These are
+//! all applied to a copy of the source, each behind a switch ([`switches`]); the copy is built once
+//! and run for each mutant ([`workshop`]).
 
 pub mod planted;
 mod seams;
@@ -17,25 +17,25 @@ use std::fmt;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-/// Which bugs.
+/// The mutants to run.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// The bugs' names; all without one
+    /// Names of the mutants; all by default
     names: Vec<String>,
-    /// Only those of one kind
+    /// Run only mutants of this kind
     #[arg(long)]
     only: Option<Kind>,
-    /// Of those in the source, only every second, third and so on
+    /// Run only every Nth source mutant
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
     every: u64,
-    /// Which of them to begin with
+    /// Offset that selects and rotates the source mutants
     #[arg(long, default_value_t = 0)]
     turn: u64,
     #[command(flatten)]
     bounds: Bounds,
 }
 
-/// Where bugs are.
+/// Where a mutant is injected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Kind {
     /// In the simulated disk, network and clients
@@ -44,33 +44,33 @@ enum Kind {
     Source,
 }
 
-/// What became of one bug.
+/// The result for one mutant.
 struct Row {
     name: String,
-    /// The room it is in, or the seam.
+    /// The crate that it is in, or `(seam)`.
     room: String,
-    /// Within how many seeds it must be caught.
+    /// Number of seeds within which it must be caught.
     within: u64,
     took: Duration,
     end: End,
 }
 
-/// How the search for a bug ended.
+/// The outcome of running a mutant.
 enum End {
-    /// So many seeds it took, and this was seen.
+    /// It was caught after this many seeds, with this violation.
     Caught(u64, String),
-    /// Nobody saw it, although it breaks this.
+    /// It survived. Holds the description of what it breaks.
     Missed(String),
-    /// It could not be looked for.
+    /// It could not be run.
     Broken(String),
 }
 
-/// Looks for one bug again.
+/// The command that reruns one mutant.
 const REPEATED_BY: &str = "repeat: cargo run -p simulations -- mutants";
-/// Columns of what was seen that are shown: enough to know which promise was broken.
+/// Maximum width of a shown violation: enough to identify the invariant.
 const COLUMNS_MAX: usize = 160;
 
-/// A line for each bug; 1 when one was not caught within its seeds.
+/// Prints a line for each mutant. Exits with 1 if one was not caught within its seeds.
 pub fn run(arguments: &Arguments) -> ExitCode {
     let Arguments { names, only, every, turn, bounds } = arguments;
     let wanted = |name: &str| names.is_empty() || names.iter().any(|named| named == name);
@@ -135,7 +135,7 @@ impl fmt::Display for Row {
     }
 }
 
-/// That there is no bug of this name, and which there are.
+/// Returns the error for an unknown mutant name, with the list of valid names.
 fn strange(name: &str, bugs: &[Planted]) -> String {
     let mut names: Vec<String> = seams::all().map(|(mutant, ..)| seams::name(mutant)).collect();
     names.extend(bugs.iter().map(|bug| bug.name.clone()));

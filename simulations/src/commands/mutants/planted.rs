@@ -1,4 +1,4 @@
-//! Bugs in the source of the product: texts that replace others, one file a bug in
+//! Source mutants: text replacements in the product's source, one file each in
 //! `simulations/mutants`.
 
 use crate::cluster::Judge;
@@ -7,53 +7,53 @@ use std::fs;
 use std::ops::Range;
 use std::path::Path;
 
-/// A bug that is planted in a copy of the source.
+/// A bug that is injected into a copy of the source.
 #[derive(Debug)]
 pub struct Planted {
-    /// Its place among all, from 1.
+    /// Its position among all source mutants, starting at 1.
     pub number: usize,
-    /// Its file's name without the ending.
+    /// Its file name without the extension.
     pub name: String,
-    /// What it breaks, in one sentence.
+    /// A one-sentence description of the bug.
     pub breaks: String,
-    /// Who must find it.
+    /// The simulation that must catch it.
     pub tier: Tier,
-    /// The first seed in which it is looked for: 1, but for bugs that so few seeds show that one
-    /// which is known to is named.
+    /// The first seed to run. Normally 1; a mutant that few seeds expose names one that is known
+    /// to.
     pub from: u64,
-    /// Within how many seeds, from the first on.
+    /// Number of seeds, starting at `from`, within which it must be caught.
     pub within: u64,
-    /// What is replaced.
+    /// The replacements.
     pub edits: Vec<Edit>,
 }
 
-/// Which simulation must find a bug.
+/// The simulation that must catch a mutant.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Tier {
-    /// The ledger against the model: a difference.
+    /// The model test, by a mismatch.
     Model,
-    /// Whole clusters: a promise broken, seen by one of these judges. What others see of it does
-    /// not count: a node that will not start says nothing of a booking that was lost.
+    /// The cluster simulation, by one of these checkers. Other violations do not count: a node that
+    /// fails to start does not show that a lost booking would be detected.
     Cluster(Vec<Judge>),
 }
 
-/// A text that takes another's place.
+/// A text replacement.
 #[derive(Debug, PartialEq, Eq, serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Edit {
-    /// In this file, from the project's folder.
+    /// The file, relative to the workspace root.
     pub file: String,
-    /// What stands there, once.
+    /// The text to replace. It must occur exactly once.
     pub before: String,
-    /// What takes its place.
+    /// The replacement.
     pub after: String,
-    /// Whether it is there without the bug too, as a field that only the bug reads: then it changes
-    /// nothing by itself.
+    /// Whether the edit also applies with the mutant off, like a field that only the mutant reads.
+    /// It must have no effect by itself.
     #[serde(default)]
     pub always: bool,
 }
 
-/// How a bug is written down.
+/// The format of a mutant file.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
@@ -62,26 +62,26 @@ struct Written {
     #[serde(default = "first")]
     from: u64,
     within: u64,
-    /// For whole clusters.
+    /// The checkers that must catch it, for the cluster simulation.
     #[serde(default)]
     judges: Vec<String>,
     edit: Vec<Edit>,
 }
 
-/// Where bugs are looked for that many seeds show.
+/// Returns the default first seed.
 const fn first() -> u64 {
     1
 }
 
-/// The project's folder.
+/// Returns the workspace root.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the project is above its packages")
 }
 
-/// All bugs, by name.
+/// Loads all source mutants, sorted by name.
 ///
 /// # Errors
-/// When one cannot be read.
+/// Fails if a file cannot be read or is invalid.
 pub fn planted() -> Result<Vec<Planted>, String> {
     let folder = root().join("simulations/mutants");
     let failed = |error| format!("{}: {error}", folder.display());
@@ -116,17 +116,17 @@ fn read(path: &Path) -> Result<Planted, String> {
 }
 
 impl Planted {
-    /// The room it is in.
+    /// Returns the crate that the mutant is in.
     pub fn room(&self) -> &str {
         self.edits[0].file.split('/').nth(1).unwrap_or_default()
     }
 }
 
 impl Edit {
-    /// Where the text is that it replaces.
+    /// Returns the range of the text to replace.
     ///
     /// # Errors
-    /// When it is not there exactly once.
+    /// Fails unless it occurs exactly once.
     pub fn place(&self, text: &str) -> Result<Range<usize>, String> {
         let Self { before, after, .. } = self;
         let mut places = text.match_indices(before.as_str());
@@ -139,10 +139,10 @@ impl Edit {
         }
     }
 
-    /// The text with its own in the place of the former.
+    /// Returns `text` with the edit applied.
     ///
     /// # Errors
-    /// When that is not there exactly once.
+    /// Fails unless the text to replace occurs exactly once.
     pub fn replace(&self, text: &str) -> Result<String, String> {
         let Range { start, end } = self.place(text)?;
         Ok([&text[..start], &self.after, &text[end..]].concat())

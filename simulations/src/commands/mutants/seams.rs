@@ -1,33 +1,33 @@
-//! Bugs at the seams: switched on in this very program.
+//! Mutants in the simulated disk, network and clients, which are switched on in this binary.
 
 use super::{End, Row};
 use crate::cluster::{Judge, Mutant, Plan, run as live};
 use crate::commands::run::nodes_of;
 use std::time::Instant;
 
-/// All of them, within how many seeds each must be caught, and by whom.
+/// Returns all of them, each with its seed limit and the checkers that must catch it.
 pub fn all() -> impl Iterator<Item = (Mutant, u64, &'static [Judge])> {
     Mutant::ALL.into_iter()
 }
 
-/// How a bug is called, here and by `replay`.
+/// Returns a mutant's name, as used here and by `replay`.
 pub fn name(mutant: Mutant) -> String {
     let value = clap::ValueEnum::to_possible_value(&mutant);
     value.map(|value| value.get_name().to_owned()).unwrap_or_default()
 }
 
-/// What a bug does.
+/// Returns a mutant's description.
 fn breaks(mutant: Mutant) -> String {
     let value = clap::ValueEnum::to_possible_value(&mutant);
     value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
 }
 
-/// Whether one of them is called this.
+/// Returns whether one of these mutants has this name.
 pub fn is_one(called: &str) -> bool {
     all().any(|(mutant, ..)| name(mutant) == called)
 }
 
-/// Switches a bug on, seed after seed, until one of its judges sees it.
+/// Runs seeds with a mutant switched on until one of its checkers catches it.
 pub fn look_for((mutant, within, judges): (Mutant, u64, &[Judge])) -> Row {
     let began = Instant::now();
     let seen = (1..=within).find_map(|seed| {

@@ -1,7 +1,8 @@
-//! One source with every bug in it, each behind a switch: a single build serves all searches.
+//! Builds one source tree with every mutant behind a switch, so that a single build serves all
+//! runs.
 //!
-//! A function that bugs change has one body more for each of them, and asks at every call which one
-//! is to run. A process is told by [`VARIABLE`]. The original source has no switch.
+//! A mutated function gets one extra body per mutant and selects one on each call. [`VARIABLE`]
+//! selects the mutant of a process. The original source has no switches.
 
 use super::planted::{Edit, Planted, root};
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,11 +10,11 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-/// Tells a process of the copy the number of its bug; without it there is none.
+/// The environment variable with the number of the active mutant. If it is unset, none is active.
 pub const VARIABLE: &str = "SIMULATIONS_BUG";
 
-/// Reads the variable, once a process. It stands in every crate that has a bug, some of which have
-/// no standard library otherwise.
+/// Source of the function that reads the variable once per process. It is appended to every mutated
+/// crate, some of which are otherwise `no_std`.
 const ASKED: &str = r#"
 fn planted() -> usize {
     extern crate std;
@@ -25,10 +26,10 @@ fn planted() -> usize {
 }
 "#;
 
-/// The files that differ from the original once all bugs are in them, and what they say.
+/// Returns the path and new content of each file that the mutants change.
 ///
 /// # Errors
-/// When the source does not say, exactly once and in a function, what a bug replaces.
+/// Fails unless the text of each edit occurs exactly once, inside a function.
 pub fn with_all(bugs: &[Planted]) -> Result<BTreeMap<PathBuf, String>, String> {
     let mut changes: BTreeMap<&Path, Vec<(usize, &Edit)>> = BTreeMap::new();
     for bug in bugs {
@@ -49,7 +50,7 @@ pub fn with_all(bugs: &[Planted]) -> Result<BTreeMap<PathBuf, String>, String> {
     Ok(files)
 }
 
-/// A file with the bodies of all its bugs.
+/// Returns a file's text with a function body for each of its mutants.
 fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String> {
     let (always, edits): (Vec<_>, Vec<_>) = edits.iter().partition(|(_, edit)| edit.always);
     for (_, edit) in always {
@@ -67,7 +68,7 @@ fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String
         let other = others.entry(nth).or_default().entry(bug).or_insert_with(body);
         *other = edit.replace(other)?;
     }
-    // From the end: what comes before stays where it is.
+    // Replace from the end, so that earlier offsets stay valid.
     for (nth, others) in others.into_iter().rev() {
         let body = bodies[nth].clone();
         let arms = others.iter().map(|(bug, other)| format!("{bug} => {{{other}}}\n"));
@@ -78,9 +79,9 @@ fn switched(mut text: String, edits: &[(usize, &Edit)]) -> Result<String, String
     Ok(text)
 }
 
-/// Where the bodies of functions are, between their braces, outer ones first. The source is as
-/// rustfmt sets it: a head ends with the first brace at the end of a line, and a body with the
-/// first one that stands alone below the beginning of the head.
+/// Returns the ranges of function bodies, excluding the braces, outer ones first. Relies on
+/// rustfmt's layout: a signature ends at the first line that ends with a brace, and the body at the
+/// first lone brace with the signature's indentation.
 fn bodies(text: &str) -> Vec<Range<usize>> {
     let mut lines = Vec::new();
     let mut at = 0;
@@ -102,7 +103,7 @@ fn bodies(text: &str) -> Vec<Range<usize>> {
     (0..lines.len()).filter_map(body).collect()
 }
 
-/// The first file of the crate that a file belongs to.
+/// Returns the `lib.rs` of the crate that a file belongs to.
 fn library(file: &Path) -> PathBuf {
     file.iter().take(2).collect::<PathBuf>().join("src/lib.rs")
 }

@@ -1,8 +1,8 @@
-//! Where bugs are planted: a copy of the source beside what is built of the original.
+//! Builds and runs source mutants, in a copy of the source inside the target directory.
 //!
-//! The copy has all bugs in it and is built once; each search is a process that is told its bug. A
-//! file is written only when it says something else than before, so that what was built of the
-//! others stays good; and what comes from the registry is taken from where this program was built.
+//! The copy contains all mutants and is built once; each run is a process that selects one. A file
+//! is rewritten only if its content changed, so that incremental builds stay valid. Compiled
+//! dependencies are shared with this binary's build.
 
 use super::planted::{Planted, planted, root};
 use super::switches::{VARIABLE, with_all};
@@ -16,34 +16,34 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The crates that the compiler improves in the copy: those that run most. A bug is found in a few
-/// seeds, so that more would cost more time than it saves.
+/// The crates that are optimised in the copy: the hottest ones. A mutant is caught within a few
+/// seeds, so optimising more would cost more time than it saves.
 const OPTIMIZED: [&str; 3] = ["ledger", "replica", "store"];
-/// Seeds that are lived through without a bug, to show that judges do not cry always. More of them
-/// are lived through elsewhere.
+/// Number of seeds of the control run without a mutant, which shows that the checkers do not always
+/// fail. Other commands run many more.
 const CONTROL: &str = "60";
-/// How long the search for one bug may take: beyond it a run stands still.
+/// Timeout for one mutant. Beyond it, a run is considered hung.
 const PATIENCE: Duration = Duration::from_secs(600);
-/// How often searches are asked whether they have ended.
+/// Interval for polling the child processes.
 const GLANCE: Duration = Duration::from_millis(20);
 
-/// The program of the copy.
+/// The binary built from the copy.
 struct Workshop {
     program: PathBuf,
 }
 
-/// A search under way.
+/// A running process for one mutant.
 struct Search {
     child: Child,
     began: Instant,
     bug: Planted,
 }
 
-/// Looks for one bug after the other, as many at a time as there are processors, after a look where
-/// there is none: whoever cries always has caught nothing.
+/// Runs the mutants, one per processor at a time. A control run without a mutant comes first,
+/// because a checker that always fails would catch everything.
 ///
 /// # Errors
-/// When the copy cannot be made or built, or breaks a promise without a bug.
+/// Fails if the copy cannot be created or built, or if the control run finds a violation.
 pub fn look_for(
     bugs: Vec<Planted>,
     bounds: &Bounds,
@@ -77,10 +77,10 @@ pub fn look_for(
 }
 
 impl Workshop {
-    /// Makes the copy, with all bugs, and builds it.
+    /// Creates the copy with all mutants and builds it.
     fn open() -> Result<Self, String> {
         let program = std::env::current_exe().map_err(|error| error.to_string())?;
-        // A program lies in the folder of its profile, and that in the one of all that was built.
+        // The binary is in `target/PROFILE`, so its grandparent is the target directory.
         let parts = program.ancestors().nth(2).unwrap_or(root());
         let (source, built) = (parts.join("mutants/source"), parts.join("mutants/built"));
         plant(&source)?;
@@ -88,21 +88,21 @@ impl Workshop {
         Ok(Self { program: built.join("debug/simulations") })
     }
 
-    /// A process of the copy, with the bug of this number, or with none.
+    /// Spawns the copy's binary with the mutant of this number, or with none.
     fn start(&self, bug: Option<usize>, arguments: &[&str]) -> Result<Child, String> {
         let mut command = Command::new(&self.program);
         command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::null());
-        // Some bugs panic in every seed, and to name the frames of a stack takes longer than a
+        // Some mutants panic in every seed, and symbolising a backtrace takes longer than running a
         // seed.
         command.env("RUST_BACKTRACE", "0").env_remove(VARIABLE);
         command.envs(bug.map(|number| (VARIABLE, number.to_string())));
         command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))
     }
 
-    /// Lives through seeds without a bug, and answers how many.
+    /// Runs seeds without a mutant and returns the summary lines.
     ///
     /// # Errors
-    /// What was found in them.
+    /// Returns the output if a run fails.
     fn control(&self) -> Result<String, String> {
         let run = self.start(None, &["run", "--seeds", CONTROL])?;
         let model = ["model", "--partial", "--commands", "1500", "--seeds", CONTROL];
@@ -125,7 +125,7 @@ impl Workshop {
 }
 
 impl Search {
-    /// How it ended, once it has.
+    /// Returns the outcome once the process has exited or timed out.
     fn ended(&mut self) -> Option<End> {
         match self.child.try_wait() {
             Ok(Some(_)) => Some(self.said()),
@@ -139,7 +139,7 @@ impl Search {
         }
     }
 
-    /// What a search that has ended said: a number of seeds and what was seen, or nothing.
+    /// Parses the output of a finished process: a number of seeds and a violation, or `nothing`.
     fn said(&mut self) -> End {
         let mut text = String::new();
         if let Some(stdout) = &mut self.child.stdout
@@ -161,7 +161,7 @@ impl Search {
     }
 }
 
-/// Makes the copy the original with all bugs in it.
+/// Updates the copy to the current source with all mutants applied.
 fn plant(copy: &Path) -> Result<(), String> {
     let failed = |path: &Path, error| format!("{}: {error}", path.display());
     let changed = with_all(&planted()?)?;
@@ -191,16 +191,16 @@ fn plant(copy: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// Builds the simulations of the copy, with what was built of other parts already.
+/// Builds the copy's `simulations` binary, reusing the dependencies compiled in `parts`.
 fn build(copy: &Path, built: &Path, parts: &Path) -> Result<(), String> {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| String::from("cargo"));
     let mut command = Command::new(cargo);
-    // Named with all others, it shares what they ask of dependencies.
+    // Select the whole workspace, so that dependency features match the existing build.
     let wanted = ["--workspace", "--bin", "simulations"];
     command.current_dir(copy).args(["build", "--locked", "--quiet"]).args(wanted);
     command.env("CARGO_TARGET_DIR", built).env("CARGO_BUILD_BUILD_DIR", parts);
-    // Every crate of the copy is built otherwise than its original, or it would take its place
-    // among what was built.
+    // Give every crate of the copy different profile settings, or its artefacts would overwrite the
+    // original's.
     let crates = fs::read_dir(copy.join("crates")).map_err(|error| format!("crates: {error}"))?;
     let crates = crates.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     for name in crates.filter(|name| !name.contains('.')).chain([String::from("simulations")]) {
@@ -216,7 +216,8 @@ fn build(copy: &Path, built: &Path, parts: &Path) -> Result<(), String> {
     Err(format!("the source with all bugs in it, {}, does not build:\n{said}", copy.display()))
 }
 
-/// The project's files, but for settings that the copy finds in the folders above it.
+/// Lists the project's files, except for cargo settings, which the copy inherits from its parent
+/// directories.
 fn sources() -> Result<Vec<PathBuf>, String> {
     let mut command = Command::new("git");
     command.current_dir(root()).args(["ls-files", "-z", "--cached", "--others"]);
@@ -230,7 +231,7 @@ fn sources() -> Result<Vec<PathBuf>, String> {
     Ok(names.map(PathBuf::from).collect())
 }
 
-/// All files below a folder; none where there is no folder.
+/// Lists all files under a directory. Empty if it does not exist.
 fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {

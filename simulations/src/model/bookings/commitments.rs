@@ -1,4 +1,4 @@
-//! What becomes of a booking: cancelled, arrived, over, disputed.
+//! The lifecycle of a booking: cancellation, arrival, completion and disputes.
 
 use crate::model::{Commitment, Mistake, Model};
 use ledger::model::{Added, CommitmentId, Deed, Ending, Moment, Place, Revision, Role, Status};
@@ -6,12 +6,12 @@ use ledger::operations::{Arrive, Cancel, Discharge, Dispute, Fulfil, NoShow};
 use ledger::{Done, Refusal};
 
 impl Model {
-    /// A commitment that the asker may act on.
+    /// Returns a commitment if the caller may act on it.
     pub(crate) fn theirs(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
         let commitment = known(self, id)?;
         self.judge_named(commitment.person)?;
         let Some(owner) = commitment.author else { return Ok(commitment.clone()) };
-        // Whoever says at which facility they are has nothing to do with another's patients.
+        // A caller who names a facility may not act on another facility's patients.
         let service = self.service_of(commitment.place).and_then(|id| self.services.get(&id));
         let here = service.map(|service| service.facility);
         let elsewhere = self.presence.facility.0.is_some_and(|office| Some(office) != here);
@@ -28,7 +28,7 @@ impl Model {
         if may { Ok(commitment.clone()) } else { Err(Refusal::NotYours) }
     }
 
-    /// A hold that can still be confirmed, released or extended.
+    /// Returns a hold that can still be confirmed, released or extended.
     pub(crate) fn held(&self, id: CommitmentId, fencing: Revision) -> Result<Commitment, Refusal> {
         let hold = self.theirs(id)?;
         if hold.fencing != fencing {
@@ -46,7 +46,7 @@ impl Model {
         }
     }
 
-    /// A booking that is not over.
+    /// Returns a booking that has not ended.
     pub(crate) fn booked(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
         let booking = self.theirs(id)?;
         match booking.status {
@@ -131,7 +131,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Nobody is there more than a day and a half before their appointment.
+    /// Rejects an arrival more than a day and a half before the appointment.
     fn is_near(&self, place: Place) -> Result<(), Refusal> {
         let Place::Slot(slot) = place else { return Ok(()) };
         let starts = self.agendas[&slot.agenda].begins(slot.index);
@@ -165,14 +165,14 @@ impl Model {
     }
 }
 
-/// A commitment that is remembered.
+/// Returns a commitment that exists and has not been evicted.
 pub(crate) fn known(model: &Model, id: CommitmentId) -> Result<&Commitment, Refusal> {
     let granted = id.0 < model.next_commitment;
     let unknown = if granted { Refusal::Forgotten } else { Refusal::UnknownCommitment };
     model.commitments.get(&id).ok_or(unknown)
 }
 
-/// Why nothing more is done with what has ended.
+/// Returns the rejection for an operation on an ended commitment.
 pub(crate) const fn over(ending: Ending) -> Refusal {
     match ending {
         Ending::Released => Refusal::AlreadyReleased,

@@ -1,4 +1,4 @@
-//! What was entered of a booking by mistake is taken back, and what followed with it.
+//! Corrections: undoing a status that was recorded by mistake, with its consequences.
 
 use crate::model::{Commitment, Mistake, Model};
 use ledger::operations::Correct;
@@ -10,8 +10,8 @@ use ledger::model::{
 use ledger::{Done, Refusal};
 
 impl Model {
-    /// A cancellation is undone with the rest of its group, all or none, and with what can be
-    /// restored of the rest of its series.
+    /// Applies a correction. Undoing a cancellation also restores the rest of its group, all or
+    /// none, and as much of its series as possible.
     pub(crate) fn correct(&mut self, act: &Correct) -> Result<Done, Refusal> {
         let booking = self.commitments.get(&act.commitment).cloned();
         let Some(booking) = booking.filter(|_| act.ended == Some(Ending::Cancelled)) else {
@@ -38,7 +38,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// A cancelled booking is not restored for the dead, or against one that was made since.
+    /// Rejects restoring a cancelled booking if the patient has died or has made a conflicting
+    /// booking since.
     fn is_still_wanted(&self, booking: &Commitment) -> Result<(), Refusal> {
         self.is_alive(booking.person)?;
         let whose = |id| if self.people.contains_key(&id) { self.end_of(id) } else { id };
@@ -148,7 +149,7 @@ impl Model {
         });
     }
 
-    /// Under which number an ended booking has its place again, where nobody else has it.
+    /// Checks that an ended booking's place is still available, and returns its ward number.
     fn place_again(
         &self,
         own: CommitmentId,
@@ -183,7 +184,7 @@ impl Model {
         Ok(if counted { ward.last_number + 1 } else { number })
     }
 
-    /// Where a booking's referral goes back to.
+    /// Returns a booking's referral and the stage that it goes back to.
     fn stage_again(
         &self,
         id: CommitmentId,
@@ -250,7 +251,8 @@ impl Model {
         });
     }
 
-    /// What was closed at that moment since somebody was in a bed, or back where they came from.
+    /// Returns the patient's referrals that were closed at `at` because the patient was admitted or
+    /// returned.
     fn closed_at(&self, booking: CommitmentId, at: Moment) -> Vec<(ReferralId, CloseReason)> {
         let Some(person) = self.commitments[&booking].person else { return Vec::new() };
         let whose = |id| if self.people.contains_key(&id) { self.end_of(id) } else { id };
@@ -263,7 +265,7 @@ impl Model {
         closed.collect()
     }
 
-    /// Remembers when an arrival closed referrals.
+    /// Records the time at which an arrival closed referrals.
     pub(crate) fn notes_settled(&mut self, booking: CommitmentId) {
         let now = self.moment;
         if self.level.0 >= 3 && !self.closed_at(booking, now).is_empty() {

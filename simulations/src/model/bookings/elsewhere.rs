@@ -1,4 +1,4 @@
-//! What else a person has a place for.
+//! Rules for a patient with several referrals at once.
 
 use crate::model::{Mistake, Model};
 use ledger::Refusal;
@@ -7,7 +7,7 @@ use ledger::model::{
 };
 
 impl Model {
-    /// Whoever has a place of a kind, or one kept for them, is given no other.
+    /// Rejects a second place of the same kind for a patient who already has one held or booked.
     pub(crate) fn hoards_nothing(
         &self,
         id: ReferralId,
@@ -20,8 +20,9 @@ impl Model {
         }
     }
 
-    /// Another referral of the same person that has a place of the same kind and is not set aside
-    /// for this one: an emergency sets aside all but what was taken in another one that is in time.
+    /// Returns another referral of the same person that has a place of the same kind and blocks
+    /// this one. An emergency overrides all others, except another emergency that is already placed
+    /// and not overdue.
     #[must_use]
     pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let mut others = self.placed_elsewhere(id, referral).into_iter();
@@ -57,7 +58,7 @@ impl Model {
         others
     }
 
-    /// Somebody in danger was taken in: they come to none of the other places meant for them.
+    /// Releases the patient's other places after an emergency was accepted.
     pub(crate) fn give_up_elsewhere(&mut self, id: ReferralId) {
         for other in self.placed_elsewhere(id, &self.referrals[&id]) {
             let known = &self.referrals[&other];
@@ -67,7 +68,7 @@ impl Model {
             if late && !held {
                 self.close_referral(other, CloseReason::Expired);
             } else if self.is_in_danger(&self.referrals[&other]) {
-                // One danger, one place.
+                // One emergency needs only one place.
                 self.close_referral(other, CloseReason::TakenElsewhere);
             } else if held {
                 self.end(place, Ending::Released);

@@ -1,4 +1,4 @@
-//! Two patients in each other's beds, or at each other's hours.
+//! Swapping the beds or appointment times of two patients.
 
 use crate::model::consent::law::Wish;
 use crate::model::{Commitment, Model};
@@ -76,7 +76,7 @@ impl Model {
         if booking.status == Status::Arrived { Ok(booking) } else { Err(Refusal::NotArrived) }
     }
 
-    /// By what right somebody may lie there.
+    /// Returns the legal basis on which a booking may move to `place`.
     pub(crate) fn may_go(
         &self,
         booking: &Commitment,
@@ -97,7 +97,7 @@ impl Model {
         Ok(basis)
     }
 
-    /// It is as if the new place had been offered and accepted.
+    /// Updates the referral's accepted offer as if the new place had been offered.
     fn taken_over(&mut self, id: CommitmentId) {
         let booking = self.commitments[&id].clone();
         let Some(referral) = booking.rare.referral else { return };

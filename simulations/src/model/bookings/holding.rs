@@ -1,4 +1,4 @@
-//! What somebody has a hold of.
+//! Limits on the holds and bookings that one patient may have.
 
 use crate::model::{Mistake, Model};
 use ledger::Refusal;
@@ -6,8 +6,8 @@ use ledger::model::{CommitmentId, PersonId, Place, ServiceClass, Status};
 use std::collections::BTreeSet;
 
 impl Model {
-    /// Whoever has a hold of a place of some kind is granted no other: neither beside it, nor
-    /// together with it where it is a bed.
+    /// Rejects a second hold of the same kind for a patient, including two such beds in one
+    /// command.
     pub(crate) fn holds_no_other(
         &self,
         person: PersonId,
@@ -34,7 +34,7 @@ impl Model {
         Ok(())
     }
 
-    /// Nobody has two places of one slot.
+    /// Rejects a second commitment of a patient in the same slot.
     pub(crate) fn comes_once(
         &self,
         person: Option<PersonId>,
@@ -58,7 +58,7 @@ impl Model {
         Err(Refusal::SlotTwice { booking })
     }
 
-    /// Who is booked in a bed is given no other of its kind, and who has a visit none at its time.
+    /// Rejects a second bed of the same kind, or a visit that overlaps another one of the patient.
     pub(crate) fn clashes_with_nothing(
         &self,
         person: PersonId,
@@ -83,7 +83,7 @@ impl Model {
         Err(Refusal::HasAnother { booking })
     }
 
-    /// Nobody books a third visit to a service within twelve hours of two others.
+    /// Rejects a third visit to a service within twelve hours of two others.
     pub(crate) fn comes_at_most_twice(
         &self,
         person: PersonId,

@@ -1,4 +1,4 @@
-//! Taking places: holds, their confirmation, release and extension, and transfers.
+//! Holds and bookings: granting, confirming, releasing, extending and transferring.
 
 pub(crate) mod commitments;
 pub(crate) mod corrections;
@@ -31,7 +31,7 @@ impl Model {
         Ok(Done::Granted(granted))
     }
 
-    /// Takes the places of a hold; for a referral, they name it.
+    /// Grants the places of a hold, optionally on behalf of a referral.
     pub(super) fn grant_places(
         &mut self,
         act: &Hold,
@@ -90,7 +90,7 @@ impl Model {
             places.push(leg.candidates[usize::from(at)]);
             bases.push(basis);
         }
-        // Who said that it was urgent is who must say why.
+        // The author who declared the emergency must justify it.
         let declared = referral.map(|id| &self.referrals[&id]);
         let declarer = declared.and_then(|one| one.triaged_by.0).or(self.author);
         let answer_by = self.see_to(act, (patient, declarer), &places, &mut bases)?;
@@ -108,16 +108,16 @@ impl Model {
         Ok(Granted { first, fencing, legs, choices })
     }
 
-    /// What a hold wishes of a place.
+    /// Builds the access request of a hold for one place.
     fn wished(&self, act: &Hold, place: Place) -> Wish {
         let deed = if act.terms == Terms::Book { Deed::Book } else { Deed::Hold };
-        // Whoever says that it is urgent must say who they are.
+        // An anonymous caller cannot declare an emergency.
         let triage = act.triage.filter(|_| self.author.is_some());
         Wish { triage, asks: act.asks, ..self.wish(place, deed, act.arrival_seconds) }
     }
 
-    /// Sees to what the rights found bring with them: a bound, a question, a justification. Until
-    /// when an answer is waited for.
+    /// Handles the consequences of the legal bases found: limits, consent requests and
+    /// justifications. Returns the deadline of a new consent request, if any.
     fn see_to(
         &mut self,
         act: &Hold,
@@ -126,7 +126,7 @@ impl Model {
         bases: &mut [Option<Basis>],
     ) -> Result<Option<Moment>, Refusal> {
         let Some(person) = patient else { return Ok(None) };
-        // Nobody crosses institutions without a name.
+        // An anonymous caller cannot book across institutions.
         if self.author.is_none() && bases.iter().any(Option::is_some) {
             return Err(Refusal::RoleMissing);
         }
@@ -156,7 +156,7 @@ impl Model {
 
     fn granted(&self, act: &Hold, place: Place, joint: Joint, asked: bool) -> Commitment {
         let (status, deadline) = match act.terms {
-            // Who is asked for their word and told no time is waited for as long as may be.
+            // A hold that awaits consent and has no explicit duration gets the maximum.
             Terms::Hold { seconds: 0 } if asked => {
                 (Status::Held, self.moment.plus_seconds(HOLD_SECONDS_MAX.into()))
             }
@@ -237,8 +237,8 @@ impl Model {
         Ok(Done::Granted(Granted { first: together[0], fencing, legs, choices: [0; LEGS_MAX] }))
     }
 
-    /// Whose a place is that somebody else's was changed for: a desk does not own what it moves for
-    /// a citizen.
+    /// Returns the author of a transferred booking. A desk does not become the owner of what it
+    /// moves for a citizen.
     pub(super) fn heir(&self, booking: &Commitment) -> Option<Author> {
         match (booking.author, self.author) {
             (Some(theirs), _) if self.is_own(booking.person) => Some(theirs),
@@ -251,7 +251,7 @@ impl Model {
         }
     }
 
-    /// The booking that is to move, if it may.
+    /// Returns the booking to transfer, if the transfer is allowed.
     fn moving(&self, act: &Transfer) -> Result<Commitment, Refusal> {
         let bound = if !(1..=CANDIDATES_MAX).contains(&act.candidates.len()) {
             Some(Bound::Candidates)
@@ -292,7 +292,7 @@ impl Model {
     ) -> Result<Granted, Refusal> {
         let patient = self.patient(booking.person)?;
         self.is_alive(booking.person)?;
-        // An emergency continues elsewhere, and a staff statement still covers its booking.
+        // An emergency basis carries over, and a staff statement still covers its booking.
         let carries =
             |basis: &Basis| [BasisKind::Emergency, BasisKind::Consent].contains(&basis.kind);
         let current = booking.rare.basis.filter(carries);
@@ -356,7 +356,7 @@ impl Model {
     }
 }
 
-/// Rights that have no number yet have this one.
+/// Sets the reference of all bases of one kind.
 fn refer(bases: &mut [Option<Basis>], kind: BasisKind, reference: u64) {
     bases.iter_mut().flatten().filter(|basis| basis.kind == kind).for_each(|basis| {
         basis.reference = reference;

@@ -1,4 +1,4 @@
-//! What is sought for somebody is over when they have it, or need nothing any more.
+//! Ends a patient's searches and holds when they are admitted or die.
 
 use crate::model::{Mistake, Model};
 use ledger::model::{CloseReason, CommitmentId, Ending, PersonId, Place, Role, Stage, Status};
@@ -6,7 +6,8 @@ use ledger::operations::RecordDeath;
 use ledger::{Done, Refusal};
 
 impl Model {
-    /// Somebody is in a bed, or on the way to it from another.
+    /// Ends the patient's other searches and holds for this kind of bed, after an admission or a
+    /// transfer between beds.
     pub(crate) fn has_a_bed(&mut self, booking: CommitmentId) {
         let known = self.commitments[&booking].clone();
         let (Place::Bed(service), Some(person)) = (known.place, known.person) else { return };
@@ -28,7 +29,7 @@ impl Model {
         });
     }
 
-    /// Somebody has died.
+    /// Records a death, and ends the patient's referrals, holds and upcoming bookings.
     pub(crate) fn is_dead(&mut self, person: PersonId) {
         if self.level.0 >= 4
             && let Ok(now) = self.who(person)
@@ -54,7 +55,7 @@ impl Model {
         ahead.iter().for_each(|(.., place)| self.offer_freed(*place));
     }
 
-    /// Somebody has died, or was said to by mistake.
+    /// Records a death, or retracts one that was recorded by mistake.
     pub(crate) fn record_death(&mut self, act: &RecordDeath) -> Result<Done, Refusal> {
         self.acting(&[Role::Desk, Role::Facility, Role::Operator])?;
         let person = self.who(act.person)?;
@@ -68,14 +69,14 @@ impl Model {
         Ok(Done::Person(person))
     }
 
-    /// No place is taken for the dead.
+    /// Rejects if the person has died.
     pub(crate) fn is_alive(&self, person: Option<PersonId>) -> Result<(), Refusal> {
         let known = person.and_then(|person| self.who(person).ok());
         let dead = known.is_some_and(|person| self.people[&person].dead);
         if dead && !self.errs(Mistake::DeadBooked) { Err(Refusal::PersonDied) } else { Ok(()) }
     }
 
-    /// Ends what is needless of what a person is offered and has a hold of.
+    /// Closes the person's referrals and releases their holds where `needless` returns true.
     fn seek_no_more(
         &mut self,
         person: PersonId,

@@ -6,14 +6,14 @@ use ledger::operations::{CancelSeries, Transfer, TransferSeries};
 use ledger::{Done, Refusal};
 
 impl Model {
-    /// When a slot starts; the beginning of time for a bed or a slot that is gone.
+    /// Returns a slot's start time, or zero for a bed or a slot that no longer exists.
     pub(crate) fn start_or_zero(&self, place: Place) -> Moment {
         let Place::Slot(slot) = place else { return Moment::ZERO };
         let agenda = self.agendas.get(&slot.agenda).filter(|one| one.has(slot.index));
         agenda.map_or(Moment::ZERO, |agenda| agenda.begins(slot.index))
     }
 
-    /// A visit and the later ones of its series that have its status, by time.
+    /// Returns a visit and the later ones of its series with the same status, ordered by time.
     pub(crate) fn rest_of(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let own = &self.commitments[&id];
         let mut all: Vec<_> = self.commitments.keys().copied().collect();
@@ -91,7 +91,7 @@ impl Model {
         Ok(Done::Series { first, booked: u64::MAX >> (64 - visits.len()) })
     }
 
-    /// The microseconds by which a service's clock is ahead at a moment.
+    /// Returns the UTC offset of a service's local time at a given time, in microseconds.
     fn offset(&self, service: ServiceId, micros: i64) -> i64 {
         let timetable = self.services[&service].timetable.as_ref();
         let all = timetable.map_or(&[][..], |timetable| &timetable.horizon.offsets);
@@ -99,7 +99,8 @@ impl Model {
         past.or(all.first()).map_or(0, |one| i64::from(one.seconds) * 1_000_000)
     }
 
-    /// The open slots with room that start at a moment, the preferred practitioner's first.
+    /// Returns the open slots with free capacity that start at `starts`, the preferred
+    /// practitioner's first.
     pub(crate) fn untaken_at(
         &self,
         service: ServiceId,
@@ -117,7 +118,8 @@ impl Model {
         first
     }
 
-    /// A moved booking and its successor name each other, and belong to the same series.
+    /// Links a transferred booking and its successor to each other, and keeps them in the same
+    /// series.
     pub(crate) fn link(&mut self, old: CommitmentId, new: CommitmentId) {
         if self.level.0 >= 9 {
             let series = self.commitments[&old].rare.series;

@@ -1,4 +1,4 @@
-//! Slots that were booked together move together.
+//! Transfers of slots that were booked together.
 
 use crate::model::schedules::agendas::span;
 use crate::model::{Commitment, Model};
@@ -54,7 +54,7 @@ impl Model {
         matches!(kind, Some(ServiceKind::Teleconsultation(_)))
     }
 
-    /// The new bookings of all sides, at these places.
+    /// Builds the new bookings of all participants at these places.
     fn moved_to(&self, all: &[CommitmentId], places: &[Place]) -> Result<Vec<Commitment>, Refusal> {
         let mut new = Vec::new();
         for (index, id) in all.iter().enumerate() {
@@ -85,7 +85,7 @@ impl Model {
         Ok(new)
     }
 
-    /// The places of a group that keeps its distances in time, and may reuse its own slots.
+    /// Returns the new places of a group that keeps its time offsets. It may reuse its own slots.
     fn shifted(
         &self,
         named: CommitmentId,

@@ -61,7 +61,7 @@ impl Model {
         Ok(Done::Facility(id))
     }
 
-    /// The one facility to which the codes lead.
+    /// Returns the one facility that the operation's codes refer to, if any.
     fn named(&self, act: &PutFacility) -> Result<Option<FacilityId>, Refusal> {
         let mut codes = vec![act.clues];
         codes.extend(act.aliases.iter().map(|alias| alias.clues));
@@ -78,7 +78,8 @@ impl Model {
         Ok(leading.first().map(|(_, id)| *id))
     }
 
-    /// A service keeps its kind, whether it was registered before or earlier in this command.
+    /// Checks that no service changes its kind, whether it was registered before or earlier in this
+    /// command, and that there are not too many.
     fn judge_services(&self, act: &PutFacility, facility: &Facility) -> Result<(), Refusal> {
         let mut kinds: BTreeMap<_, ServiceKind> = facility
             .services
@@ -96,7 +97,7 @@ impl Model {
         Ok(())
     }
 
-    /// The record takes its code of now and the codes given; the code of before becomes a former.
+    /// Updates the record's profile, CLUES and aliases. A replaced CLUES becomes an alias.
     fn rename(&self, record: &mut Facility, act: &PutFacility) {
         let before = record.clues;
         let telephone = act.profile.telephone.0.clone().or(record.profile.telephone.0.take());
@@ -135,7 +136,7 @@ impl Model {
             ward: put.profile.kind.is_bed().then(Ward::default),
         });
         let (Some(ward), Some(beds)) = (&mut service.ward, put.beds) else { return };
-        // What an operator confirmed stands, whatever a catalogue says.
+        // An operator's confirmed bed count takes precedence over the catalogue.
         if matches!(ward.registered, Registered::Confirmed(_)) {
             return;
         }

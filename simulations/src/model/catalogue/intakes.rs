@@ -1,4 +1,4 @@
-//! Whom services take in, and who is next for what they have.
+//! Intake rules and the referral queue of a service.
 
 use crate::model::consent::law::Wish;
 use crate::model::{Mistake, Model};
@@ -29,8 +29,8 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// By what right a place is somebody's, where a ward's last places are its own people's, but in
-    /// danger or by a court's order.
+    /// Returns the legal basis for a place. A ward's reserved beds are for its own institution's
+    /// patients, except in an emergency or by judicial order.
     pub(crate) fn lawful_at(
         &self,
         person: PersonId,
@@ -56,8 +56,8 @@ impl Model {
         Ok(found)
     }
 
-    /// The referrals that search for what a service has and were not passed over by it, whose turn
-    /// it is first: those in danger, and of the others who asked first, given a head start.
+    /// Returns the searching referrals that suit a service and were not passed over by it.
+    /// Emergencies come first, and then the others by request time, adjusted for triage.
     #[must_use]
     pub fn queue_for(&self, id: ServiceId) -> Vec<ReferralId> {
         let Some(service) = self.services.get(&id) else { return Vec::new() };

@@ -1,4 +1,5 @@
-//! Institutions, closing and merging: what the catalogue's acts do apart from registering.
+//! Catalogue operations other than registering facilities: institutions, closing, reopening and
+//! merging.
 
 pub(crate) mod facilities;
 pub(crate) mod intakes;
@@ -28,7 +29,7 @@ impl Model {
         if service.open { Ok(service) } else { Err(Refusal::ServiceClosed) }
     }
 
-    /// The service a place belongs to.
+    /// Returns the service that a place belongs to.
     #[must_use]
     pub fn service_of(&self, place: Place) -> Option<ServiceId> {
         match place {
@@ -37,7 +38,8 @@ impl Model {
         }
     }
 
-    /// The live commitments at a service: by their ward's numbers, or by agenda and then by age.
+    /// Returns the live commitments of a service, ordered by ward number, or by agenda and then by
+    /// age.
     #[must_use]
     pub fn live_at(&self, service: ServiceId) -> Vec<CommitmentId> {
         let mut found: Vec<_> = self
@@ -163,7 +165,7 @@ impl Model {
     }
 }
 
-/// Refuses when anything is live, and names the first of it.
+/// Rejects if any commitment is live, and lists the first ones.
 pub(super) fn stranded(live: &[CommitmentId]) -> Result<(), Refusal> {
     if live.is_empty() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Permissions, and questions for them.
+//! Consents and consent requests.
 
 use super::evidence::lone_statement;
 use super::law::Wish;
@@ -15,7 +15,7 @@ use ledger::{Bound, Done, Refusal};
 use std::collections::BTreeSet;
 
 impl Model {
-    /// Whether a scope can be meant.
+    /// Validates a scope.
     pub(crate) fn sensible(&self, scope: &Scope) -> Result<(), Refusal> {
         let bound = if scope.purposes.0 == 0 || scope.purposes.0 >= 32 {
             Bound::Purposes
@@ -76,7 +76,7 @@ impl Model {
         Ok(id)
     }
 
-    /// Asks somebody for all of this at once.
+    /// Creates one consent request that covers all these access requests.
     pub(crate) fn ask_person(
         &mut self,
         person: PersonId,
@@ -85,7 +85,7 @@ impl Model {
         let waiting = self.asked.iter().filter(|(_, request)| request.person == person);
         let waiting: Vec<_> = waiting.map(|(id, _)| *id).collect();
         if waiting.len() >= CONSENT_REQUESTS_PER_PERSON_MAX {
-            // A question for which nothing is kept any more makes room.
+            // Evict a request that no hold depends on any more.
             let idle = |id: &&ConsentRequestId| {
                 self.resting_on(BasisKind::ConsentRequest, id.0).is_empty()
             };
@@ -96,7 +96,8 @@ impl Model {
         let seconds = self.policies.last().map_or(0, |policy| policy.answer_seconds);
         let deadline = self.moment.plus_seconds(u64::from(seconds));
         let institutions: BTreeSet<_> = wishes.iter().map(|wish| wish.institution).collect();
-        // A bed that waits may be booked two hours from now, and then waits as long.
+        // A held bed may be confirmed up to two hours from now, and its arrival window starts only
+        // then.
         let longest = wishes.iter().map(|wish| match wish.through == wish.begins {
             true => wish.through,
             false => wish.through.plus_seconds(2 * 3_600),
@@ -146,7 +147,7 @@ impl Model {
 
         self.asked.remove(&act.request);
         for id in resting {
-            // What was granted together may have been given up together a moment ago.
+            // The hold may have just been released together with its group.
             if self.commitments[&id].status != Status::Held {
                 continue;
             }

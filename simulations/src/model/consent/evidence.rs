@@ -9,13 +9,13 @@ use ledger::model::{
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Refusal};
 
-/// The attestation of a staff statement that has no countersignature.
+/// Returns the attestation of a staff statement that has no countersignature.
 pub(crate) fn lone_statement(consent: &Consent) -> Option<Attestation> {
     let statement = consent.attestation.0.filter(|one| one.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
 }
 
-/// Whether the action is for a commitment that depends on this consent already.
+/// Returns whether the action is for a commitment that already depends on this consent.
 pub(crate) fn continues(wish: &Wish, id: ConsentId) -> bool {
     wish.current.map(|basis| (basis.kind, basis.reference)) == Some((BasisKind::Consent, id.0))
 }
@@ -46,7 +46,7 @@ impl Model {
         alone && (continues(wish, id) || !statement.used && !is_second)
     }
 
-    /// A commitment with this basis has ended.
+    /// Marks a staff statement as used when a visit that was based on it is over.
     pub(crate) fn use_statement(&mut self, basis: Option<Basis>, ending: Ending) {
         let is_over = [Ending::Fulfilled, Ending::NoShow, Ending::Unreported].contains(&ending);
         let basis = basis.filter(|basis| is_over && basis.kind == BasisKind::Consent);

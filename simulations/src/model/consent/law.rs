@@ -1,4 +1,4 @@
-//! What is lawful across institutions: every rule of the policy is read aloud, one after the other.
+//! The legal basis for cross-institution care, found by evaluating each policy rule in order.
 
 use super::evidence::{continues, lone_statement};
 use crate::model::{Mistake, Model};
@@ -10,39 +10,39 @@ use ledger::model::{
 };
 use ledger::{Bound, Refusal};
 
-/// What is to be done for somebody.
+/// A request to perform an action for a patient.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Wish {
-    /// Where.
+    /// The institution that would act.
     pub institution: InstitutionCode,
-    /// What for.
+    /// The purpose.
     pub purpose: Purpose,
-    /// What.
+    /// The action.
     pub deed: Deed,
-    /// When the visit begins.
+    /// The start of the visit.
     pub begins: Moment,
-    /// Beyond when a permission must last.
+    /// The time beyond which a consent must stay valid.
     pub through: Moment,
-    /// What it rests on already.
+    /// The commitment's current legal basis, if any.
     pub current: Option<Basis>,
-    /// How urgent it is.
+    /// The triage level.
     pub triage: Option<Triage>,
-    /// Whether its person may be asked.
+    /// Whether the patient may be asked for consent.
     pub asks: bool,
 }
 
-/// A right that is there under a number; or why it is not, where there is something to say.
+/// The ID of a valid legal basis, or the specific reason why there is none, if any.
 type Right = Result<u64, Option<Refusal>>;
 
 impl Model {
-    /// The policy in force, with its version.
+    /// Returns the policy in force and its version.
     pub(crate) fn policy(&self) -> Option<(PolicyVersion, &Policy)> {
         let version = u32::try_from(self.policies.len()).unwrap_or(u32::MAX);
         self.policies.last().map(|policy| (PolicyVersion(version), policy))
     }
 
-    /// For whom something is done, where that is asked at all: nothing is without a policy, and
-    /// with one only once it asks.
+    /// Resolves the patient whose legal basis must be checked. Returns `None` if there is no
+    /// policy, or if no person is given and the policy does not require one yet.
     pub(crate) fn patient(&self, person: Option<PersonId>) -> Result<Option<PersonId>, Refusal> {
         let Some((_, policy)) = self.policy() else { return Ok(None) };
         match person {
@@ -52,7 +52,7 @@ impl Model {
         }
     }
 
-    /// What a deed at a place is, in the law's words.
+    /// Builds the access request for an action at a place.
     pub(crate) fn wish(&self, place: Place, deed: Deed, arrival_seconds: u32) -> Wish {
         let service = self.service_of(place).and_then(|id| self.services.get(&id));
         let service = service.expect("its place was found to be there");
@@ -61,7 +61,7 @@ impl Model {
             Place::Slot(slot) => self.agendas[&slot.agenda].begins(slot.index),
         };
         let begins = begins.max(self.moment);
-        // A bed waits for its patient, and so must what permits it.
+        // A bed waits for its patient, so the consent must last as long.
         let waits = matches!(place, Place::Bed(_)) && matches!(deed, Deed::Hold | Deed::Book);
         let through = if waits { self.booking_deadline(place, arrival_seconds) } else { begins };
         let remote = matches!(service.profile.kind, ServiceKind::Teleconsultation(_));
@@ -77,7 +77,8 @@ impl Model {
         }
     }
 
-    /// The same for a commitment: whoever is seen in person makes a visit.
+    /// Builds the access request for a commitment. A teleconsultation held in person counts as a
+    /// visit.
     pub(crate) fn wish_of(&self, id: CommitmentId, deed: Deed) -> Wish {
         let known = &self.commitments[&id];
         let wish = self.wish(known.place, deed, known.arrival_seconds);
@@ -85,7 +86,7 @@ impl Model {
         if visits { Wish { purpose: Purpose::Booking, ..wish } } else { wish }
     }
 
-    /// By what right somebody's wish is lawful; none when it crosses no institution.
+    /// Returns the legal basis for an access request, or `None` if it does not cross institutions.
     pub(crate) fn permit(&self, id: PersonId, wish: &Wish) -> Result<Option<Basis>, Refusal> {
         let Some((version, policy)) = self.policy() else { return Ok(None) };
         if self.answering(id).contains(&wish.institution) {
@@ -112,7 +113,7 @@ impl Model {
             if wish.deed == Deed::Book && self.errs(Mistake::UnansweredConfirmed) {
                 return Ok(Some(asked));
             }
-            // An answer may still come, and says more than anything else.
+            // A pending consent request is the most useful reason to report.
             reasons.insert(0, Refusal::AwaitingAnswer { request });
         }
         let (institution, purpose) = (wish.institution, wish.purpose);
@@ -120,11 +121,11 @@ impl Model {
         Err(reasons.swap_remove(0))
     }
 
-    /// What the ledger is asked about somebody in advance: by what right an institution may do
-    /// something for them now. Without a policy nothing but their own institution may.
+    /// Returns the legal basis on which an institution may act for a person now. Without a policy,
+    /// only their own institution may.
     ///
     /// # Errors
-    /// What the law has against it.
+    /// Returns the rejection if there is no legal basis.
     pub fn permitted(
         &self,
         id: PersonId,
@@ -146,7 +147,7 @@ impl Model {
         match kind {
             BasisKind::Consent => self.consent_for(id, wish),
             BasisKind::JudicialOrder => self.order_for(id, wish),
-            // What is more than a day away is no emergency.
+            // A visit more than a day away is not an emergency.
             BasisKind::Emergency
                 if wish.begins > self.moment.plus_seconds(EMERGENCY_SECONDS_MAX) =>
             {
@@ -198,7 +199,8 @@ impl Model {
         }
     }
 
-    /// The newest scope that covers a wish to its end; where each ends before, when the last does.
+    /// Returns the newest scope that covers the request to its end. If all end too early, the error
+    /// has the latest expiry.
     fn newest<'a>(&self, scopes: impl Iterator<Item = (u64, &'a Scope)>, wish: &Wish) -> Right {
         let late = wish.deed == Deed::Receive && self.errs(Mistake::ExpiredCountsAtArrival);
         let now = self.moment;
@@ -214,14 +216,14 @@ impl Model {
         Err(last.map(|until| Refusal::PermissionTooShort { until }))
     }
 
-    /// By what right a commitment goes on to its next deed.
+    /// Returns the legal basis for a commitment's next action.
     pub(crate) fn goes_on(&self, id: CommitmentId, deed: Deed) -> Result<Option<Basis>, Refusal> {
         let rare = &self.commitments[&id].rare;
-        // What waits for its person's word has lost the right it names.
+        // A commitment that awaits the patient's decision has lost its recorded basis.
         self.goes_on_from(id, deed, rare.basis.filter(|_| rare.undecided.is_none()))
     }
 
-    /// By what right a commitment that rests on this, or on nothing any more, goes on.
+    /// Returns the legal basis for a commitment's next action, given its `current` basis.
     pub(crate) fn goes_on_from(
         &self,
         id: CommitmentId,
@@ -239,19 +241,19 @@ impl Model {
                 let until = commitment.rare.undecided;
                 let put_off = until.filter(|_| self.level.supports(Feature::OwnershipChecks));
                 let found = match (self.permit(person, &wish), put_off) {
-                    // There is something that can be done about it.
+                    // Report the pending decision, which the caller can act on.
                     (Err(Refusal::NeedsPermission { institution, .. }), Some(until)) => {
                         return Err(Refusal::AwaitingDecision { booking: id, institution, until });
                     }
                     (found, _) => found?,
                 };
-                // Nobody is turned away at the door for what is counted.
+                // An arriving patient is never turned away because of a limit.
                 if deed != Deed::Receive {
                     self.room_beside(current, found)?;
                 }
                 Ok(found)
             }
-            // Whoever had themselves erased is still received.
+            // An erased person is still admitted.
             Err(Refusal::PersonErased) if deed == Deed::Receive => Ok(commitment.rare.basis),
             Ok(None) => Ok(commitment.rare.basis),
             Err(refusal) => Err(refusal),
@@ -260,7 +262,7 @@ impl Model {
 }
 
 impl Model {
-    /// Whether so many more may rest on a permission or an order.
+    /// Checks that `more` commitments may be added to a consent or order.
     pub(crate) fn room_on(&self, basis: &Basis, more: usize) -> Result<(), Refusal> {
         let counted = matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder);
         let resting = self.resting_on(basis.kind, basis.reference).len();
@@ -270,7 +272,7 @@ impl Model {
         Ok(())
     }
 
-    /// Whether what rests on one right may rest on what was found instead.
+    /// Checks the limit when a commitment moves from its `current` basis to `found`.
     pub(crate) fn room_beside(
         &self,
         current: Option<Basis>,

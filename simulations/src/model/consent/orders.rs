@@ -1,4 +1,4 @@
-//! Courts' orders: they count once a second officer vouches for them.
+//! Judicial orders, which take effect once a second officer countersigns them.
 
 use crate::model::Model;
 use ledger::limits::{ORDERS_KEPT_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX};
@@ -45,7 +45,7 @@ impl Model {
         Ok(Done::Order(id))
     }
 
-    /// An order that is not over, for an officer.
+    /// Returns the calling officer and an order that has not ended.
     fn order_in_force(&self, id: OrderId) -> Result<(Author, &Order), Refusal> {
         let officer = self.officer()?;
         let order = self.orders.get(&id).ok_or(Refusal::UnknownOrder)?;
@@ -69,7 +69,7 @@ impl Model {
         let order = self.orders.get_mut(&act.order).ok_or(Refusal::UnknownOrder)?;
         let erased = self.people[&order.person].standing == Standing::Erased;
         let ended = order.ended != Moment::ZERO;
-        // One that ran out by itself still says which court had to do with whom.
+        // An expired order still links a court to a person, so it can be ended to erase that.
         let nothing_left = !erased || order.case.is_empty();
         if ended || order.scope.until <= self.moment && nothing_left {
             return Err(Refusal::OrderOver);

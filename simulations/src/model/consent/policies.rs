@@ -1,4 +1,4 @@
-//! Versions of the policy, and emergencies that must still be justified.
+//! Policy versions, and justifications of emergencies.
 
 use crate::model::Model;
 use ledger::limits::{
@@ -44,7 +44,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// An emergency crosses institutions: why is owed. Gives its number.
+    /// Creates the pending justification for a cross-institution emergency, and returns its ID.
     pub(crate) fn owe(
         &mut self,
         person: PersonId,
@@ -91,8 +91,8 @@ fn unsound(policy: &Policy) -> Option<Bound> {
     }
 }
 
-/// Whether a referral could not keep these times: somebody less in need were to have a place
-/// sooner, an answer would take longer than a place may be kept, or something would never end.
+/// Returns whether referral time limits are invalid: a less urgent level has a shorter target, an
+/// answer may take longer than a hold lasts, or a stage would never end.
 fn untimely(times: &ReferralTimes) -> bool {
     let unfair = |within: &ByTriage| {
         within.0.windows(2).any(|pair| pair[0] > pair[1])
@@ -115,7 +115,7 @@ fn untimely(times: &ReferralTimes) -> bool {
         })
 }
 
-/// Whether a search might never come to the whole nation.
+/// Returns whether a search radius might never cover the whole country.
 fn endless(reach: &Reach) -> bool {
     reach.growth < 2
         || reach.growth > REACH_GROWTH_MAX

@@ -1,4 +1,4 @@
-//! What rests on a right, and what becomes of it when the right is gone.
+//! The commitments that depend on a legal basis, and what happens to them when it ends.
 
 use crate::model::Model;
 use crate::model::bookings::commitments::known;
@@ -11,7 +11,7 @@ use ledger::{Done, Refusal};
 use std::collections::BTreeSet;
 
 impl Model {
-    /// The live commitments that rest on a right, oldest first.
+    /// Returns the live commitments that depend on a legal basis, oldest first.
     #[must_use]
     pub fn resting_on(&self, kind: BasisKind, reference: u64) -> Vec<CommitmentId> {
         let same = |basis: Basis| basis.kind == kind && basis.reference == reference;
@@ -19,7 +19,7 @@ impl Model {
         live.filter(|(_, c)| c.rare.basis.is_some_and(same)).map(|(id, _)| *id).collect()
     }
 
-    /// The live bookings that wait for a person's word.
+    /// Returns the live bookings that await a person's decision.
     #[must_use]
     pub fn undecided_of(&self, person: PersonId) -> BTreeSet<CommitmentId> {
         let waiting = self.commitments.iter().filter(|(_, c)| {
@@ -29,8 +29,8 @@ impl Model {
         waiting.map(|(id, _)| *id).collect()
     }
 
-    /// A commitment rests on this from now on, and waits for nobody's word. What stays the same
-    /// keeps the policy that was cited.
+    /// Sets a commitment's legal basis and clears any pending decision. An unchanged basis keeps
+    /// its policy version.
     pub(crate) fn rest(&mut self, id: CommitmentId, basis: Option<Basis>) {
         self.change(id, |commitment| {
             commitment.rare.undecided = None;
@@ -41,14 +41,15 @@ impl Model {
         });
     }
 
-    /// The person's word is what a booking stands by from now on.
+    /// Keeps a booking on the basis of the patient's decision.
     pub(crate) fn keep(&mut self, id: CommitmentId) {
         let policy = self.policy().map(|(version, _)| version);
         let reference = self.commitments[&id].rare.basis.map_or(0, |lost| lost.reference);
         self.rest(id, Some(Basis { kind: BasisKind::Kept, reference, policy }));
     }
 
-    /// Gives up what was granted together, but for who is there; how many that were.
+    /// Withdraws a commitment's group, except members whose patient has arrived. Returns the number
+    /// withdrawn.
     pub(crate) fn give_up(&mut self, id: CommitmentId) -> u32 {
         let mut together = self.commitments[&id].together(id);
         together.retain(|one| {
@@ -59,7 +60,7 @@ impl Model {
         together.len() as u32
     }
 
-    /// A right is gone.
+    /// Handles the end of a legal basis for all commitments that depend on it.
     pub(crate) fn lose(
         &mut self,
         kind: BasisKind,
@@ -72,7 +73,8 @@ impl Model {
             let booked = match self.commitments[id].status {
                 Status::Booked => true,
                 Status::Held => false,
-                // Who is there stays, and takes nothing along from an emergency that was none.
+                // A patient who has arrived stays, but the retracted emergency cannot carry over to
+                // a transfer.
                 Status::Arrived if kind == BasisKind::Emergency => {
                     self.keep(*id);
                     continue;
@@ -94,15 +96,15 @@ impl Model {
         Done::Withdrawn { kept, released, undecided }
     }
 
-    /// A booking waits for its person's word, as long as policy says.
+    /// Makes a booking await the patient's decision for as long as the policy allows.
     fn ask_what_becomes(&mut self, id: CommitmentId) {
         let seconds = self.policies.last().map_or(0, |policy| policy.decide_seconds);
         let until = self.moment.plus_seconds(u64::from(seconds));
         self.change(id, |booking| booking.rare.undecided = Some(until));
     }
 
-    /// What will open the door when an appointment begins, as the law is now and with what was said
-    /// until now: nothing is needed, or this, or there is nothing that would.
+    /// Returns the legal basis that an appointment will have when it starts, by the current policy
+    /// and records. `None` means that it needs none.
     fn day_decides(&self, id: CommitmentId) -> Result<Option<Basis>, Refusal> {
         let booking = &self.commitments[&id];
         let then = Self { moment: self.begins(booking.place), ..self.clone() };
@@ -138,7 +140,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// Whether somebody's word may come this way.
+    /// Checks that the caller may record a patient's decision through this channel.
     pub(crate) fn heard(&self, channel: Channel, witness: Option<u64>) -> Result<(), Refusal> {
         let own = channel == Channel::App || channel == Channel::Kiosk;
         match self.author.map(|author| author.role) {
@@ -180,7 +182,8 @@ impl Model {
         Ok(Done::Withdrawn { kept: 1, released: 0, undecided: 0 })
     }
 
-    /// Nobody said what becomes of a booking: policy does, unless something permits it by now.
+    /// Handles a decision that timed out: the policy's default applies, unless there is a legal
+    /// basis by now.
     pub(crate) fn undecided_due(&mut self, id: CommitmentId) {
         if self.commitments[&id].rare.basis.is_none() {
             let right = self.day_decides(id).ok().flatten();

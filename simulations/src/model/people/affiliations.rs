@@ -1,4 +1,4 @@
-//! What institutions say of people: numbered parts, each taken once and in order.
+//! Affiliation feeds: numbered parts, each applied once and in order.
 
 use crate::model::Model;
 use ledger::limits::{AFFILIATIONS_PER_PERSON_MAX, FEED_LINES_MAX};
@@ -6,14 +6,14 @@ use ledger::model::{Affiliation, Coverage, Day, InstitutionCode, Moment, PersonI
 use ledger::operations::{AffiliationLine, FeedAffiliations};
 use ledger::{Bound, Done, Refusal};
 
-/// Where an institution's feed stands.
+/// The progress of an institution's feed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Feed {
-    /// The last part's number.
+    /// The sequence number of the last part.
     pub sequence: u64,
-    /// When it came.
+    /// When the last part was received.
     pub heard: Moment,
-    /// Lines that changed something so far.
+    /// Total number of lines that changed something.
     pub changed: u64,
 }
 
@@ -46,7 +46,8 @@ impl Model {
         Ok(Done::Fed { changed: changed as u32, unknown: unknown as u32 })
     }
 
-    /// Whether a line changed anything; none when it is about nobody.
+    /// Applies a feed line. Returns whether it changed anything, or `None` if the person is unknown
+    /// or has too many affiliations.
     fn say(&mut self, institution: InstitutionCode, line: &AffiliationLine) -> Option<bool> {
         let id = self.meant(line)?;
         let said = Affiliation {
@@ -68,7 +69,7 @@ impl Model {
         Some(true)
     }
 
-    /// Of whom a line speaks; whoever has a link and is not known is entered by it.
+    /// Resolves the person of a feed line. An unknown person with a link is registered.
     fn meant(&mut self, line: &AffiliationLine) -> Option<PersonId> {
         let led = line.link.and_then(|link| self.led_to(&link));
         if led.is_none() && line.link.is_some() {
@@ -77,7 +78,8 @@ impl Model {
         self.who(led.unwrap_or(line.person)).ok()
     }
 
-    /// The institutions that answer for somebody today, by their own word or by policy's.
+    /// Returns the institutions that cover a person today, by affiliation or else by the policy's
+    /// default.
     #[must_use]
     pub fn answering(&self, id: PersonId) -> Vec<InstitutionCode> {
         let today = Day::of(self.moment);

@@ -1,30 +1,30 @@
-//! Whose something is, and whose word counts.
+//! Ownership checks: whether the caller may act for a person.
 
 use crate::model::Model;
 use ledger::Refusal;
 use ledger::model::{CommitmentId, Feature, PersonId, Role};
 
 impl Model {
-    /// The person in whose name it is asked, where it is not this one.
+    /// Returns whether the caller context names a different person.
     fn names_another(&self, person: Option<PersonId>) -> bool {
         let now = |id| self.who(id).unwrap_or(id);
         let named = self.presence.person.0.zip(person);
         named.is_some_and(|(named, person)| now(named) != now(person))
     }
 
-    /// Whoever names a person asks about nobody else.
+    /// Rejects the request if the caller context names a different person.
     pub(crate) fn judge_named(&self, person: Option<PersonId>) -> Result<(), Refusal> {
         if self.names_another(person) { Err(Refusal::OtherPerson) } else { Ok(()) }
     }
 
-    /// Whether a citizen asks about themself, and says so.
+    /// Returns whether the caller is a citizen whose caller context names this person.
     pub(crate) fn is_own(&self, person: Option<PersonId>) -> bool {
         let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
         let said = self.presence.person.0.is_some() && person.is_some();
         citizen && said && !self.names_another(person)
     }
 
-    /// Whether the person is with a desk of an institution that covers them, under a policy.
+    /// Returns whether the person is at a desk of an institution that covers them under a policy.
     pub(crate) fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
         let desk = self.author.is_some_and(|author| author.role == Role::Desk);
         let there = self.presence.person.0.is_some() && !self.names_another(person);
@@ -35,7 +35,7 @@ impl Model {
         self.level.supports(Feature::Representatives) && desk && there && own
     }
 
-    /// Whether somebody brings a person's word about these places.
+    /// Checks that the caller may record a person's decision about these commitments.
     pub(crate) fn word_of(
         &self,
         person: Option<PersonId>,

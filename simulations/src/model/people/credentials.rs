@@ -1,4 +1,4 @@
-//! Credentials: one that is good, and those that are void before their time.
+//! Credentials: issuing, suspending and revoking.
 
 use crate::model::Model;
 use ledger::model::{Credential, CredentialStatus, Day, Moment, PersonId, Standing};
@@ -65,12 +65,12 @@ impl Model {
         self.change_person(id, |person| person.credential = Some(Credential { status, ..held }));
     }
 
-    /// Whatever credential somebody has is good no more.
+    /// Revokes a person's credential, if they have one.
     pub(crate) fn void_credential(&mut self, id: PersonId) {
         self.set_status(id, CredentialStatus::Revoked);
     }
 
-    /// The credentials that a list of void ones must name today.
+    /// Returns the credentials that today's revocation list must contain.
     #[must_use]
     pub fn void_today(&self) -> BTreeSet<(Day, PersonId, u16)> {
         let today = Day::of(self.moment);

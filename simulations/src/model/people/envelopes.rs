@@ -1,4 +1,4 @@
-//! What identifies a patient: attached sealed, released, destroyed; and what is shown of people.
+//! Envelopes with a patient's identifying data (attach, release, shred), and disclosures.
 
 use crate::model::Model;
 use ledger::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
@@ -11,14 +11,14 @@ use ledger::operations::{
 use ledger::{Done, Refusal};
 
 impl Model {
-    /// Whether documents about a booking's person may be shown where it is, now.
+    /// Checks that documents about a booking's patient may be disclosed to its facility now.
     fn may_show(&self, id: CommitmentId) -> Result<(), Refusal> {
         let booking = &self.commitments[&id];
         let person = self.who(booking.person.ok_or(Refusal::PersonMissing)?)?;
         let institution = self.wish(booking.place, Deed::Disclose, 0).institution;
         let purpose = Purpose::ReferralDocuments;
         let rare = &booking.rare;
-        // An emergency opens what was sealed for its own booking.
+        // An emergency allows opening the envelope of its own booking.
         let emergency = rare.basis.is_some_and(|basis| basis.kind == BasisKind::Emergency);
         let opens =
             emergency && rare.undecided.is_none() && self.level.supports(Feature::OwnershipChecks);
@@ -96,7 +96,7 @@ impl Model {
             Some(institution) => {
                 self.permitted(person, institution, Deed::Disclose, act.purpose)?;
             }
-            // Whoever serves an institution looks for it.
+            // Staff must name the institution that they read for.
             None if !self.policies.is_empty() && self.author.is_some_and(serves) => {
                 return Err(Refusal::RoleMissing);
             }

@@ -1,4 +1,4 @@
-//! The register: who there is, what leads to them, and who turns out to be somebody else.
+//! The patient registry: people, their identifier links, and merges.
 
 pub(crate) mod affiliations;
 pub(crate) mod belonging;
@@ -20,25 +20,25 @@ use ledger::operations::{ErasePerson, LinkPerson, MergePersons, RegisterPerson, 
 use ledger::{Bound, Done, Refusal};
 use std::collections::BTreeMap;
 
-/// A person.
+/// A registered person.
 #[derive(Clone, Debug)]
 pub struct Person {
-    /// How they stand.
+    /// The registration status.
     pub standing: Standing,
-    /// What leads to them.
+    /// The identifier tokens that resolve to this person.
     pub links: Vec<Link>,
-    /// What each institution says of them.
+    /// The affiliation with each institution.
     pub affiliations: BTreeMap<InstitutionCode, Affiliation>,
-    /// The newest credential they have.
+    /// The person's newest credential.
     pub credential: Option<Credential>,
-    /// Whom they were found to be.
+    /// The person that this record was merged into.
     pub merged_into: Option<PersonId>,
-    /// Whether they have died.
+    /// Whether the person has died.
     pub dead: bool,
 }
 
 impl Model {
-    /// Somebody under the number that counts now.
+    /// Resolves a person number through merges. Fails for an unknown or erased person.
     pub(super) fn who(&self, id: PersonId) -> Result<PersonId, Refusal> {
         let person = self.people.get(&id).ok_or(Refusal::UnknownPerson)?;
         match person.merged_into {
@@ -48,14 +48,14 @@ impl Model {
         }
     }
 
-    /// To whom a link leads.
+    /// Returns the person that a link resolves to.
     #[must_use]
     pub fn led_to(&self, link: &Link) -> Option<PersonId> {
         let mut people = self.people.iter();
         people.find(|(_, person)| person.links.contains(link)).map(|(id, _)| *id)
     }
 
-    /// All who were found to be this person.
+    /// Returns all records that were merged into this person.
     #[must_use]
     pub fn merged_into(&self, id: PersonId) -> Vec<PersonId> {
         let people = self.people.iter();
@@ -63,7 +63,7 @@ impl Model {
         found.map(|(one, _)| *one).collect()
     }
 
-    /// The last record that a record leads to.
+    /// Returns the record at the end of a chain of merges.
     pub(super) fn end_of(&self, id: PersonId) -> PersonId {
         self.people[&id].merged_into.map_or(id, |into| self.end_of(into))
     }
@@ -100,7 +100,7 @@ impl Model {
             return Err(Refusal::PersonErased);
         }
         if let Some(known) = act.link.and_then(|link| self.led_to(&link)) {
-            // Somebody known for the time being who is registered by what leads to them now.
+            // Registering a temporary person by their link makes them fully registered.
             if act.standing == Standing::Registered && is_temporary(self.people[&known].standing) {
                 self.change_person(known, |person| person.standing = act.standing);
             }
@@ -189,7 +189,7 @@ impl Model {
         Ok(Done::Person(into))
     }
 
-    /// What one record would have too much of.
+    /// Returns the limit that merging two records would exceed, if any.
     fn too_much_of_one(&self, from: PersonId, into: PersonId) -> Option<Bound> {
         let both = [from, into].map(|id| &self.people[&id]);
         let sum = |count: fn(&Person) -> usize| both.iter().map(|p| count(p)).sum::<usize>();

@@ -1,4 +1,4 @@
-//! Who acts for whom, and what they may ask.
+//! Representatives: who may act for a person, and what they may do.
 
 use crate::model::Model;
 use ledger::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_MAX};
@@ -7,7 +7,7 @@ use ledger::operations::{Answer, EndRepresentation};
 use ledger::{Act, Bound, Done, Refusal};
 
 impl Model {
-    /// All that hold, under today's numbers.
+    /// Returns all valid representations, with person numbers resolved through merges.
     #[must_use]
     pub fn in_force(&self) -> Vec<Representation> {
         self.representations.iter().filter_map(|one| self.as_today(one)).collect()
@@ -20,7 +20,7 @@ impl Model {
         holds.then_some(Representation { person: both[0], representative: both[1], ..*one })
     }
 
-    /// Forgets that of a pair, and whatever of these people no longer holds.
+    /// Removes a pair's representation, and any of these people's that are no longer valid.
     fn forget(&mut self, pair: [PersonId; 2], of: &[PersonId]) {
         let mut all = self.representations.clone();
         let is_of = |id| self.who(id).is_ok_and(|id| of.contains(&id));
@@ -73,7 +73,8 @@ impl Model {
         Ok(Done::Person(pair[0]))
     }
 
-    /// Whether who asks in another's name may ask this. Their role is judged first, by the act.
+    /// Checks that a representative may perform this operation. A missing role is left for the
+    /// operation itself to reject.
     pub(crate) fn may_represent(&self, act: &Act) -> Result<(), Refusal> {
         let has_role = act.roles(self.level).cover(self.author);
         let Some(who) = self.presence.representative.0.filter(|_| has_role) else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! The clocks of referrals: when each runs out, and what happens then.
+//! Referral deadlines, and what happens when they pass.
 
 use crate::model::{Mistake, Model};
 use ledger::limits::{ARRIVED_SECONDS, CLOSED_SECONDS, SEARCH_SECONDS_MIN};
@@ -9,14 +9,14 @@ use ledger::model::{
 use ledger::model::{Ending, Status};
 
 impl Model {
-    /// The times that hold now.
+    /// Returns the referral time limits in force.
     pub(crate) fn times(&self) -> ReferralTimes {
         let policy = self.policies.last();
         policy.map_or_else(ReferralTimes::usual, |policy| (*policy.referral).clone())
     }
 
-    /// Within how long somebody is to have a place: where their origin's institution says nothing
-    /// of its own, as everywhere.
+    /// Returns the target time for finding a place: that of the origin's institution, or else the
+    /// general one.
     fn within(&self, referral: &Referral, triage: Triage) -> u64 {
         let times = self.times();
         let origin = referral.origin.map(|id| self.facilities[&id].profile.institution);
@@ -24,7 +24,7 @@ impl Model {
         u64::from(own.map_or(times.within, |own| own.within).0[triage as usize - 1])
     }
 
-    /// When something happens to a referral by itself.
+    /// Returns a referral's next deadline.
     pub(crate) fn clock(&self, referral: &Referral) -> Moment {
         let offers = referral.offers.iter().filter(|offer| offer.answer.is_open());
         let offers = offers.map(|offer| offer.deadline).min();
@@ -66,7 +66,7 @@ impl Model {
         since.plus_seconds(seconds)
     }
 
-    /// A referral's clock has run out.
+    /// Handles a referral whose deadline has passed.
     pub(crate) fn referral_due(&mut self, id: ReferralId) {
         let (now, referral) = (self.moment, self.referrals[&id].clone());
         let open = referral.offers.iter().filter(|offer| offer.answer.is_open());

@@ -1,4 +1,4 @@
-//! Whom others go before who were invited to a place.
+//! Reserves capacity for pending invitations with a higher priority.
 
 use crate::model::{Mistake, Model};
 use ledger::Refusal;
@@ -7,8 +7,8 @@ use ledger::model::{
 };
 
 impl Model {
-    /// Whether a place has more room than those were invited to who go before. Somebody who wants
-    /// it for no referral asked at this moment, and is as urgent as this.
+    /// Checks that a place has more free capacity than its pending invitations of higher priority.
+    /// A request without a referral has the priority of `triage` and `asked`.
     pub(crate) fn spares_invited(
         &self,
         place: Place,

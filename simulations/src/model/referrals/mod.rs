@@ -1,4 +1,4 @@
-//! Referrals: asked for, triaged, closed; and what every step of one needs.
+//! Requesting, triaging and closing referrals, and helpers shared by all referral operations.
 
 pub(crate) mod clocks;
 pub(crate) mod invitations;
@@ -16,19 +16,19 @@ use ledger::model::{
 use ledger::operations::{CloseReferral, Exit, RequestReferral, TriageReferral};
 use ledger::{Bound, Done, Refusal};
 
-/// Who may speak of a referral, apart from those who only look.
+/// The roles that may act on a referral: all but auditors.
 pub(super) const ANYBODY: [Role; 4] = [Role::Desk, Role::Facility, Role::Citizen, Role::Operator];
-/// Those of them who act for others.
+/// The staff roles among them.
 pub(super) const STAFF: [Role; 3] = [Role::Desk, Role::Facility, Role::Operator];
 
 impl Model {
-    /// Who asks, where they may.
+    /// Returns the author if they have one of these roles.
     pub(super) fn acting(&self, roles: &[Role]) -> Result<Author, Refusal> {
         let author = self.author.ok_or(Refusal::RoleMissing)?;
         if roles.contains(&author.role) { Ok(author) } else { Err(Refusal::RoleMissing) }
     }
 
-    /// A referral that is not over.
+    /// Returns a referral that is not closed.
     pub(super) fn open_referral(&self, id: ReferralId) -> Result<Referral, Refusal> {
         let asked = id.0 < self.next_referral;
         let unknown = if asked { Refusal::Forgotten } else { Refusal::UnknownReferral };
@@ -39,14 +39,14 @@ impl Model {
         }
     }
 
-    /// The open referrals of somebody, oldest first.
+    /// Returns a person's open referrals, oldest first.
     #[must_use]
     pub fn referrals_of(&self, person: PersonId) -> Vec<ReferralId> {
         let theirs = self.referrals.iter().filter(|(_, r)| r.person == Some(person));
         theirs.filter(|(_, r)| r.stage.is_open()).map(|(id, _)| *id).collect()
     }
 
-    /// Whatever changes in a referral sets its clock anew, by the times that hold now.
+    /// Changes a referral and recomputes its deadline from the current time limits.
     pub(super) fn change_referral(&mut self, id: ReferralId, change: impl FnOnce(&mut Referral)) {
         let Some(mut referral) = self.referrals.get(&id).cloned() else { return };
         change(&mut referral);
@@ -54,18 +54,19 @@ impl Model {
         self.referrals.insert(id, referral);
     }
 
-    /// Which referral a commitment names.
+    /// Sets the referral that a commitment belongs to.
     pub(super) fn name_referral(&mut self, commitment: CommitmentId, id: Option<ReferralId>) {
         self.change(commitment, |commitment| commitment.rare.referral = id);
     }
 
-    /// What every act on a referral answers.
+    /// Builds the result of a referral operation.
     pub(super) fn stands(&self, id: ReferralId) -> Done {
         let Referral { stage, round, commitment, .. } = self.referrals[&id];
         Done::Referral { referral: id, stage, round, commitment }
     }
 
-    /// How urgent it is: what a human says, or more urgent where a rule set says so.
+    /// Returns a referral's urgency: the manual triage level, or the suggested one if that is more
+    /// urgent.
     pub(super) fn urgency(&self, referral: &Referral) -> Option<Triage> {
         let human = referral.triage?;
         match referral.suggested {
@@ -161,7 +162,7 @@ impl Model {
             referral.escalated = None;
         }
         if danger {
-            // Nobody is asked in an emergency, so nobody's silence counts.
+            // An emergency needs no answer, so services that did not answer become eligible again.
             let Referral { offers, passed, .. } = &mut referral;
             passed.retain(|service| {
                 let last = offers.iter().rfind(|offer| offer.service == *service);
@@ -177,18 +178,18 @@ impl Model {
         Ok(self.stands(act.referral))
     }
 
-    /// The least urgent level that is an emergency.
+    /// Returns the least urgent level that counts as an emergency.
     pub(super) fn least_emergency(&self) -> Triage {
         self.policies.last().map_or(Triage::Orange, |policy| policy.emergency)
     }
 
-    /// Whether somebody may lead on what another asked for.
+    /// Checks that the caller may act on a referral that another author may have requested.
     pub(super) fn leads(&self, referral: &Referral) -> Result<(), Refusal> {
         let asker = self.author.ok_or(Refusal::RoleMissing)?;
         let own = asker.principal == referral.author.principal;
         let may = own || asker.role == Role::Facility || asker.role == Role::Operator;
         let may = may || self.is_own(referral.person);
-        // Whom no facility refers, the desks see to.
+        // Desks handle the referrals that citizens requested themselves.
         let may = may || referral.author.role == Role::Citizen && asker.role == Role::Desk;
         let at_origin = referral.origin.is_some() && referral.origin == self.presence.facility.0;
         let may = may
@@ -203,14 +204,15 @@ impl Model {
         let reason = match act.exit {
             Exit::Withdrawn => CloseReason::Withdrawn,
             Exit::TakenElsewhere => CloseReason::TakenElsewhere,
-            // Who is dead or better is not for citizens to say.
+            // Citizens may not report a death or an improvement.
             _ if author.role == Role::Citizen => return Err(Refusal::RoleMissing),
             Exit::Died => CloseReason::Died,
             Exit::Improved => CloseReason::Improved,
         };
         let referral = self.open_referral(act.referral)?;
         self.leads(&referral)?;
-        // Who is there, or was, is followed until they are back.
+        // Once the patient has arrived, only a death closes the referral before the
+        // counter-referral.
         let stage = referral.stage;
         let there =
             matches!(stage, Stage::Arrived | Stage::Admitted | Stage::ReturnOwed | Stage::Returned);

@@ -1,4 +1,4 @@
-//! What becomes of offers, and of the word of those who were asked.
+//! Answers to offers, and their effect on a service's reliability.
 
 use crate::model::places::is_unlawful;
 use crate::model::{Mistake, Model};
@@ -12,7 +12,7 @@ use ledger::model::{
 use ledger::operations::{AnswerOffer, OfferReply, Terms};
 use ledger::{Done, Refusal};
 
-/// Why somebody is taken where there is no room.
+/// The reason for accepting a patient over capacity.
 type Beyond = Text<REASON_BYTES_MAX>;
 
 impl Model {
@@ -43,7 +43,8 @@ impl Model {
         accepted.map(|()| self.stands(act.referral))
     }
 
-    /// Whoever says yes is not silent, even if it comes to nothing.
+    /// Records that a facility accepted, so that it does not count as unanswered even if the
+    /// acceptance failed.
     fn hear(&mut self, id: ReferralId, number: u32) {
         if self.level.0 >= 2 && !self.errs(Mistake::YesUnheard) {
             self.change_referral(id, |referral| {
@@ -53,7 +54,7 @@ impl Model {
         }
     }
 
-    /// A facility says yes, or yes even without room.
+    /// Accepts an offer, optionally over capacity.
     pub(crate) fn accept(
         &mut self,
         id: ReferralId,
@@ -85,7 +86,8 @@ impl Model {
         Ok(())
     }
 
-    /// Nothing was kept: the place is taken now, or kept while its person is asked.
+    /// Accepts an invitation, for which nothing was held: books the place, or holds it while the
+    /// patient is asked for consent.
     fn accept_invitation(
         &mut self,
         id: ReferralId,
@@ -114,7 +116,7 @@ impl Model {
         Ok(())
     }
 
-    /// What a facility accepted, and only its person's word was missing to, is booked.
+    /// Books a place that a facility accepted and that only awaited the patient's consent.
     pub(crate) fn permission_came(&mut self, hold: CommitmentId) {
         let Some(id) = self.commitments[&hold].rare.referral else { return };
         let Some(referral) = self.referrals.get(&id) else { return };
@@ -126,7 +128,7 @@ impl Model {
         }
     }
 
-    /// An offer's place is booked; nobody else's is needed.
+    /// Marks an offer as accepted and booked, and ends the other offers.
     pub(crate) fn accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let (now, expected) = (self.moment, self.awaited(booking));
         self.change_referral(id, |referral| {
@@ -177,7 +179,7 @@ impl Model {
         }
     }
 
-    /// Nobody answered; whose numbers said that there was room has broken their word.
+    /// Ends an unanswered offer. A service that had reported free capacity loses reliability.
     pub(crate) fn silent(&mut self, id: ReferralId, offer: &Offer, said_free: bool) {
         self.offer_over(id, offer.number, OfferAnswer::Unanswered);
         self.pass_over(id, offer.service);
@@ -186,7 +188,8 @@ impl Model {
         }
     }
 
-    /// Whose last open offer is over is searched for again, in what is left of the same time.
+    /// Ends an offer. If it was the last open one, the referral searches again within its original
+    /// time limit.
     pub(crate) fn offer_over(&mut self, id: ReferralId, number: u32, answer: OfferAnswer) {
         self.change_referral(id, |referral| {
             referral.round += 1;
@@ -199,7 +202,7 @@ impl Model {
         });
     }
 
-    /// A service is not asked again in this search.
+    /// Excludes a service from the rest of this search.
     pub(crate) fn pass_over(&mut self, id: ReferralId, service: ServiceId) {
         if self.errs(Mistake::RefusalAskedAgain) {
             return;
@@ -214,7 +217,7 @@ impl Model {
         });
     }
 
-    /// Ends all open offers but one, and gives back what was kept for them.
+    /// Ends all open offers except `but`, and releases their holds.
     pub(crate) fn end_offers(&mut self, id: ReferralId, but: Option<u32>, answer: OfferAnswer) {
         let open = self.referrals[&id].offers.clone().into_iter();
         let open = open.filter(|offer| offer.answer.is_open() && Some(offer.number) != but);
@@ -226,7 +229,8 @@ impl Model {
         }
     }
 
-    /// A service did other than it had said. Each week without halves how often it did.
+    /// Increments a service's unreliability count. The count halves for each week without an
+    /// increment.
     pub(crate) fn break_word(&mut self, id: ServiceId) {
         let now = self.moment;
         let Some(service) = self.services.get_mut(&id) else { return };

@@ -1,4 +1,4 @@
-//! What a search proposes for a referral, and how places are taken for one.
+//! Turning search results into offers, and taking places for a referral.
 
 use crate::model::consent::law::Wish;
 use crate::model::{Mistake, Model};
@@ -30,8 +30,8 @@ impl Model {
         Ok(self.stands(act.referral))
     }
 
-    /// What was found before somebody was referred: theirs if it can still be had, and nobody in
-    /// particular offers it.
+    /// Makes offers from the advice sent with a referral, without an author. Advice that no longer
+    /// applies is ignored.
     pub(crate) fn heed(&mut self, id: ReferralId, advice: &Advice) {
         let Some(advice) = &advice.0 else { return };
         if self.offers_exceed(advice).is_none() && !self.errs(Mistake::AdviceForgotten) {
@@ -41,7 +41,7 @@ impl Model {
         }
     }
 
-    /// Makes offers of what was found.
+    /// Makes offers from a search result.
     fn make(&mut self, id: ReferralId, found: &Offering) -> Result<(), Refusal> {
         let referral = self.open_referral(id)?;
         let wrong = Refusal::WrongStage { stage: referral.stage };
@@ -82,7 +82,7 @@ impl Model {
         }
     }
 
-    /// The service of a place that there is.
+    /// Returns the service of a place, or rejects an unknown place.
     pub(crate) fn service_there(&self, place: Place) -> Result<ServiceId, Refusal> {
         match place {
             Place::Bed(service) if self.services.contains_key(&service) => Ok(service),
@@ -94,7 +94,7 @@ impl Model {
         }
     }
 
-    /// Makes the offers of a proposal that is sound; gives their numbers.
+    /// Creates the offers of a validated proposal, and returns their numbers.
     fn offer(
         &mut self,
         id: ReferralId,
@@ -146,7 +146,7 @@ impl Model {
         Ok(numbers)
     }
 
-    /// Those of these offers that may be accepted by some right, which each of them names.
+    /// Filters invitations to those with a legal basis, and records the basis in each.
     fn invited(&self, referral: &Referral, offers: Vec<Offer>) -> Result<Vec<Offer>, Refusal> {
         let (mut lawful, mut reasons) = (Vec::new(), Vec::new());
         for offer in offers {
@@ -161,7 +161,8 @@ impl Model {
         Ok(lawful)
     }
 
-    /// By what right a place may be booked for a referral; or kept, while its person is asked.
+    /// Returns the legal basis for booking an offer's place, or for holding it while the patient is
+    /// asked for consent.
     fn acceptable(&self, referral: &Referral, offer: &Offer) -> Result<Option<Basis>, Refusal> {
         self.is_alive(referral.person)?;
         let Some(person) = self.patient(referral.person)? else { return Ok(None) };
@@ -174,7 +175,7 @@ impl Model {
         self.permit(person, &Wish { asks: true, ..wish(Deed::Hold) }).or(booked)
     }
 
-    /// Of these offers the first whose place can be kept, or in an emergency booked.
+    /// Returns the first of these offers whose place can be held or, in an emergency, booked.
     fn kept(
         &mut self,
         id: ReferralId,
@@ -206,10 +207,10 @@ impl Model {
         Ok(Offer { kind, answer, deadline, basis, ..offers[usize::from(granted.choices[0])] })
     }
 
-    /// Whether a ward has as many patients beyond its beds as policy allows.
+    /// Returns whether a ward has as many patients over capacity as the policy allows.
     fn is_crowded(&self, ward: ServiceId) -> bool {
         let Some(beyond) = self.times().overcapacity.0 else { return false };
-        // Once it has had room to spare, everybody who was there has a bed.
+        // Once the ward has had free beds, all earlier patients have a bed.
         let eased = self.services[&ward].ward.as_ref().map_or(0, |ward| ward.eased_through);
         let here = self.commitments.values().filter(|one| {
             let lives = one.place == Place::Bed(ward) && !matches!(one.status, Status::Ended(_));
@@ -230,7 +231,8 @@ impl Model {
         number
     }
 
-    /// Who takes whatever fits is not asked; who cannot now is not waited for.
+    /// Accepts the offers of services with automatic acceptance. An invitation that cannot be
+    /// accepted now is ended.
     fn accept_by_rule(&mut self, id: ReferralId, numbers: &[u32]) {
         for number in numbers {
             let offers = &self.referrals[&id].offers;
@@ -247,7 +249,7 @@ impl Model {
         }
     }
 
-    /// Takes one of these places for a referral, in the name of who asked for it.
+    /// Takes one of these places for a referral, on behalf of its author.
     pub(crate) fn hold_for(
         &mut self,
         id: ReferralId,
@@ -260,7 +262,7 @@ impl Model {
         self.grant_for(id, &hold)
     }
 
-    /// What is asked for in that name.
+    /// Builds the hold request for a referral.
     pub(crate) fn wanted_for(
         &self,
         id: ReferralId,
@@ -291,7 +293,7 @@ impl Model {
     }
 }
 
-/// The oldest offers that are over are forgotten.
+/// Drops the oldest ended offers beyond the limit.
 fn trim(referral: &mut Referral) {
     while referral.offers.len() > OFFERS_MAX {
         let over = referral.offers.iter().position(|offer| !offer.answer.is_open());
@@ -299,7 +301,7 @@ fn trim(referral: &mut Referral) {
     }
 }
 
-/// Whether a decision says too much, or one thing twice.
+/// Returns whether a decision is too large, or its exclusion reasons are repeated or unsorted.
 fn unexplained(decision: &Decision) -> bool {
     let (rows, excluded) = (&decision.rows, &decision.excluded);
     let reasons = excluded.windows(2).all(|pair| pair[0].reason < pair[1].reason);

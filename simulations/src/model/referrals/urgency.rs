@@ -1,4 +1,4 @@
-//! Somebody for whom facilities were asked becomes more urgent.
+//! Handles a referral that becomes more urgent while its offers are open.
 
 use crate::model::Model;
 use crate::model::consent::law::Wish;
@@ -10,8 +10,8 @@ use ledger::model::{
 use ledger::operations::Advice;
 
 impl Model {
-    /// In which order those are listed whose time is over: by how urgent their patients are who
-    /// nobody has taken in yet. Who has not been triaged is at least as good as yellow.
+    /// Returns the priority of an escalated referral in the worklist: its urgency, or the lowest
+    /// once the patient is admitted. One without triage counts as at least yellow.
     #[must_use]
     pub fn presses(&self, referral: &Referral) -> Triage {
         let seen = [Stage::Admitted, Stage::ReturnOwed, Stage::Returned];
@@ -23,7 +23,7 @@ impl Model {
         }
     }
 
-    /// An answer is due as soon as if they had been so urgent when it was asked for.
+    /// Shortens the deadlines of open offers to the answer time of the new triage level.
     pub(crate) fn hurry(&mut self, id: ReferralId, triage: Triage) {
         let seconds = self.times().answer.0[triage as usize - 1];
         let due = self.moment.plus_seconds(u64::from(seconds));
@@ -43,7 +43,8 @@ impl Model {
         }
     }
 
-    /// In an emergency nobody is asked: they have what was found nearer, or what was kept for them.
+    /// Places a referral that became an emergency without waiting for answers: at a nearer place
+    /// from the advice, or at the one already held.
     pub(crate) fn rescue(&mut self, id: ReferralId, advice: &Advice) {
         let open = self.referrals[&id].offers.iter().filter(|offer| offer.answer.is_open());
         let mut kept = None;
@@ -59,13 +60,14 @@ impl Model {
             return;
         }
         match self.book_kept(id, number, hold) {
-            // Only its person may permit it, and has been asked.
+            // The place needs the patient's consent, which has been requested.
             Ok(()) | Err(Refusal::AwaitingAnswer { .. }) => {}
             Err(_) => self.end_offers(id, None, OfferAnswer::Ended),
         }
     }
 
-    /// Books what was kept for somebody in danger, if time and the law let it.
+    /// Books the place held for a referral that became an emergency, if the hold is live and there
+    /// is a legal basis.
     fn book_kept(
         &mut self,
         id: ReferralId,
@@ -91,7 +93,8 @@ impl Model {
         Ok(())
     }
 
-    /// By what right: the emergency itself is one, and whoever says that it is must justify it.
+    /// Returns the legal basis for that booking. If it is the emergency itself, the author must
+    /// justify it.
     fn right_in_danger(
         &mut self,
         id: ReferralId,

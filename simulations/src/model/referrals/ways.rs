@@ -1,5 +1,5 @@
-//! The way of a referral's patient: on it, there, back; and what becomes of a referral with its
-//! place.
+//! A referred patient's transport, arrival and counter-referral, and what happens to a referral
+//! when its commitment changes.
 
 use crate::model::{Commitment, Mistake, Model};
 use ledger::limits::{
@@ -55,7 +55,7 @@ impl Model {
         let kept = expected.filter(|_| departs);
         let kept = kept.map(|at| match &self.commitments[&booking] {
             late if late.overdue => at.plus_seconds(ARRIVAL_MARGIN_SECONDS),
-            // What is said later replaces what was said before, but not what was promised at first.
+            // A later estimate replaces an earlier one, but never shortens the original deadline.
             waits if referral.stage == Stage::Departed => {
                 let patience = match waits.arrival_seconds {
                     0 => ARRIVAL_SECONDS_DEFAULT,
@@ -112,7 +112,7 @@ impl Model {
                 return Err(Refusal::NotTheOrigin);
             }
         }
-        // It is no emergency any more.
+        // The return visit is not an emergency.
         let wish = self.wanted_for(id, candidates, Terms::Book, 0, None);
         let booking = self.grant_for(id, &Hold { triage: None, ..wish })?.first;
         let (now, expected) = (self.moment, self.awaited(booking));
@@ -123,18 +123,18 @@ impl Model {
         Ok(())
     }
 
-    /// Until when a booking's patient should be there.
+    /// Returns the time by which a booking's patient should arrive.
     pub(crate) fn awaited(&self, booking: CommitmentId) -> Moment {
         let booking = &self.commitments[&booking];
         let Place::Slot(slot) = booking.place else { return booking.deadline };
         self.agendas[&slot.agenda].begins(slot.index).plus_seconds(ARRIVAL_MARGIN_SECONDS)
     }
 
-    /// The patient of a booking is there.
+    /// Updates a booking's referral when the patient arrives.
     pub(crate) fn reached(&mut self, booking: CommitmentId) {
         let Some(id) = self.commitments[&booking].rare.referral else { return };
         if self.referrals[&id].stage == Stage::Returned {
-            // They are back.
+            // The patient is back at the origin.
             return self.close_referral(id, CloseReason::Returned);
         }
         let now = self.moment;
@@ -146,7 +146,7 @@ impl Model {
         });
     }
 
-    /// A booking is moved, and its referral with it: the patient is on the way again.
+    /// Moves a referral to its transferred booking. The patient is in transit again.
     pub(crate) fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
         let (old, new) = (self.commitments[&from].clone(), &self.commitments[&to]);
         let visits = old.rare.modality.0 == Some(ledger::model::Modality::InPerson);
@@ -165,7 +165,7 @@ impl Model {
                 referral.stage = Stage::Accepted;
                 let offers = referral.offers.iter_mut();
                 for offer in offers.filter(|offer| offer.answer == OfferAnswer::Accepted) {
-                    // It is as if the new place had been offered and accepted.
+                    // Update the accepted offer as if the new place had been offered.
                     (offer.place, offer.service) = (place, service.unwrap_or(offer.service));
                     offer.basis = Added(basis);
                     match &mut offer.kind {
@@ -180,14 +180,14 @@ impl Model {
         });
     }
 
-    /// What a referral lives from has ended.
+    /// Updates a referral when its commitment has ended.
     pub(crate) fn place_ended(&mut self, id: CommitmentId, was: &Commitment, ending: Ending) {
         let Some(named) = was.rare.referral else { return };
         let Some(referral) = self.referrals.get(&named).cloned() else { return };
         if referral.commitment != Some(id) {
             return;
         }
-        // Nobody is late for a bed before it has waited for them.
+        // A patient is late for a bed only after its deadline has passed.
         let late = was.overdue || matches!(was.place, Place::Slot(_));
         match referral.stage {
             Stage::Offered => self.hold_ended(named, &referral, id, was, ending),
@@ -221,12 +221,12 @@ impl Model {
         }
     }
 
-    /// The facility that one was found to be: where its code leads.
+    /// Resolves a facility through merges.
     fn now_is(&self, facility: FacilityId) -> FacilityId {
         self.directory[&self.facilities[&facility].clues]
     }
 
-    /// Whether there is somewhere to return to from this booking's place.
+    /// Returns whether the referral's origin is a different facility than the booking's.
     fn came_from_elsewhere(&self, referral: &Referral, booking: &Commitment) -> bool {
         let service = self.service_of(booking.place).and_then(|id| self.services.get(&id));
         let at = service.map(|service| self.now_is(service.facility));
@@ -254,8 +254,9 @@ impl Model {
         }
     }
 
-    /// The place is lost before its patient was there. Where it was cancelled is not asked again;
-    /// and whoever takes back what they had room for did other than they had said.
+    /// Reopens the search after a place was lost before the patient arrived. A service that
+    /// cancelled is passed over, and one that cancels a place within its capacity loses
+    /// reliability.
     fn search_again(&mut self, id: ReferralId, was: &Commitment, ending: Ending) {
         let back = ending == Ending::Cancelled || ending == Ending::NoShow;
         let unbound = ending == Ending::Withdrawn && was.rare.basis.is_none();
@@ -292,7 +293,7 @@ impl Model {
         });
     }
 
-    /// It is over, and what was kept for it is given back; but nobody is put out of a bed.
+    /// Closes a referral and releases its place, unless the patient is already there.
     pub(crate) fn close_referral(&mut self, id: ReferralId, reason: CloseReason) {
         let now = self.moment;
         let lived_from = self.referrals[&id].commitment;
@@ -322,7 +323,7 @@ const fn is_on_the_way(stage: Stage) -> bool {
     matches!(stage, Stage::Accepted | Stage::TransportArranged | Stage::Departed)
 }
 
-/// Whether a place was given up because its person did not permit it.
+/// Returns whether a place was given up because the patient did not consent.
 fn is_declined(was: &Commitment, ending: Ending) -> bool {
     let Some(basis) = was.rare.basis else { return false };
     match basis.kind {

@@ -1,4 +1,4 @@
-//! Slots: publishing, blocking and withdrawing them.
+//! Publishing, blocking and withdrawing slots.
 
 use crate::model::catalogue::stranded;
 use crate::model::{Agenda, Model};
@@ -11,38 +11,38 @@ use ledger::operations::{BlockSlots, PublishAgenda, WithdrawAgenda};
 use ledger::{Bound, Done, Refusal};
 
 impl Agenda {
-    /// How many slots there are.
+    /// Returns the number of slots.
     #[must_use]
     pub fn slots(&self) -> u64 {
         slots(&self.shape)
     }
 
-    /// When a slot begins.
+    /// Returns a slot's start time.
     #[must_use]
     pub fn begins(&self, index: u16) -> Moment {
         span(&self.shape, u64::from(index)).0
     }
 
-    /// Whether there is such a slot, and it is not forgotten.
+    /// Returns whether the slot exists and has not been evicted.
     #[must_use]
     pub fn has(&self, index: u16) -> bool {
         let row = index / self.shape.columns;
         row < self.shape.rows && row >= self.weeks_over.unwrap_or(0)
     }
 
-    /// The last of the rows that are forgotten next.
+    /// Returns the last of the rows that are evicted next.
     pub(crate) fn next_over(&self) -> u16 {
         self.weeks_over.unwrap_or(self.shape.rows - 1)
     }
 
-    /// When they are, and with them what nobody reported on.
+    /// Returns when those rows are evicted, together with their unreported bookings.
     #[must_use]
     pub fn forgotten(&self) -> Moment {
         last_end(&AgendaShape { rows: self.next_over() + 1, ..self.shape })
             .plus_seconds(UNREPORTED_AFTER_SECONDS)
     }
 
-    /// Nothing is known of slots that it does not have.
+    /// Drops all per-slot data of slots that the agenda does not have.
     pub(crate) fn trim(&mut self) {
         let whole = self.clone();
         for marks in [&mut self.blocked, &mut self.dropped, &mut self.closed] {
@@ -52,7 +52,7 @@ impl Agenda {
         self.practitioners.retain(|index, _| whole.has(*index));
     }
 
-    /// Whether a slot of it keeps these from being published.
+    /// Returns whether any of its slots overlaps a slot of `other`.
     fn overlaps(&self, other: &AgendaShape) -> bool {
         if last_end(&self.shape) <= other.start || last_end(other) <= self.shape.start {
             return false;
@@ -156,7 +156,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// The live commitments in the slots of an agenda, in the order of granting.
+    /// Returns the live commitments in an agenda, in the order they were granted.
     #[must_use]
     pub fn live_in(&self, agenda: AgendaId) -> Vec<CommitmentId> {
         let here = |place| matches!(place, Place::Slot(slot) if slot.agenda == agenda);
@@ -179,7 +179,7 @@ fn slots(shape: &AgendaShape) -> u64 {
     u64::from(shape.columns) * u64::from(shape.rows)
 }
 
-/// When a slot begins and when it ends.
+/// Returns a slot's start and end times.
 pub(crate) fn span(shape: &AgendaShape, index: u64) -> (Moment, Moment) {
     let (row, column) = (index / u64::from(shape.columns), index % u64::from(shape.columns));
     let after = row * u64::from(shape.row_seconds) + column * u64::from(shape.step_seconds);

@@ -1,4 +1,4 @@
-//! Keeping appointments: confirming one, waiting for one, and booking a series.
+//! Appointments: attendance confirmation, waiting lists and series.
 
 use super::agendas::span;
 use crate::model::places::is_unlawful;
@@ -146,7 +146,8 @@ impl Model {
         Ok(Done::Granted(granted))
     }
 
-    /// Who waits and answered their last offer gets a slot that is given up, in the same commit.
+    /// Offers a freed slot, in the same commit, to the first waiting patient who did not ignore
+    /// their last offer.
     pub(crate) fn offer_freed(&mut self, place: Place) {
         let Some(service) = self.service_of(place).filter(|_| self.level.0 >= 7) else { return };
         let (asks, mut tried) = ((self.author, std::mem::take(&mut self.presence)), 0);
@@ -216,7 +217,8 @@ impl Model {
         waiter.hold.filter(|_| hold.status == Status::Held && self.moment < hold.deadline)
     }
 
-    /// Whoever names a person here names this one: that was judged before.
+    /// Checks that the caller may act for a waiting-list entry. A person in the caller context was
+    /// already checked to be this one.
     fn speaks_for(&self, service: ServiceId, waiter: &Waiter) -> Result<(), Refusal> {
         let (asks, office) = (self.author.ok_or(Refusal::NotYours)?, self.presence.facility.0);
         match asks.role {

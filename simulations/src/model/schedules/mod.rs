@@ -1,4 +1,4 @@
-//! Hours: the slots of a service follow them, by comparing every slot with every other.
+//! Schedules: fits a service's slots to its schedule by comparing every slot with every other.
 
 pub(crate) mod agendas;
 pub(crate) mod appointments;
@@ -19,7 +19,7 @@ use ledger::operations::{PutSchedule, RollSchedule};
 use ledger::{Bound, Done, Refusal};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The slots that a schedule asks for, and its rows, for each practitioner.
+/// The slots and rows that a schedule requires, by practitioner.
 type Lanes = BTreeMap<Option<u32>, (Vec<Opening>, Vec<AgendaShape>)>;
 
 const BEYOND: Refusal = Refusal::OutOfBounds { bound: Bound::Schedule };
@@ -75,7 +75,7 @@ impl Model {
         Ok(Done::Plain)
     }
 
-    /// What was open stays so.
+    /// Rejects a horizon that is earlier than the current one.
     fn goes_forward(&self, known: Option<&Timetable>, horizon: &Horizon) -> Result<(), Refusal> {
         let goes_back = known.is_some_and(|known| horizon.until < known.horizon.until);
         if goes_back && self.level.0 >= 8 { Err(BEYOND) } else { Ok(()) }
@@ -86,14 +86,14 @@ impl Model {
         self.agendas.get(&slot.agenda).is_some_and(|one| one.blocked.contains(&slot.index))
     }
 
-    /// Whether somebody closed a slot by hand.
+    /// Returns whether a slot was closed manually.
     fn is_closed(&self, SlotId { agenda, index }: SlotId) -> bool {
         let known = &self.agendas[&agenda];
         let marks = if known.dropped.contains(&index) { &known.closed } else { &known.blocked };
         marks.contains(&index)
     }
 
-    /// Every slot of a service, by its number.
+    /// Returns every slot of a service with its ID.
     #[must_use]
     pub fn slots_of(&self, service: ServiceId) -> Vec<(SlotId, Opening)> {
         let agendas = self.agendas.iter().filter(|(_, agenda)| agenda.service == service);
@@ -134,7 +134,8 @@ impl Model {
         if wrong { Err(BEYOND) } else { Ok(lanes) }
     }
 
-    /// A copy in which a service has these hours and slots, instead of those before `replaced`.
+    /// Returns a copy of the model in which the service has this schedule, and these slots instead
+    /// of those that start before `replaced`.
     fn fitted(
         &self,
         service: ServiceId,
@@ -197,8 +198,8 @@ impl Model {
         Ok(after)
     }
 
-    /// The existing slots that stay, each with its practitioner: first its own, else another one
-    /// whose slot is left and who is not with a patient elsewhere.
+    /// Returns the existing slots to keep, each with its practitioner: its own if possible, or else
+    /// another who still needs that slot and has no patient elsewhere.
     fn claims(
         &self,
         open: &[(SlotId, Opening)],
@@ -227,7 +228,7 @@ impl Model {
         claims
     }
 
-    /// Publishes the slots that are still wanted.
+    /// Publishes the required slots that do not exist yet.
     fn add_slots(&mut self, service: ServiceId, lanes: Lanes, closed: impl Fn(Opening) -> bool) {
         let weekly = self.level.0 >= 8;
         for (practitioner, (mut wanted, shapes)) in lanes {
@@ -247,7 +248,8 @@ impl Model {
         }
     }
 
-    /// An agenda goes when none of its slots is needed; a weekly one loses such rows at its end.
+    /// Removes an agenda if none of its slots is needed, or drops the unneeded last rows of a
+    /// weekly one.
     fn shorten(&mut self, id: AgendaId) {
         let mut agenda = self.agendas[&id].clone();
         let is_needed = |index: &u16| {
@@ -272,7 +274,7 @@ impl Model {
         }
     }
 
-    /// A row continues the newest weekly agenda that would have it next, or begins one.
+    /// Appends a row to the newest weekly agenda that it continues, or starts a new agenda.
     fn add_week(
         &mut self,
         service: ServiceId,
@@ -297,7 +299,8 @@ impl Model {
     }
 }
 
-/// Slots as rows: neighbours in a row of the command stay together while they have equal room.
+/// Groups slots into rows. Adjacent slots of one row of the command stay together while their
+/// capacity is equal.
 fn rows(shapes: &[AgendaShape], slots: &[Opening]) -> Vec<AgendaShape> {
     let mut rows: Vec<AgendaShape> = Vec::new();
     for given in shapes.iter().flat_map(|shape| shape.each_row()) {

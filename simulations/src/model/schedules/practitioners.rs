@@ -1,4 +1,4 @@
-//! A practitioner has no patients in two services of a facility at once.
+//! A practitioner cannot have patients in two services of a facility at once.
 
 use super::agendas::span;
 use crate::model::{Mistake, Model};
@@ -6,14 +6,15 @@ use ledger::Refusal;
 use ledger::model::{Booker, CommitmentId, Place, SlotId};
 
 impl Model {
-    /// The practitioner of a slot; none for a bed.
+    /// Returns the practitioner of a slot, or `None` for a bed.
     #[must_use]
     pub fn practitioner(&self, place: Place) -> Option<u32> {
         let Place::Slot(slot) = place else { return None };
         self.agendas.get(&slot.agenda)?.practitioners.get(&slot.index).copied()
     }
 
-    /// Whether a slot's practitioner is with a patient elsewhere, other than the `ignored` ones.
+    /// Returns whether a slot's practitioner has a patient in another service then, apart from
+    /// `ignored`.
     #[must_use]
     pub fn is_busy(&self, place: Place, ignored: &[CommitmentId]) -> bool {
         let Place::Slot(slot) = place else { return false };
@@ -21,7 +22,8 @@ impl Model {
             && self.works_elsewhere(self.practitioner(place), slot, ignored)
     }
 
-    /// Whether a booking can move to a place. It does not make its own practitioner busy.
+    /// Checks that a booking can move to a place. The booking does not make its own practitioner
+    /// busy.
     pub(crate) fn room_for_move(
         &self,
         booker: Booker,
@@ -34,7 +36,7 @@ impl Model {
         }
     }
 
-    /// Whether a practitioner has a patient in another service at the time of a slot.
+    /// Returns whether a practitioner has a patient in another service at the time of a slot.
     pub(crate) fn works_elsewhere(
         &self,
         practitioner: Option<u32>,

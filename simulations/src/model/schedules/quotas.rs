@@ -1,4 +1,4 @@
-//! Quotas, the counter, and overbooking.
+//! Slot quotas, booking at the facility's desk, and overbooking.
 
 use super::agendas::{last_end, span};
 use crate::model::{Agenda, Model};
@@ -13,7 +13,8 @@ impl Agenda {
         all.find(|one| (one.from..one.until).contains(&self.begins(index)))
     }
 
-    /// Those of these sessions that are its practitioners'. Of two that overlap, the earlier one.
+    /// Filters sessions to those of this agenda's practitioners. Of two that overlap, keeps the
+    /// earlier.
     fn sessions_of(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|one| {
             let mut slots = (0..self.slots() as u16).filter(|index| self.has(*index));
@@ -32,7 +33,8 @@ impl Agenda {
         list
     }
 
-    /// People a slot has room for: one more whenever the session's share reaches a whole place.
+    /// Returns a slot's capacity, plus one whenever the session's accumulated overbooking share
+    /// reaches a whole place.
     pub(crate) fn room(&self, index: u16) -> usize {
         let usual = usize::from(self.shape.capacity);
         let (Some(all), Some(session)) = (&self.sessions, self.session(index)) else {
@@ -61,7 +63,7 @@ impl Model {
         booker.counter == Some(self.services[&agenda.service].facility)
     }
 
-    /// Whether somebody may book a slot although it has begun.
+    /// Returns whether the caller may book a slot that has already started.
     pub(crate) fn may_be_late(&self, agenda: &Agenda, index: u16, booker: Booker) -> bool {
         let (shape, columns) = (&agenda.shape, u64::from(agenda.shape.columns));
         let own = span(shape, index.into()).1;
@@ -88,14 +90,14 @@ impl Model {
         has_opened || slots.concat().get(position as usize) != Some(&false)
     }
 
-    /// Why one more may be here, where the usual places are taken.
+    /// Returns the overbooking reason if the slot's regular capacity is taken.
     pub(crate) fn overbooked(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let full = self.live_count_at(place) >= self.agendas[&slot.agenda].shape.capacity.into();
         Text::new("sobrecupo por inasistencias").ok().filter(|_| full)
     }
 
-    /// Counts how an appointment ended, or takes that back.
+    /// Counts how an appointment ended, or undoes that count.
     pub(crate) fn count_visit(&mut self, slot: SlotId, ending: Ending, is_so: bool) {
         let Some(agenda) = self
             .agendas
@@ -126,8 +128,8 @@ impl Model {
         }
     }
 
-    /// Agendas of a service have the sessions that meet them. Those before `first` keep theirs,
-    /// but a weekly one gains more; and it keeps those that are over.
+    /// Assigns to each agenda of a service the sessions that overlap it. Agendas before `first`
+    /// keep theirs, but a weekly one also gains new sessions and keeps past ones.
     pub(crate) fn set_sessions(&mut self, service: ServiceId, first: u32, said: Option<&Sessions>) {
         let came = self.services[&service].attendance;
         let half =
@@ -152,7 +154,7 @@ impl Model {
                 own.list.retain(is_used);
                 changes |= !own.list.is_empty();
                 for one in &mut own.list {
-                    // Where an extra place is taken, the others do not move.
+                    // Where an overbooked place is taken, the other extra places must not move.
                     let mut here = beyond.iter().filter(|(slot, _)| slot.agenda == *id);
                     let extra = here.find(|(_, slot)| (one.from..one.until).contains(&slot.start));
                     let had = extra.map(|(slot, _)| agenda.session(slot.index)?.weekly.0);

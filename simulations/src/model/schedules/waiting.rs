@@ -4,7 +4,7 @@ use crate::model::{Mistake, Model};
 use ledger::model::{CommitmentId, Ending, Moment, Place, ServiceId, SlotId, Status, Waiter};
 
 impl Model {
-    /// The single visits of a waiting patient that answer their entry, by time.
+    /// Returns the waiting patient's single visits that satisfy their entry, ordered by time.
     fn visits_answering(
         &self,
         service: ServiceId,
@@ -30,7 +30,7 @@ impl Model {
         all
     }
 
-    /// Before when a slot must start to be offered.
+    /// Returns the time before which a slot must start to be offered.
     pub(crate) fn wanted_until(&self, service: ServiceId, waiter: &Waiter) -> Moment {
         let mut visits = self.visits_answering(service, waiter).into_iter();
         let next = visits.find(|(.., place)| !self.is_blocked(*place));
@@ -38,8 +38,8 @@ impl Model {
         next.map_or(waiter.latest, |(start, ..)| start.min(waiter.latest))
     }
 
-    /// A confirmed hold was an offer, which ends its entry and replaces a later visit; or it is a
-    /// direct booking.
+    /// Handles a confirmed hold. A waiting-list offer ends its entry and replaces a later visit;
+    /// any other is a direct booking.
     pub(crate) fn confirmed(&mut self, id: CommitmentId) {
         let place = self.commitments[&id].place;
         let Some(service) = self.service_of(place).filter(|_| !self.is_blocked(place)) else {
@@ -86,7 +86,8 @@ impl Model {
         }
     }
 
-    /// Whether a hold is an open offer that a closure withdraws instead of stranding it.
+    /// Returns whether a hold is an open waiting-list offer, which a closure withdraws instead of
+    /// stranding it.
     pub(crate) fn is_offer(&self, service: ServiceId, id: CommitmentId) -> bool {
         let mut waiters = self.services[&service].waiters.iter();
         self.level.0 >= 9 && waiters.any(|waiter| self.held_for_waiter(waiter) == Some(id))

@@ -1,5 +1,5 @@
-//! Holding the ledger against the model: what is free after every entry, and every record now and
-//! then.
+//! Compares the ledger with the model: free capacity after every entry, and all records
+//! periodically.
 
 mod people;
 mod referrals;
@@ -13,7 +13,7 @@ use ledger::{Ledger, Receipt};
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-/// Where two pictures differ: what it is about, what the ledger says and what the model says.
+/// A description of a mismatch: the subject, the ledger's value and the model's value.
 pub type Difference = String;
 
 fn same<T: PartialEq + Debug>(what: &str, ledger: &T, model: &T) -> Result<(), Difference> {
@@ -23,10 +23,10 @@ fn same<T: PartialEq + Debug>(what: &str, ledger: &T, model: &T) -> Result<(), D
     Err(format!("{what}: the ledger says {ledger:?}, the model {model:?}"))
 }
 
-/// What may be granted at every place there is, and what falls due next.
+/// Compares the free capacity of every place, and the next timer.
 ///
 /// # Errors
-/// The first difference.
+/// Returns the first difference.
 pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let free = model.free_places();
     let mut wards = free.beds.iter();
@@ -56,10 +56,10 @@ pub fn free_places(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     same("live commitments", &ledger.live_count(), &live)
 }
 
-/// Every record, and every number that belongs to none.
+/// Compares all records and counters.
 ///
 /// # Errors
-/// The first difference.
+/// Returns the first difference.
 pub fn whole(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     numbers(ledger, model)?;
     let institutions = ledger.institutions().map(|(code, i)| (code, i.clone())).collect();

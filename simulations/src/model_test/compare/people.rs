@@ -1,4 +1,4 @@
-//! Holding everything about people against the model: records, papers, and what is lawful.
+//! Compares everything about people with the model: records, legal bases and authorisation results.
 
 use super::{Difference, same};
 use crate::model::{Feed, Model};
@@ -10,10 +10,10 @@ use ledger::model::{
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
-/// Everything about people.
+/// Compares everything about people.
 ///
 /// # Errors
-/// The first difference.
+/// Returns the first difference.
 pub fn people(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     numbers(ledger, model)?;
     records(ledger, model)?;
@@ -53,7 +53,7 @@ fn records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         same(&what, &told(person.links()), &told(expected.links.iter()))?;
         let affiliations = person.affiliations().map(|said| (said.institution, *said));
         same(&what, &affiliations.collect(), &expected.affiliations)?;
-        // However many merges followed each other, each leads to the last at once.
+        // After a chain of merges, every record must point directly to the last one.
         let merged_from: BTreeSet<_> = person.merged_from().iter().copied().collect();
         let found = model.merged_into(id).into_iter().collect();
         match expected.merged_into {
@@ -94,7 +94,7 @@ fn papers(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     table("envelope", ledger.envelopes_from(CommitmentId(0)), &model.envelopes)
 }
 
-/// Two tables, record by record.
+/// Compares two tables, record by record.
 pub(super) fn table<'a, K, R>(
     what: &str,
     mut found: impl Iterator<Item = (K, &'a R)>,
@@ -110,7 +110,8 @@ where
     same(what, &found.next(), &None)
 }
 
-/// What rests on what, and who may be shown and done what where.
+/// Compares the dependants of each legal basis, and the authorisation of actions at each
+/// institution.
 fn rights(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let consents = model.consents.keys().map(|id| (BasisKind::Consent, id.0));
     let orders = model.orders.keys().map(|id| (BasisKind::JudicialOrder, id.0));

@@ -1,4 +1,4 @@
-//! Holding referrals against the model: every record, and every order in which they are read.
+//! Compares referrals with the model: every record, and the order of every listing.
 
 use super::people::table;
 use super::{Difference, same};
@@ -7,10 +7,10 @@ use ledger::Ledger;
 use ledger::model::{PersonId, Referral, ReferralId, ServiceId, Stage};
 use std::collections::BTreeSet;
 
-/// Everything about referrals.
+/// Compares everything about referrals.
 ///
 /// # Errors
-/// The first difference.
+/// Returns the first difference.
 pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     same("next referral", &ledger.meta().next_referral, &model.next_referral)?;
     table("referral", ledger.referrals_from(ReferralId(0)), &model.referrals)?;
@@ -36,7 +36,7 @@ pub fn referrals(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     model.services.keys().try_for_each(|service| at_service(ledger, model, *service))
 }
 
-/// Who is asked of a service, and who is next for it.
+/// Compares a service's open offers and its queue.
 fn at_service(ledger: &Ledger, model: &Model, service: ServiceId) -> Result<(), Difference> {
     let asked = model.referrals.iter().filter(|(_, referral)| {
         let mut offers = referral.offers.iter();

@@ -1,8 +1,8 @@
-//! Citizens' sign-in by Llave MX, which speaks an OAuth 2 of its own: the code is exchanged as
-//! JSON, and the person is read with a header `accessToken`.
+//! Citizen sign-in through Llave MX, which uses a non-standard OAuth 2 flow: the code is exchanged
+//! as JSON, and user data is fetched with an `accessToken` header.
 //!
-//! Addresses and names of fields are those that its clients use in public code
-//! (aprendemx/Edx-Oauth2, dticcfcrl/paquete-conexion-api-llave-mx-laravel); each can be set.
+//! The default URLs and field names come from its public clients (aprendemx/Edx-Oauth2,
+//! dticcfcrl/paquete-conexion-api-llave-mx-laravel); all are configurable.
 
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
@@ -12,51 +12,51 @@ use ureq::http::Response;
 use ureq::{Agent, Body};
 use zeroize::{Zeroize, Zeroizing};
 
-/// Bytes of an answer that are read: a person's takes about one kilobyte.
+/// The maximum response size in bytes. User data takes about one kilobyte.
 const ANSWER_BYTES_MAX: u64 = 64 << 10;
-/// Bytes of a code.
+/// The maximum size of an authorization code in bytes.
 const CODE_BYTES_MAX: usize = 1_024;
 
-/// How Llave MX is asked, as a file of its own says it.
+/// The Llave MX settings file.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LlaveMx {
-    /// Where a browser signs in.
+    /// The URL of the sign-in page.
     #[serde(default = "login")]
     pub login: String,
-    /// Where a code is exchanged.
+    /// The URL of the token endpoint.
     #[serde(default = "token")]
     pub token: String,
-    /// Where the person is read.
+    /// The URL of the user data endpoint.
     #[serde(default = "person")]
     pub person: String,
-    /// The address of the app that the code comes back to, as it is registered there.
+    /// The app's redirect URL, as registered with Llave MX.
     pub redirect: String,
-    /// The app's number and secret.
+    /// The app's client id.
     pub client: String,
-    /// See [`LlaveMx::client`].
+    /// The secret for [`LlaveMx::client`].
     pub secret: String,
-    /// The web service's user and password.
+    /// The web service's user name.
     pub user: String,
-    /// See [`LlaveMx::user`].
+    /// The password for [`LlaveMx::user`].
     pub password: String,
-    /// What the answers' fields are called.
+    /// The names of the response fields.
     #[serde(default)]
     pub fields: Fields,
 }
 
-/// What the fields of Llave MX's answers are called.
+/// The field names in Llave MX responses.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Fields {
-    /// The token with which the person is read.
+    /// The access token for fetching user data.
     pub token: String,
     /// The account's number.
     pub account: String,
     /// The person's CURP.
     pub curp: String,
-    /// Whether the account is verified: `true`, or the word that stands for it in `verified_as`.
-    /// Without it nobody counts as verified.
+    /// The field that marks an account as verified, by being `true` or equal to `verified_as`. If
+    /// unset, no account is verified.
     pub verified: String,
     /// See [`Fields::verified`].
     pub verified_as: String,
@@ -86,26 +86,26 @@ impl Default for Fields {
     }
 }
 
-/// Who signed in. Whatever else Llave MX tells is dropped.
+/// The account that signed in. All other data from Llave MX is discarded.
 pub struct Account {
-    /// The account's number there.
+    /// The Llave MX account number.
     pub number: String,
-    /// The CURP, as it was given.
+    /// The CURP, as received.
     pub curp: Zeroizing<String>,
-    /// Whether somebody has seen that it is theirs: only then may they consent.
+    /// Whether the holder's identity was verified. Only then may they give consent.
     pub verified: bool,
 }
 
-/// Why nobody signed in.
+/// The reason why a sign-in failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotSignedIn {
-    /// This node does not ask Llave MX.
+    /// Llave MX is not configured on this node.
     NotOffered,
-    /// The code is wrong, used or older than a minute: begin anew.
+    /// The code is wrong, used or older than a minute; the user must start again.
     Code,
-    /// Llave MX does not answer, or not as its clients know it.
+    /// Llave MX is unavailable or sent an unexpected response.
     Silent,
-    /// The account has no CURP, as some of foreigners.
+    /// The account has no CURP, as is the case for some foreigners.
     NoCurp,
 }
 
@@ -129,11 +129,11 @@ impl fmt::Debug for Account {
 }
 
 impl LlaveMx {
-    /// Where a browser signs in, to come back with a code and this `state`.
+    /// Returns the sign-in URL, which redirects back with a code and this `state`.
     pub fn page(&self, state: &str) -> String {
         let parts = [
             ("client_id", self.client.as_str()),
-            // Its own word for `redirect_uri`.
+            // Llave MX's name for `redirect_uri`.
             ("redirect_url", &self.redirect),
             ("response_type", "code"),
             ("state", state),
@@ -148,11 +148,11 @@ impl LlaveMx {
         page
     }
 
-    /// Who brought this code. Blocks until Llave MX has answered twice, or the agent's time is
-    /// over.
+    /// Exchanges a code for its account. Blocks for two requests to Llave MX, or until the agent
+    /// times out.
     ///
     /// # Errors
-    /// Why nobody did.
+    /// The reason why sign-in failed.
     pub fn sign_in(&self, agent: &Agent, code: &str) -> Result<Account, NotSignedIn> {
         if code.is_empty() || code.len() > CODE_BYTES_MAX {
             return Err(NotSignedIn::Code);
@@ -187,7 +187,7 @@ impl LlaveMx {
     }
 }
 
-/// An answer's fields. What it refuses is said in them too, whatever its status is.
+/// Parses a response. Llave MX can report an error in the body with any HTTP status.
 fn answer(
     answered: Result<Response<Body>, ureq::Error>,
 ) -> Result<Map<String, Value>, NotSignedIn> {
@@ -205,7 +205,7 @@ fn answer(
     }
 }
 
-/// What a field says, as text.
+/// Returns a field's value as text.
 fn text(told: &Map<String, Value>, field: &str) -> Option<Zeroizing<String>> {
     match told.get(field)? {
         Value::String(text) => Some(text.trim()).filter(|text| !text.is_empty()),

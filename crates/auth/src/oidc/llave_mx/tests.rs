@@ -1,4 +1,4 @@
-//! Sign-in with a Llave MX on this machine, which answers what it is told.
+//! Tests sign-in against a local mock of Llave MX.
 
 use super::*;
 use std::io::{Read, Write};
@@ -6,10 +6,10 @@ use std::net::TcpListener;
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-/// What a provider was asked: its first line, headers and body.
+/// The raw requests that the mock received: request line, headers and body.
 type Asked = JoinHandle<Vec<String>>;
 
-/// A provider on this machine that gives these answers, one to each request.
+/// Starts a local mock provider that returns these responses, one per request.
 fn provider(answers: &'static [(u16, &'static str)]) -> (String, Asked) {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = format!("http://{}", listener.local_addr().expect("it listens"));

@@ -1,4 +1,4 @@
-//! Tokens: who issues them, and what they prove.
+//! Token authentication.
 
 use crate::limits::{FILE_INTERVAL, LEEWAY_SECONDS, TOKEN_BYTES_MAX};
 use crate::tokens::callers::{Callers, Issuer};
@@ -19,49 +19,49 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use tokio::sync::watch;
 
-/// Why a token proves nothing. Its word (`as_str`) is what refusals name.
+/// The reason why a token is rejected. Errors report it by its `as_str` code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unproven {
-    /// It is no token, lacks what every token has, or is too long or holds for too long to be one.
+    /// The token is unparsable, lacks a required claim, or exceeds the size or lifetime limit.
     Malformed,
-    /// Nobody whose tokens are taken issued it.
+    /// The issuer is not trusted.
     UnknownIssuer,
-    /// Its issuer is known and its key is not, even after its keys were asked for again.
+    /// The issuer is trusted, but the key is unknown even after a refresh.
     UnknownKey,
-    /// It is not signed in one of the ways that its issuer uses.
+    /// The signature algorithm is not allowed for this issuer.
     Algorithm,
-    /// Its signature is wrong.
+    /// The signature is invalid.
     Forged,
-    /// It is another kind of token, as one that only says who signed in.
+    /// It is not an access token; for example, it is an ID token.
     OtherKind,
-    /// It was issued for somebody else than this cluster.
+    /// The audience is not this cluster.
     OtherAudience,
-    /// It has expired.
+    /// The token has expired.
     Expired,
-    /// It does not hold yet.
+    /// The token is not yet valid.
     Early,
-    /// It is bound to a certificate that was not presented.
+    /// The token is bound to a certificate that was not presented.
     OtherCertificate,
-    /// It is bound to a key that was not proven, or comes with a proof and is bound to none.
+    /// The token is bound to a key without a matching DPoP proof, or has a proof but no binding.
     OtherKey,
-    /// The proof of its key is missing, incomplete or wrongly signed.
+    /// The DPoP proof is missing, incomplete or badly signed.
     BadProof,
-    /// That proof is for another method, address or token.
+    /// The DPoP proof is for another method, URL or token.
     OtherRequest,
-    /// That proof was not made about now.
+    /// The DPoP proof's timestamp is too far from the current time.
     StaleProof,
-    /// That proof was taken before.
+    /// The DPoP proof was already used.
     Replayed,
-    /// There is no room to remember that proof.
+    /// The replay cache has no capacity for the DPoP proof.
     TooManyProofs,
-    /// It gives no role that cupo knows.
+    /// The token grants no known role.
     NoRole,
-    /// A facility, institution or person that it names is none.
+    /// The facility, institution or person claim is invalid.
     BadClaim,
 }
 
 impl Unproven {
-    /// The word for it in refusals: lower camel case.
+    /// Returns the lowerCamelCase code used in errors.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -87,14 +87,14 @@ impl Unproven {
     }
 }
 
-/// Whose tokens are taken, and which were checked. Nobody's by default.
+/// Authenticates tokens against the trusted issuers. By default no issuer is trusted.
 #[derive(Debug)]
 pub struct Logins {
     callers: watch::Receiver<Arc<Callers>>,
     spent: Mutex<Spent>,
 }
 
-/// What a token says of itself before anything is checked.
+/// A token's unverified header.
 #[derive(Deserialize)]
 struct Header {
     alg: String,
@@ -115,11 +115,11 @@ impl Default for Logins {
 }
 
 impl Logins {
-    /// Reads the `callers` file of a node in this cluster, and again whenever it changes. A wrong
-    /// new version is logged, and the old one stays.
+    /// Loads a node's `callers` file and reloads it when it changes. An invalid new version is
+    /// logged and ignored.
     ///
     /// # Errors
-    /// What is wrong with the file, or with a file of keys that it names.
+    /// If the file, or a key file that it refers to, is invalid.
     pub fn open(file: &Path, cluster: &str) -> Result<Self, Texts<String>> {
         cryptography::install();
         let text = http_client::file(file)?;
@@ -132,11 +132,11 @@ impl Logins {
         Ok(Self { callers, spent: Mutex::default() })
     }
 
-    /// Who holds this token, if it was issued for this cluster and for whoever presents it: a token
-    /// that is bound to a certificate is worth nothing without it.
+    /// Authenticates a bearer token issued for this cluster. A certificate-bound token is accepted
+    /// only with its certificate.
     ///
     /// # Errors
-    /// Why it proves nothing.
+    /// The reason why the token is rejected.
     pub async fn check(
         &self,
         token: &str,
@@ -153,10 +153,10 @@ impl Logins {
         }
     }
 
-    /// The same of a token that is bound to a key, with the proof that was made for this request.
+    /// Authenticates a key-bound token with its DPoP proof for this request.
     ///
     /// # Errors
-    /// Why they prove nothing.
+    /// The reason why the token or proof is rejected.
     pub async fn check_possession(
         &self,
         token: &str,
@@ -205,13 +205,13 @@ impl Logins {
         issuer_check::remote_keys(&callers)
     }
 
-    /// How citizens sign in at this node; `None` where they do not.
+    /// Returns the citizen sign-in service; `None` if it is not configured.
     #[must_use]
     pub fn citizens(&self) -> Option<Arc<Citizens>> {
         self.callers.borrow().citizens.clone()
     }
 
-    /// Whether those on the same machine are taken at their word when they present nothing.
+    /// Returns whether localhost requests without credentials may claim any identity.
     #[must_use]
     pub fn trust_loopback(&self) -> bool {
         self.callers.borrow().trust_loopback
@@ -227,7 +227,7 @@ impl Callers {
         let algorithm = algorithm.filter(|one| issuer.algorithms.contains(one));
         let algorithm = algorithm.ok_or(Unproven::Algorithm)?;
         if header.crit.is_some() || !issuer.takes_kind(header.typ.as_deref()) {
-            // What it says must be understood is not.
+            // No critical header extensions are supported.
             return Err(Unproven::OtherKind);
         }
         let keys = keyring.keys_for(header.kid.as_deref(), algorithm).await;
@@ -253,7 +253,7 @@ impl Callers {
 }
 
 impl Issuer {
-    /// Whether an access token of this issuer may call itself so.
+    /// Returns whether this `typ` header is accepted for the issuer's access tokens.
     fn takes_kind(&self, kind: Option<&str>) -> bool {
         let kind = kind.map(str::to_ascii_lowercase);
         let kind = kind.as_deref().map(|kind| kind.strip_prefix("application/").unwrap_or(kind));
@@ -277,7 +277,7 @@ fn reason(error: &ErrorKind) -> Unproven {
     }
 }
 
-/// Reads the file again and again until nobody asks any more.
+/// Reloads the file periodically until all receivers are dropped.
 fn keep(file: &Path, cluster: &str, text: String, callers: &watch::Sender<Arc<Callers>>) {
     let _guard = crate::supervision::Guard("callers-reload");
     let mut before = Ok(text);

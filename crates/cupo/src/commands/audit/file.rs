@@ -1,5 +1,4 @@
-//! `cupo audit export` and `verify`: part of the journal in a file, and what it is worth without
-//! any server.
+//! `cupo audit export` and `verify`: exports part of the journal to a file and verifies it offline.
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
@@ -22,7 +21,7 @@ use tonic::Streaming;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::{ExportRequest, ExportResponse};
 
-/// Part of the journal.
+/// Arguments of `cupo audit export`.
 #[derive(Clone, Debug, Args)]
 pub struct AuditExport {
     #[arg(value_name = "FILE", help = say(t!("help-file")))]
@@ -38,31 +37,31 @@ pub struct AuditExport {
     pub to: Jurisdiction,
 }
 
-/// Why there is no export that holds.
+/// An error in writing or verifying an export.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
     /// The file cannot be read or written.
     #[error("{file}: {error}")]
     File {
-        /// Which.
+        /// The file's path.
         file: String,
-        /// What the system says.
+        /// The I/O error.
         error: io::Error,
     },
-    /// The export is not what was signed.
+    /// The export does not match its signature.
     #[error("{file}: {}", damage.en)]
     Damaged {
-        /// Which.
+        /// The file's path.
         file: String,
-        /// What is wrong, and where.
+        /// The description and location of the corruption.
         damage: Texts<String>,
     },
 }
 
-/// Writes an export and verifies it; it has its name only once it holds.
+/// Writes an export to a temporary file, verifies it, and only then renames it.
 ///
 /// # Errors
-/// Why there is none.
+/// Fails if the call, the write or the verification fails.
 pub(crate) async fn export(context: &Context, wanted: &AuditExport) -> Result<Exit, Failure> {
     let request = ExportRequest {
         first: wanted.from,
@@ -91,7 +90,7 @@ pub(crate) async fn export(context: &Context, wanted: &AuditExport) -> Result<Ex
 /// Verifies an export.
 ///
 /// # Errors
-/// What is wrong with it, and where.
+/// Fails if the file is unreadable or corrupt, with the location of the corruption.
 pub(crate) fn verify(context: &Context, file: &Path, keys: &[[u8; 32]]) -> Result<Exit, Failure> {
     let report = judge(file, keys)?;
     told(context, &report)?;
@@ -99,7 +98,8 @@ pub(crate) fn verify(context: &Context, file: &Path, keys: &[[u8; 32]]) -> Resul
     Ok(Exit::Done)
 }
 
-/// What holds; and of a part, from where on, and on whose word what came before rests.
+/// Prints the verification report. For a partial export, also prints its first revision and the
+/// node that vouches for the earlier ones.
 fn told(context: &Context, report: &Report) -> Result<Exit, Failure> {
     context.thing(&tables::EXPORT, &tables::export(report))?;
     let header = &report.header;
@@ -120,7 +120,7 @@ fn judge(file: &Path, keys: &[[u8; 32]]) -> Result<Report, ExportError> {
     })
 }
 
-/// What is wrong with an export, and where.
+/// Describes the corruption in an export and its location.
 fn damage(found: &Finding) -> Texts<String> {
     let kind = format!("{:?}", found.problem);
     let kind = kind.split('(').next().unwrap_or_default();

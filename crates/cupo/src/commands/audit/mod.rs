@@ -25,7 +25,7 @@ use wire::v1;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::search_events_request::Of;
 
-/// The journal, for those who audit it.
+/// Subcommands for auditing the journal.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Audit {
     #[command(about = say(t!("help-audit-head")))]
@@ -37,12 +37,12 @@ pub enum Audit {
     Tail(AuditTail),
     #[command(about = say(t!("help-audit-search")))]
     Search {
-        /// Which events.
+        /// The event filter.
         #[command(flatten)]
         of: Trail,
         #[arg(long, value_name = "N", help = say(t!("help-audit-search-to")))]
         to: Option<u64>,
-        /// Which part.
+        /// Pagination options.
         #[command(flatten)]
         page: Page,
     },
@@ -51,7 +51,7 @@ pub enum Audit {
         #[arg(value_parser = values::person, value_name = "UUID",
             help = say(t!("help-audit-who-saw-person")))]
         person: Uuid,
-        /// Which part.
+        /// Pagination options.
         #[command(flatten)]
         page: Page,
     },
@@ -76,7 +76,7 @@ pub enum Audit {
     },
 }
 
-/// Which events are searched for.
+/// The filter of `cupo audit search`.
 #[derive(Clone, Debug, Args)]
 #[group(required = true, multiple = false)]
 pub struct Trail {
@@ -90,10 +90,10 @@ pub struct Trail {
     withdrawals: bool,
 }
 
-/// Does what an auditor asks for.
+/// Runs `cupo audit`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if a call fails or a file cannot be used.
 pub async fn run(context: &Context, wanted: Audit) -> Result<Exit, Failure> {
     match wanted {
         Audit::Head { revision } => head(context, revision).await,
@@ -106,8 +106,8 @@ pub async fn run(context: &Context, wanted: Audit) -> Result<Exit, Failure> {
     }
 }
 
-/// Every server's head. It is done when all of them tell one whose signature holds, and those of
-/// one revision are equal.
+/// Prints every server's journal head. Succeeds if all return one with a valid signature and heads
+/// at the same revision match.
 async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, Failure> {
     let request = v1::GetHeadRequest { revision };
     let answers = context.session.ask_all(call!(AuditServiceClient::get_head, request)).await;
@@ -135,7 +135,7 @@ async fn head(context: &Context, revision: Option<u64>) -> Result<Exit, Failure>
     Ok(if well { Exit::Done } else { Exit::Other })
 }
 
-/// Whether those of one revision say the same.
+/// Returns whether all heads at the same revision match.
 fn agree(heads: &[SignedHead]) -> bool {
     heads.iter().all(|one| {
         heads.iter().all(|other| {
@@ -178,7 +178,7 @@ async fn search(
     Ok(page_ends(context, found.events.len(), found.next_page_token, found.first_revision))
 }
 
-/// Says where the next page begins, and from which revision on the journal is kept.
+/// Prints the next page token and the first retained journal revision.
 fn page_ends(context: &Context, rows: usize, next: String, first: u64) -> Exit {
     context.ends(rows, next);
     if first > 1 {

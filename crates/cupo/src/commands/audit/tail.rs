@@ -1,5 +1,5 @@
-//! `cupo audit tail`: what happened, from the journal itself. When a server goes, another one goes
-//! on after what was shown.
+//! `cupo audit tail`: streams events from the journal. If a server fails, resumes on another after
+//! the last event shown.
 
 use crate::commands::{Context, Failure};
 use bytes::Bytes;
@@ -16,7 +16,7 @@ use uuid::Uuid;
 use wire::v1::audit_service_client::AuditServiceClient;
 use wire::v1::{Author, TailEventsRequest, TailEventsResponse};
 
-/// What happened.
+/// Arguments of `cupo audit tail`.
 #[derive(Clone, Debug, Args)]
 pub struct AuditTail {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
@@ -35,10 +35,10 @@ pub struct AuditTail {
     pub by: Option<Author>,
 }
 
-/// Shows what happened, and goes on where that is asked for.
+/// Prints journal events, and with `--follow` waits for new ones.
 ///
 /// # Errors
-/// Why nothing can be shown.
+/// Fails if the stream cannot be opened or ends with a permanent error.
 pub async fn run(context: &Context, wanted: &AuditTail) -> Result<Exit, Failure> {
     let mut request = TailEventsRequest {
         first: wanted.from.max(1),

@@ -1,5 +1,5 @@
-//! `cupo hold release`, `booking confirm`, `cancel`, `arrive`, `discharge`, `fulfil`, `no-show`
-//! `correct` and `dispute`: what changes a commitment and has nothing more to say.
+//! Simple state changes of a commitment: `cupo hold release`, and `booking confirm`, `cancel`,
+//! `arrive`, `discharge`, `fulfil`, `no-show`, `correct` and `dispute`.
 
 use super::get::Booked;
 use crate::commands::place::take;
@@ -18,14 +18,14 @@ use wire::v1::{
     RecordDischargeRequest, RecordFulfilmentRequest, RecordNoShowRequest, ReleaseHoldRequest,
 };
 
-/// What becomes of a booking; none of it has more to say than that it was done.
+/// Subcommands that change a booking and print only an acknowledgement.
 #[derive(Clone, Debug, Subcommand)]
 pub enum BookingChange {
     #[command(about = say(t!("help-booking-confirm")))]
     Confirm(Fenced),
     #[command(about = say(t!("help-booking-cancel")))]
     Cancel {
-        /// Which.
+        /// The booking to cancel.
         #[command(flatten)]
         booking: Booked,
         #[arg(long, help = say(t!("help-booking-cancel-following")))]
@@ -33,7 +33,7 @@ pub enum BookingChange {
     },
     #[command(about = say(t!("help-booking-exchange")))]
     Exchange {
-        /// The one.
+        /// The first booking.
         #[command(flatten)]
         booking: Booked,
         #[arg(value_parser = values::commitment, value_name = "OTHER",
@@ -50,7 +50,7 @@ pub enum BookingChange {
     NoShow(Booked),
     #[command(about = say(t!("help-booking-correct")))]
     Correct {
-        /// Which.
+        /// The booking to correct.
         #[command(flatten)]
         booking: Booked,
         #[arg(value_enum, value_name = "arrival|discharge|fulfilment|no-show|cancellation",
@@ -63,7 +63,7 @@ pub enum BookingChange {
     },
     #[command(about = say(t!("help-booking-dispute")))]
     Dispute {
-        /// Which.
+        /// The booking to dispute.
         #[command(flatten)]
         booking: Booked,
         #[arg(long, value_name = "TEXT", help = say(t!("help-booking-dispute-reason")))]
@@ -71,22 +71,22 @@ pub enum BookingChange {
     },
 }
 
-/// What can be recorded of a booking by mistake, and taken back.
+/// A booking event that can be undone if it was recorded by mistake.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum Recorded {
-    /// The patient had not come.
+    /// The patient had not arrived.
     Arrival,
     /// The patient is still in the bed.
     Discharge,
     /// The visit has not taken place.
     Fulfilment,
-    /// The patient did come, or may yet.
+    /// The patient did arrive, or still may.
     NoShow,
     /// The booking is still wanted.
     Cancellation,
 }
 
-/// Asks for one change of a hold or booking, and prints what was changed.
+/// Calls an RPC that changes a hold or booking, and prints its name and the revision.
 macro_rules! change {
     ($context:ident, $call:ident, $message:ident {
         $name:expr $(, $field:ident: $value:expr)*
@@ -99,10 +99,10 @@ macro_rules! change {
     }};
 }
 
-/// Gives a hold back.
+/// Releases a hold.
 ///
 /// # Errors
-/// Why it was not taken back.
+/// Fails if the call fails or is rejected.
 pub async fn release(context: &Context, hold: &Fenced) -> Result<Exit, Failure> {
     change!(context, release_hold, ReleaseHoldRequest { held(hold), fencing: hold.fencing })
 }
@@ -110,7 +110,7 @@ pub async fn release(context: &Context, hold: &Fenced) -> Result<Exit, Failure> 
 /// Changes a booking.
 ///
 /// # Errors
-/// Why it was not changed.
+/// Fails if the call fails or is rejected.
 pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Failure> {
     let name = |of: &Booked| format!("bookings/{}", of.booking);
     match change {

@@ -1,6 +1,6 @@
-//! `cupo booking compare`: somebody's own list of bookings, held against what the cluster has.
+//! `cupo booking compare`: compares a client's own list of bookings with the cluster.
 //!
-//! After a cluster was restored this finds what it had acknowledged and lost.
+//! After a restore from backup, this finds acknowledged bookings that were lost.
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
@@ -20,11 +20,11 @@ use std::path::Path;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{Commitment, CommitmentStatus, ErrorReason, LookUpRequestRequest};
 
-/// Bytes of a list that are read: a million bookings.
+/// Maximum size of a list, in bytes: about a million bookings.
 const LIST_BYTES_MAX: usize = 256 << 20;
 
 sheet! {
-    /// A booking that is missing, or stands otherwise than in the list.
+    /// A booking that is missing or differs from the list.
     DIFFERENCE difference(listed: &Listed, finding: Cell, status: Cell, place: Cell) {
         let name = listed.number.map(|number| format!("bookings/{number}"));
         "name" t!("column-difference-name") => Cell::text(name.unwrap_or_default());
@@ -37,7 +37,7 @@ sheet! {
     }
 }
 
-/// A booking as somebody has it in their own list.
+/// A booking in the client's list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Listed {
     number: Option<u64>,
@@ -46,19 +46,19 @@ struct Listed {
     place: String,
 }
 
-/// What the cluster has instead.
+/// The result of looking up a booking in the cluster.
 enum Known {
     Nothing,
-    /// It ended some time ago.
+    /// The booking ended and has been evicted.
     Forgotten,
     There(Box<Commitment>),
 }
 
-/// Looks every listed booking up, and prints those that are missing or stand otherwise. It ends
-/// with 1 where there are any.
+/// Looks up every listed booking and prints those that are missing or differ. Exits with 1 if there
+/// are any.
 ///
 /// # Errors
-/// The file is no such list, or the cluster does not answer.
+/// Fails if the file is not a valid list or the cluster does not respond.
 pub async fn run(context: &Context, file: &Path) -> Result<Exit, Failure> {
     let bytes = crate::commands::table_files::list(file, LIST_BYTES_MAX)?;
     let listed = context.with_warnings(|warnings| read(&bytes, warnings));
@@ -91,7 +91,8 @@ impl Context {
         }
     }
 
-    /// The booking that a request was answered with; none where it is not known, or was refused.
+    /// Returns the booking that a request created, or `None` if the request is unknown or was
+    /// rejected.
     async fn answered(&self, request: &str) -> Result<Option<u64>, ClientError> {
         let look = LookUpRequestRequest { request_id: request.to_owned(), sequence: 0 };
         match asked!(self, read, BookingServiceClient::look_up_request, look) {
@@ -102,13 +103,13 @@ impl Context {
     }
 }
 
-/// A row for what is missing or stands otherwise.
+/// Returns a row if the booking is missing or differs.
 fn differing(listed: &Listed, known: &Known) -> Option<Row<DIFFERENCE>> {
     let (mut status, mut place) = (Cell::Nothing, Cell::Nothing);
     let finding = match known {
         Known::Nothing => MISSING,
         Known::Forgotten => {
-            // Who has it as over is right.
+            // There is no difference if the list also shows it as ended.
             let live = ["held", "booked", "arrived"].contains(&listed.status.as_str());
             live.then_some(ENDED)?
         }
@@ -128,7 +129,7 @@ const MISSING: Cell = Cell::Word { code: "missing", names: t!("cli-missing") };
 const ENDED: Cell = Cell::Word { code: "ended", names: t!("cli-ended") };
 const OTHERWISE: Cell = Cell::Word { code: "otherwise", names: t!("cli-stands-otherwise") };
 
-/// The bookings of a list in JSON, a record a line, or a table with a line of keys.
+/// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<String>> {
     if !table::encoding::is_json(bytes) {
         return rows(bytes, warnings);
@@ -164,7 +165,7 @@ impl Listed {
     }
 }
 
-/// The code of a status, in whatever language and capitals it is written.
+/// Converts a status name in either language and any case to its code.
 fn status(text: &str) -> String {
     let text = text.to_lowercase();
     let all = (1..=CommitmentStatus::Withdrawn.into()).map(tables::words::commitment_status);
@@ -173,7 +174,7 @@ fn status(text: &str) -> String {
     all.into_iter().find(is_it).map_or_else(|| text.clone(), |word| word.field())
 }
 
-/// Keys with their values.
+/// The key-value pairs of a JSON object.
 type Record = Vec<(String, String)>;
 
 fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
@@ -205,7 +206,7 @@ fn json(text: &str) -> Result<Vec<Record>, Texts<String>> {
     fields.collect()
 }
 
-/// The columns of a list that mean something here.
+/// A column of the list that the comparison uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Key(&'static str);
 
@@ -234,7 +235,7 @@ fn rows(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<Listed>, Texts<Stri
         }
     });
     match read.map(|skipped| warnings.prepend(skipped)).and_then(|()| faults.unless(records)) {
-        // Whoever booked nothing has an empty list.
+        // A client with no bookings has an empty list.
         Err(TableError::Empty) => {
             warnings.add(t!("cli-file-empty-nothing"));
             Ok(Vec::new())

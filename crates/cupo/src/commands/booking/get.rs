@@ -20,7 +20,7 @@ use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::consistency::Want;
 use wire::v1::{Commitment, CommitmentStatus, Consistency, GetBookingRequest};
 
-/// One booking.
+/// The argument that identifies a booking.
 #[derive(Clone, Debug, Args)]
 pub struct Booked {
     #[arg(value_parser = values::commitment, value_name = "BOOKING",
@@ -28,10 +28,10 @@ pub struct Booked {
     pub booking: u64,
 }
 
-/// Shows a hold or booking.
+/// Prints a hold or booking.
 ///
 /// # Errors
-/// Why it cannot be shown.
+/// Fails if it does not exist or the call fails.
 pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     let name = format!("bookings/{}", booked.booking);
     let commitment = context.commitment(&name, None).await?;
@@ -39,10 +39,11 @@ pub async fn run(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Writes the slip of a booking that stands as a PDF; of a teleconsultation, the patient's side.
+/// Writes the slip of an active booking as a PDF. For a teleconsultation, it shows the patient's
+/// location.
 ///
 /// # Errors
-/// Why it was not written.
+/// Fails if the booking is not active, a call fails, or the file cannot be written.
 pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit, Failure> {
     let name = format!("bookings/{}", booked.booking);
     let request = GetBookingRequest { name, consistency: None };
@@ -67,8 +68,8 @@ pub async fn slip(context: &Context, booked: &Booked, to: &Path) -> Result<Exit,
 }
 
 impl Context {
-    /// Tells people where a patient goes, and whom to call there. The booking stands, whoever
-    /// answers now.
+    /// Prints the destination facility and its phone number. Errors are ignored, because the
+    /// booking has already succeeded.
     pub async fn tell_destination(&self, booking: &str, revision: u64) {
         let Ok(found) = self.commitment(booking, Some(revision)).await else { return };
         let Some(Ok(clues)) = found.service.split('/').nth(1).map(Clues::parse) else { return };
@@ -78,10 +79,10 @@ impl Context {
         }
     }
 
-    /// A hold or booking, as it stood at this revision or later.
+    /// Fetches a hold or booking as of this revision or later.
     ///
     /// # Errors
-    /// There is none, or nobody says.
+    /// Fails if it does not exist or the call fails.
     pub async fn commitment(
         &self,
         name: &str,

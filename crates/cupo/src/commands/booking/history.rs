@@ -1,5 +1,5 @@
-//! `cupo booking history`, which tells what happened, and `cupo booking list` by person or by day,
-//! which lists what that came to.
+//! `cupo booking history`, which prints a booking's events, and `cupo booking list` by person or by
+//! day, which prints the resulting bookings.
 
 use super::get::Booked;
 use crate::commands::context::Page;
@@ -23,10 +23,10 @@ use wire::v1::{
     ListBookingHistoryResponse,
 };
 
-/// Tells what happened to one booking.
+/// Prints the history of one booking.
 ///
 /// # Errors
-/// Why it cannot be told.
+/// Fails if a call fails.
 pub async fn of_one(context: &Context, booked: &Booked) -> Result<Exit, Failure> {
     let by = By::Name(format!("bookings/{}", booked.booking));
     let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
@@ -41,21 +41,20 @@ pub async fn of_one(context: &Context, booked: &Booked) -> Result<Exit, Failure>
     show(context, found, &zone)
 }
 
-/// Lists a person's bookings, wherever they are.
+/// Lists a person's bookings at all facilities.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if the call fails.
 pub async fn of_person(context: &Context, person: Uuid, page: &Page) -> Result<Exit, Failure> {
     let by = By::Person(Bytes::copy_from_slice(person.as_bytes()));
     let found = ask(context, by, page).await?;
     list(context, &found, tables::commitment_among)
 }
 
-/// Lists the bookings to which something happened on a facility's day, from midnight to midnight
-/// there.
+/// Lists a facility's bookings that had an event on a day, from local midnight to midnight.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if a call fails.
 pub async fn of_day(
     context: &Context,
     clues: Clues,
@@ -73,10 +72,11 @@ pub async fn of_day(
     list(context, &found, tables::commitment)
 }
 
-/// A booking that the ledger remembers no longer; an empty one where the history does not either.
+/// Rebuilds an evicted booking from its history. Returns an empty one if there is no history
+/// either.
 ///
 /// # Errors
-/// Nobody says.
+/// Fails if the call fails.
 pub async fn ended(context: &Context, id: u64) -> Result<Commitment, ClientError> {
     let page = Page { page_size: limits::HISTORY_PAGE_MAX, page_token: String::new() };
     let found = ask(context, By::Name(format!("bookings/{id}")), &page).await?;
@@ -106,7 +106,7 @@ fn show(context: &Context, found: ListBookingHistoryResponse, zone: &str) -> Res
     Ok(Exit::Done)
 }
 
-/// A row for each booking, of the same form as for live ones.
+/// Prints one row per booking, in the same format as live bookings.
 fn list(
     context: &Context,
     found: &ListBookingHistoryResponse,
@@ -118,8 +118,8 @@ fn list(
     Ok(Exit::Done)
 }
 
-/// A booking as its history leaves it. What a history does not tell, such as the fencing number,
-/// stays out.
+/// Replays a history into a booking. Fields that events do not carry, such as the fencing token,
+/// stay unset.
 fn as_told(history: &BookingHistory) -> Commitment {
     let (name, id, stranded) = (history.name.clone(), history.id, history.stranded);
     let mut told = Commitment { name, id, stranded, ..Commitment::default() };
@@ -130,7 +130,7 @@ fn as_told(history: &BookingHistory) -> Commitment {
         told.status = change.status;
         told.deadline_time = change.deadline_time;
         told.overdue = change.kind() == Kind::Overdue;
-        // Some changes do not repeat what is known by then.
+        // Some events omit the fields that did not change.
         if !change.place.is_empty() {
             told.place.clone_from(&change.place);
         }

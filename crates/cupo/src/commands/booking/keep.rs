@@ -1,5 +1,5 @@
-//! `cupo booking attend`, `wait`, `waiting`, `series`, `connect` and `modality`:
-//! keeping appointments.
+//! Appointment subcommands: `cupo booking attend`, `wait`, `waiting`, `series`, `connect` and
+//! `modality`.
 
 use super::get::Booked;
 use crate::commands::schedule::hours::date;
@@ -17,12 +17,12 @@ use uuid::Uuid;
 use wire::v1;
 use wire::v1::booking_service_client::BookingServiceClient;
 
-/// What people do about their appointments.
+/// Subcommands for managing appointments.
 #[derive(Debug, Subcommand)]
 pub enum Keeping {
     #[command(about = say(t!("help-booking-keeping-attend")))]
     Attend {
-        /// Which.
+        /// The appointment.
         #[command(flatten)]
         of: Booked,
         #[arg(long,
@@ -31,7 +31,7 @@ pub enum Keeping {
     },
     #[command(about = say(t!("help-booking-keeping-wait")))]
     Wait {
-        /// Who, and where.
+        /// The service and the patient.
         #[command(flatten)]
         on: List,
         #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
@@ -52,7 +52,7 @@ pub enum Keeping {
     Connect(Booked),
     #[command(about = say(t!("help-booking-keeping-modality")))]
     Modality {
-        /// Which.
+        /// The teleconsultation.
         #[command(flatten)]
         of: Booked,
         #[arg(value_enum, value_name = "video|telephone|in-person", hide_possible_values = true,
@@ -61,7 +61,7 @@ pub enum Keeping {
     },
 }
 
-/// How a teleconsultation is held.
+/// The modality of a teleconsultation.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum Modality {
     /// By a video call.
@@ -74,7 +74,7 @@ pub enum Modality {
     InPerson = v1::Modality::InPerson as isize,
 }
 
-/// A waiting list, and somebody on it.
+/// Arguments that identify a waiting list and, optionally, a patient.
 #[derive(Debug, Args)]
 pub struct List {
     #[arg(value_name = "SERVICE",
@@ -85,7 +85,7 @@ pub struct List {
     person: Option<Uuid>,
 }
 
-/// Visits at the same hour.
+/// Arguments of `cupo booking series`.
 #[derive(Debug, Args)]
 pub struct Series {
     #[arg(value_name = "PLACE",
@@ -108,10 +108,10 @@ pub struct Series {
     best_effort: bool,
 }
 
-/// Confirms an appointment, waits for one, or books several.
+/// Runs an appointment subcommand.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails or is rejected.
 pub async fn run(context: &Context, about: Keeping) -> Result<Exit, Failure> {
     let ((author, request_id), policy_version) = (context.said(), None);
     match about {

@@ -15,7 +15,7 @@ use uuid::Uuid;
 use wire::v1::booking_service_client::BookingServiceClient;
 use wire::v1::{GetPractitionerDayRequest, ListBookingsRequest};
 
-/// Whose bookings.
+/// Arguments of `cupo booking list`.
 #[derive(Clone, Debug, Args)]
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
 pub struct BookingList {
@@ -31,16 +31,16 @@ pub struct BookingList {
         conflicts_with = "person",
         help = say(t!("help-booking-list-practitioner")))]
     pub practitioner: Option<u32>,
-    /// Which page.
+    /// Pagination options.
     #[command(flatten)]
     pub page: Page,
 }
 
-/// Lists the live holds and bookings of a facility, or what happened to those of a person or a
-/// day.
+/// Lists a facility's active holds and bookings, or the bookings of a person or a day from their
+/// history.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if a call fails.
 pub async fn run(context: &Context, whose: &BookingList) -> Result<Exit, Failure> {
     match (whose.facility, whose.person, whose.day) {
         (Some(clues), _, day) if let Some(practitioner) = whose.practitioner => {

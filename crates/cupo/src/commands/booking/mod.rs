@@ -23,7 +23,7 @@ use input::values;
 use ledger::model::Clues;
 use std::path::PathBuf;
 
-/// Bookings.
+/// Subcommands for bookings.
 #[derive(Debug, Subcommand)]
 pub enum Booking {
     #[command(about = say(t!("help-booking-create")))]
@@ -57,18 +57,18 @@ pub enum Booking {
     },
     #[command(about = say(t!("help-booking-transfer")))]
     Transfer(BookingPlaces),
-    /// Change one.
+    /// Subcommands that change a booking's status.
     #[command(flatten)]
     Change(BookingChange),
-    /// Keep appointments.
+    /// Subcommands for managing appointments.
     #[command(flatten)]
     Keep(Keeping),
 }
 
-/// Answers a question about bookings.
+/// Runs `cupo booking`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub async fn run(context: &Context, about: Booking) -> Result<Exit, Failure> {
     match about {
         Booking::Keep(about) => keep::run(context, about).await,

@@ -1,4 +1,4 @@
-//! `cupo booking stranded`: whose slots were closed, and where each could go instead.
+//! `cupo booking stranded`: lists bookings whose slots were closed, with alternative slots.
 
 use crate::commands::place::take;
 use crate::commands::{Context, Failure};
@@ -18,10 +18,10 @@ use wire::v1::{
     TransferBookingRequest,
 };
 
-/// Lists the bookings of a facility whose slots were closed, each with the next best place.
+/// Lists a facility's stranded bookings, each with its best alternative.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if the call fails.
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let found = ask(context, &format!("facilities/{clues}")).await?;
     let rows: Vec<_> = found.bookings.iter().map(tables::stranded).collect();
@@ -33,11 +33,12 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Moves each to its next place at the same facility, each in a step of its own, as long as any can
-/// be. Another facility may be hours away: that takes the patient's word.
+/// Moves stranded bookings to their best alternative at the same facility, one request each, until
+/// no more can be moved. Moving to another facility needs the patient's agreement, since it may be
+/// hours away.
 ///
 /// # Errors
-/// Nobody answers. What was moved until then is printed.
+/// Fails if a call fails. The bookings already moved are still printed.
 pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let mut rows = Vec::new();
     let total = move_each(context, &format!("facilities/{clues}"), &mut rows).await;
@@ -50,7 +51,7 @@ pub async fn move_all(context: &Context, clues: Clues) -> Result<Exit, Failure> 
     Ok(if total == 0 { Exit::Done } else { Exit::NoCapacity })
 }
 
-/// Gives how many stay where they are.
+/// Moves as many bookings as possible and returns the number still stranded.
 async fn move_each(
     context: &Context,
     facility: &str,
@@ -80,7 +81,8 @@ async fn move_each(
                         ));
                     }
                 }
-                // Somebody was quicker, or it is a hold, or it moved with another side.
+                // The slot was just taken, or this is a hold, or it already moved with another
+                // participant's booking.
                 Err(error) if matches!(error.explain().exit, Exit::NoCapacity | Exit::Conflict) => {
                 }
                 Err(error) => return Err(error),
@@ -96,10 +98,10 @@ fn left(context: &Context, total: u32) {
     context.tell(t!("cli-appointments-still", total));
 }
 
-/// The next best places for an appointment, best first.
+/// Returns the alternative slots for an appointment, best first.
 ///
 /// # Errors
-/// Why nobody says.
+/// Fails if the call fails.
 pub(crate) async fn next(context: &Context, name: &str) -> Result<Vec<String>, ClientError> {
     let found = ask(context, name).await?;
     let places = found.bookings.into_iter().flat_map(|one| one.places);

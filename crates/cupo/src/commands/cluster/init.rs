@@ -1,6 +1,6 @@
-//! `cupo cluster init`: makes one cluster of the servers and puts the policy in force that comes
-//! with the program. Without one nobody's right to see anybody is judged, so there is no founding
-//! without it, and one that was cut short between the two goes on where it stopped.
+//! `cupo cluster init`: bootstraps the cluster and installs the default policy. Without a policy,
+//! access to patient data is not checked, so the two always go together. If interrupted between
+//! them, the command resumes when run again.
 
 use super::upgrade;
 use crate::commands::{Context, Failure, policy};
@@ -16,34 +16,36 @@ use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, GetStatusResponse, InitializeRequest, Member, Role};
 
-/// Founds the cluster and prints who belongs to it; without members named, all servers do.
+/// Bootstraps the cluster and prints its members. If no members are given, all servers join.
 ///
 /// # Errors
-/// Nobody says who answers for the policy, and nothing was founded; or why it was not founded, or
-/// not finished: then the same command goes on.
+/// Fails before bootstrapping if the caller is not an operator, since the policy needs one as its
+/// author. After any other failure, run the command again to resume.
 pub async fn run(context: &Context, named: Vec<MemberValue>) -> Result<Exit, Failure> {
     let session = &context.session;
-    // Of whoever signed in, the servers know who they are.
+    // The servers check the role of a signed-in caller.
     let is_operator =
         session.author().map_or(session.is_signed_in(), |author| author.role() == Role::Operator);
     if !is_operator {
         return Err(PeopleError::NoOperator.into());
     }
-    // Names are for the servers to resolve.
+    // The servers resolve host names, so only IP addresses are checked here.
     let known = |member: &MemberValue| Some((member.node, member.address.parse().ok()?));
     check_addresses(&named.iter().filter_map(known).collect::<Vec<_>>(), 0)?;
     let servers = context.session.ask_all(Asked::status).await;
     let known = servers.iter().filter_map(|(_, answer)| answer.as_ref().ok());
     let founded = known.map(|status| &status.members).find(|members| !members.is_empty());
     let members = match founded.cloned() {
-        // It was cut short before there was a policy, and goes on there, whoever is down by now.
+        // An earlier run stopped before installing the policy. Resume there, even if some servers
+        // are down.
         Some(members) if policy::in_force(context).await?.version == 0 => members,
-        // It is over: the servers say so, and refuse another.
+        // Already bootstrapped: let the servers reject the request.
         Some(members) => found(context, members).await?,
         None if named.is_empty() => found(context, all(servers)?).await?,
         None => found(context, named.into_iter().map(member).collect()).await?,
     };
-    // The policy is installed even if the raise fails: without one, no right is checked.
+    // Install the policy even if raising the feature level fails: without one, access is not
+    // checked.
     let raised = upgrade::ask(context, false).await;
     let version = policy::begin(context).await?;
     let rows: Vec<_> = members.iter().map(tables::membership).collect();
@@ -53,7 +55,7 @@ pub async fn run(context: &Context, named: Vec<MemberValue>) -> Result<Exit, Fai
 }
 
 /// Reports that the new cluster is not at the newest feature level. A member that is down or runs
-/// an older program causes a warning, as during any upgrade; every other cause fails the command.
+/// an older version causes a warning, as during any upgrade; every other cause fails the command.
 fn level_not_raised(context: &Context, error: ClientError) -> Result<Exit, Failure> {
     let Explanation { what, why, .. } = error.explain();
     context.tell(t!("cli-warning-cluster-founded").into());
@@ -76,10 +78,10 @@ async fn found(context: &Context, members: Vec<Member>) -> Result<Vec<Member>, C
     Ok(context.session.ask_for(Purpose::Membership, found).await?.members)
 }
 
-/// What every server says of itself.
+/// Each server's address and status response.
 type Servers = Vec<(String, Result<GetStatusResponse, ClientError>)>;
 
-/// All servers become members, so all of them must have answered.
+/// Makes every server a member. Fails if any did not respond.
 fn all(servers: Servers) -> Result<Vec<Member>, ClientError> {
     let members = servers.into_iter().map(|(address, answer)| {
         answer.map(|status| member(MemberValue { node: status.node_id, address }))

@@ -1,4 +1,4 @@
-//! `cupo cluster join`, `replace` and `remove`; `init` is on its own.
+//! `cupo cluster join`, `replace` and `remove`.
 
 use crate::commands::{Context, Failure};
 use clap::{Args, Subcommand};
@@ -13,7 +13,7 @@ use tonic::{Response, Status};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{JoinRequest, Member, MembershipResponse, RemoveRequest, ReplaceRequest};
 
-/// A change of who belongs to the cluster.
+/// Subcommands that change the cluster's membership.
 #[derive(Clone, Debug, Subcommand)]
 pub enum ClusterChange {
     #[command(about = say(t!("help-cluster-change-join")))]
@@ -28,7 +28,7 @@ pub enum ClusterChange {
     },
 }
 
-/// A node that is to belong to the cluster.
+/// A node to add to the cluster.
 #[derive(Clone, Debug, Args)]
 pub struct NewNode {
     #[arg(long, value_name = "N", help = say(t!("help-number-node")),
@@ -39,22 +39,22 @@ pub struct NewNode {
     pub address: SocketAddr,
 }
 
-/// A node in the place of another one.
+/// Arguments of `cupo cluster replace`.
 #[derive(Clone, Debug, Args)]
 pub struct Replacement {
     #[arg(long, value_name = "N",
         help = say(t!("help-cluster-replacement-dead")),
         value_parser = clap::value_parser!(u64).range(1..))]
     pub dead: u64,
-    /// The new one.
+    /// The replacement node.
     #[command(flatten)]
     pub new: NewNode,
 }
 
-/// Changes who belongs to the cluster and prints who does then.
+/// Changes the membership and prints the resulting members.
 ///
 /// # Errors
-/// Why it was not changed.
+/// Fails if an address is invalid, or the call fails or is rejected.
 pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Failure> {
     check(&change)?;
     let answer = context.session.ask_for(Purpose::Membership, |asked| send(asked, &change)).await?;
@@ -63,8 +63,8 @@ pub async fn run(context: &Context, change: ClusterChange) -> Result<Exit, Failu
     Ok(Exit::Done)
 }
 
-/// Refuses addresses that cannot be, before anybody is asked. What the ports of peers are, only the
-/// servers know.
+/// Rejects invalid addresses before calling the cluster. Peer ports are checked by the servers,
+/// which alone know them.
 fn check(change: &ClusterChange) -> Result<(), ConfigurationError> {
     let members = match change {
         ClusterChange::Join(new) | ClusterChange::Replace(Replacement { new, .. }) => {

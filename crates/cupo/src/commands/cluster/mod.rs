@@ -14,7 +14,7 @@ use i18n::t;
 use input::values;
 use input::values::MemberValue;
 
-/// The members of the cluster.
+/// Subcommands for cluster membership.
 #[derive(Debug, Subcommand)]
 pub enum Cluster {
     #[command(about = say(t!("help-cluster-status")))]
@@ -30,15 +30,15 @@ pub enum Cluster {
         #[arg(long, help = say(t!("help-cluster-upgrade-dry-run")))]
         dry_run: bool,
     },
-    /// Change who belongs to it.
+    /// Subcommands that change the membership.
     #[command(flatten)]
     Change(ClusterChange),
 }
 
-/// Answers a question about the members.
+/// Runs `cupo cluster`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub async fn run(context: &Context, about: Cluster) -> Result<Exit, Failure> {
     match about {
         Cluster::Status => status::run(context).await,

@@ -1,4 +1,5 @@
-//! `cupo cluster status`: every member of the cluster, asked or not, and whoever else was asked.
+//! `cupo cluster status`: shows every member, listed in `--cluster` or not, and any other listed
+//! server.
 
 use crate::commands::{Context, Failure};
 use client::{Asked, ClientError, Session};
@@ -10,15 +11,15 @@ use wire::v1::{GetStatusResponse, Member};
 
 type Answer = (String, Result<GetStatusResponse, ClientError>);
 
-/// Asks every server how it stands, and those members too that nobody named. Without anybody who
-/// is ready the status says so.
+/// Queries the status of all listed servers and of the members they report. The exit code shows
+/// whether any is ready.
 ///
 /// # Errors
-/// Nobody answered.
+/// Fails if no server returns its status.
 pub async fn run(context: &Context) -> Result<Exit, Failure> {
     let mut answers = look(&context.session).await;
     if answers.iter().all(|(_, answer)| answer.is_err()) {
-        // Whoever answers that it may not say is no silent server.
+        // A server that rejects the call is reachable, so report its rejection.
         let told = |(_, answer): &Answer| matches!(answer, Err(ClientError::Refused { .. }));
         if let Some(at) = answers.iter().position(told)
             && let (_, Err(refused)) = answers.swap_remove(at)
@@ -55,8 +56,8 @@ async fn look(session: &Session) -> Vec<Answer> {
     session.glance_all(Asked::status).await
 }
 
-/// Who belongs to the cluster, by number: as the server says that is ready and has come furthest. A
-/// node that was taken out may go on naming itself.
+/// Returns the members by ID, according to the ready server with the highest revision. A removed
+/// node may still list itself.
 fn membership(answers: &[Answer]) -> BTreeMap<u64, Member> {
     let told = answers.iter().filter_map(|(_, answer)| answer.as_ref().ok());
     let best = told.max_by_key(|status| (status.ready, status.revision));
@@ -64,7 +65,7 @@ fn membership(answers: &[Answer]) -> BTreeMap<u64, Member> {
     members.into_iter().map(|member| (member.id, member)).collect()
 }
 
-/// Whether this is the answer, or the silence, of this member.
+/// Returns whether this response or error came from this member.
 fn is_of(member: &Member, address: &str, answer: &Result<GetStatusResponse, ClientError>) -> bool {
     match answer {
         Ok(status) => status.node_id == member.id,
@@ -72,7 +73,7 @@ fn is_of(member: &Member, address: &str, answer: &Result<GetStatusResponse, Clie
     }
 }
 
-/// One row per member, then those who were asked and are none.
+/// Returns one row per member, followed by the queried servers that are not members.
 fn standings<'a>(
     members: &'a BTreeMap<u64, Member>,
     answers: &'a [Answer],
@@ -80,7 +81,7 @@ fn standings<'a>(
     let mut rows = Vec::new();
     let mut used = vec![false; answers.len()];
     for member in members.values() {
-        // Two nodes may have one number; the one at the member's address is the member.
+        // If two nodes report the same ID, the one at the member's address is the member.
         let of_it = |at: &usize| is_of(member, &answers[*at].0, &answers[*at].1);
         let own = |at: &usize| of_it(at) && answers[*at].0 == member.address;
         let found = (0..answers.len()).find(own).or_else(|| (0..answers.len()).find(of_it));
@@ -156,9 +157,9 @@ mod tests {
             vec![at(1, status(1, 9, &all)), at(2, gone()), at(3, status(3, 9, &all))],
             &["h:1 member", "h:2 silent", "h:3 member"],
         );
-        // Only one was named, the others did not answer when they were asked for it.
+        // Only one server was listed, and the other members did not respond.
         check(vec![at(1, status(1, 9, &all))], &["h:1 member", "h:2 silent", "h:3 silent"]);
-        // Node 3 was taken out and still names itself; its place in the file is node 4's.
+        // Node 3 was replaced by node 4 but still lists itself.
         let new = [1, 2, 4];
         check(
             vec![at(1, status(1, 9, &new)), at(3, status(3, 7, &all)), at(2, gone())],
@@ -166,7 +167,7 @@ mod tests {
         );
         check(vec![at(1, status(1, 9, &[1])), at(7, gone())], &["h:1 member", "h:7 nobody"]);
         check(vec![at(1, status(1, 0, &[])), at(2, gone())], &["h:1 unfounded", "h:2 nobody"]);
-        // The same node under another name.
+        // The same node under another host name.
         let alias = ("localhost:1".to_owned(), status(1, 9, &[1]));
         check(vec![alias], &["h:1 member"]);
     }

@@ -1,5 +1,5 @@
-//! `cupo cluster upgrade`: finishes an upgrade once every node has the new program, or shows which
-//! ones have.
+//! `cupo cluster upgrade`: finishes an upgrade once every node runs the new version, or shows which
+//! ones do.
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
@@ -9,11 +9,11 @@ use output::tables;
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{UpgradeRequest, UpgradeResponse};
 
-/// Puts the newest feature level in force, unless only a look is wanted, and prints what each node
-/// knows. A look at a cluster that is not ready ends with a conflict.
+/// Enables the newest feature level, unless this is a dry run, and prints the level that each node
+/// supports. A dry run exits with a conflict if any node is not ready.
 ///
 /// # Errors
-/// Who is not ready, or why the level was not raised.
+/// Fails if a node is not ready or the level cannot be raised.
 pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, Failure> {
     let answer = ask(context, dry_run).await?;
     let newest = answer.newest_level;
@@ -25,10 +25,10 @@ pub async fn run(context: &Context, dry_run: bool) -> Result<Exit, Failure> {
     Ok(if ready { Exit::Done } else { Exit::Conflict })
 }
 
-/// Asks for it.
+/// Calls the `Upgrade` RPC.
 ///
 /// # Errors
-/// What a server refused, or that nobody answered in time.
+/// Fails if the server rejects the call or it times out.
 pub(crate) async fn ask(context: &Context, dry_run: bool) -> Result<UpgradeResponse, ClientError> {
     let request = UpgradeRequest { validate_only: dry_run, author: context.session.author() };
     let attempt = |asked: client::Asked| {

@@ -26,18 +26,18 @@ use wire::v1::{
     WithdrawalResponse,
 };
 
-/// What people permit.
+/// Subcommands for patient consent.
 #[derive(Debug, Subcommand)]
 pub enum Consent {
     #[command(about = say(t!("help-consent-grant")))]
     Grant {
-        /// Who.
+        /// The patient.
         #[command(flatten)]
         named: Named,
-        /// What.
+        /// The scope of the consent.
         #[command(flatten)]
         scope: Scope,
-        /// How they say so.
+        /// The channel and witness.
         #[command(flatten)]
         given: Given,
         /// The person's credential.
@@ -52,7 +52,7 @@ pub enum Consent {
         #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
             help = say(t!("help-consent-revoke-bookings")))]
         bookings: Option<i32>,
-        /// How they say so.
+        /// The channel and witness.
         #[command(flatten)]
         given: Given,
         /// The person's credential.
@@ -69,7 +69,7 @@ pub enum Consent {
         /// Yes or no.
         #[command(flatten)]
         answer: Answer,
-        /// How they say so.
+        /// The channel and witness.
         #[command(flatten)]
         given: Given,
         /// The person's credential.
@@ -84,7 +84,7 @@ pub enum Consent {
         #[arg(long, value_parser = choices::disposal, value_name = "keep|release",
             help = say(t!("help-consent-decide-disposal")))]
         disposal: i32,
-        /// How they say so.
+        /// The channel and witness.
         #[command(flatten)]
         given: Given,
     },
@@ -93,7 +93,7 @@ pub enum Consent {
     Review(Review),
 }
 
-/// Yes or no.
+/// The patient's answer to a consent request.
 #[derive(Clone, Debug, Args)]
 #[group(id = "yes_or_no", required = true, multiple = false)]
 pub struct Answer {
@@ -104,7 +104,7 @@ pub struct Answer {
     pub no: bool,
 }
 
-/// What is permitted, or ordered.
+/// The scope of a consent or judicial order.
 #[derive(Clone, Debug, Args)]
 pub struct Scope {
     #[arg(long = "purpose", value_parser = choices::purpose, required = true,
@@ -124,7 +124,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// As the public messages have it.
+    /// Converts to the API message.
     #[must_use]
     pub fn message(&self) -> v1::Scope {
         v1::Scope {
@@ -136,7 +136,7 @@ impl Scope {
     }
 }
 
-/// How somebody said it, and who was there.
+/// The channel through which the patient made a statement, and its witness.
 #[derive(Clone, Debug, Args)]
 pub struct Given {
     #[arg(long, value_parser = choices::channel, value_name = "CHANNEL",
@@ -148,7 +148,7 @@ pub struct Given {
 }
 
 impl Given {
-    /// As the public messages have it.
+    /// Converts to the API message.
     #[must_use]
     pub const fn message(&self) -> v1::Utterance {
         v1::Utterance { channel: self.channel, witness: self.witness }
@@ -171,7 +171,7 @@ impl Presented {
 }
 
 sheet! {
-    /// What became of the bookings that a permission held up.
+    /// The outcome for the bookings that depended on a withdrawn consent.
     WITHDRAWN withdrawal(done: &WithdrawalResponse) {
         "kept" t!("column-withdrawn-kept") => Cell::Whole(done.kept.into());
         "released" t!("column-withdrawn-released") => Cell::Whole(done.released.into());
@@ -181,7 +181,7 @@ sheet! {
 }
 
 sheet! {
-    /// What came of an answer.
+    /// The outcome of answering a consent request.
     ANSWERED answered(answer: &AnswerConsentRequestResponse) {
         let holds = answer.holds.iter().cloned().map(Cell::Text).collect();
         "consent_id" t!("column-answered-consent-id") =>
@@ -193,7 +193,7 @@ sheet! {
 }
 
 sheet! {
-    /// All that a person permits and is asked.
+    /// A person's consents, consent requests, undecided bookings and judicial orders.
     LISTED listed(answer: &GetPermissionsResponse) {
         "consents" t!("column-listed-consents") =>
             Cell::Records(tables::CONSENT.with(answer.consents.iter().map(tables::consent)));
@@ -210,10 +210,10 @@ sheet! {
     }
 }
 
-/// Answers a question about what people permit.
+/// Runs `cupo consent`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if an input file is invalid, or the call fails or is rejected.
 pub(super) async fn run(context: &Context, about: &Consent) -> Result<Exit, Failure> {
     match about {
         Consent::Grant { named, scope, given, presented } => {
@@ -303,7 +303,7 @@ pub(super) fn withdrawn(context: &Context, done: &WithdrawalResponse) -> Result<
     Ok(Exit::Done)
 }
 
-/// People are shown one table after the other, each under its title; programs get one record.
+/// Prints one titled table per section, or a single record in machine-readable formats.
 async fn list(context: &Context, named: &Named) -> Result<Exit, Failure> {
     let (author, institution_code) = (context.session.author(), context.session.institution());
     let person = Some(reference(named)?);

@@ -45,7 +45,7 @@ pub struct Numbered {
     id: u64,
 }
 
-/// Runs one of these commands.
+/// Runs a consent review subcommand.
 pub(crate) async fn run(context: &Context, review: &Review) -> Result<Exit, Failure> {
     let ((author, request_id), policy_version) = (context.said(), None);
     match *review {

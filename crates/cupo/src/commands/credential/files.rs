@@ -1,4 +1,5 @@
-//! `cupo credential key`, `sign`, `verify`, `picture` and `list`: what is made of files.
+//! The file-based credential subcommands: `cupo credential key`, `sign`, `verify`, `picture` and
+//! `list`.
 
 use crate::commands::options::named::{Named, reference};
 use crate::commands::{Context, Failure};
@@ -33,7 +34,7 @@ use uuid::Uuid;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::{GetPersonRequest, ListVoidCredentialsRequest, VoidCredential};
 
-/// A credential to verify.
+/// Arguments of `cupo credential verify`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialVerify {
     #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
@@ -49,7 +50,7 @@ pub struct CredentialVerify {
     pub on: Option<LocalDate>,
 }
 
-/// A credential to sign.
+/// Arguments of `cupo credential sign`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialSign {
     #[arg(long, value_name = "FILE", help = say(t!("help-secret-key-file")))]
@@ -57,7 +58,7 @@ pub struct CredentialSign {
     #[arg(value_name = "JSON",
         help = say(t!("help-credential-sign-issued")), group = "named")]
     pub issued: Option<PathBuf>,
-    /// Whose, to be asked of the cluster.
+    /// The person whose credential is fetched from the cluster.
     #[command(flatten)]
     pub named: Named,
     #[arg(long, value_parser = values::day, value_name = "YYYY-MM-DD",
@@ -67,17 +68,17 @@ pub struct CredentialSign {
     pub for_others: bool,
 }
 
-/// A credential to draw.
+/// Arguments of `cupo credential picture`.
 #[derive(Clone, Debug, Args)]
 pub struct CredentialPicture {
     #[arg(value_name = "FILE|-", help = say(t!("help-file-cupo1-text")))]
     pub text: PathBuf,
-    /// Where the pictures go.
+    /// The output files.
     #[command(flatten)]
     pub to: CredentialPictures,
 }
 
-/// Signing keys.
+/// Subcommands for signing keys.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialKey {
     #[command(about = say(t!("help-credential-key-new")))]
@@ -104,7 +105,7 @@ pub enum CredentialKey {
     },
 }
 
-/// In which forms a credential is drawn: at least one.
+/// The output file of each image format. At least one is required.
 #[derive(Clone, Debug, Args)]
 #[group(id = "pictures", required = true, multiple = true)]
 pub struct CredentialPictures {
@@ -117,14 +118,14 @@ pub struct CredentialPictures {
     pub pdf: Option<PathBuf>,
 }
 
-/// Bytes of what an issue said as JSON.
+/// Maximum size of the JSON output of `credential issue`, in bytes.
 const ISSUED_BYTES_MAX: usize = 16 << 10;
 
-/// Pixels a side of a QR code's module: sharp on a screen, and printed at 300 dots an inch.
+/// The side of a QR module in pixels, enough for screens and for printing at 300 dpi.
 const MODULE_PIXELS: u32 = 8;
 
 sheet! {
-    /// A list of void credentials that was signed.
+    /// The summary of a signed revocation list.
     SIGNED_LIST signed_list(credentials: usize, bytes: usize) {
         "credentials" t!("column-signed-list-credentials") => Cell::Whole(credentials as u64);
         "bytes" t!("column-signed-list-bytes") => Cell::Whole(bytes as u64);
@@ -132,7 +133,7 @@ sheet! {
 }
 
 sheet! {
-    /// A credential that is good.
+    /// A credential that passed verification.
     HOLDS holds(held: &Verified) {
         let Credential { person, generation, issued, expires } = held.credential;
         "number" t!("column-holds-number") =>
@@ -148,7 +149,7 @@ sheet! {
     }
 }
 
-/// Makes a signing key, or publishes its public half.
+/// Generates a signing key, or publishes its public key.
 pub(crate) fn key(about: &CredentialKey) -> Result<Exit, Failure> {
     match about {
         CredentialKey::New { to } => {
@@ -173,7 +174,7 @@ pub(crate) fn key(about: &CredentialKey) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Signs what was issued, by what issuing said or as the register has it.
+/// Signs an issued credential, read from the output of `credential issue` or from the registry.
 pub(crate) async fn sign(context: &Context, wanted: &CredentialSign) -> Result<Exit, Failure> {
     let issuer = issuer(&wanted.key)?;
     let (number, generation, until) = match &wanted.issued {
@@ -203,7 +204,7 @@ pub(crate) async fn sign(context: &Context, wanted: &CredentialSign) -> Result<E
     Ok(Exit::Done)
 }
 
-/// The number, generation and end that `issue -o json` said.
+/// Reads the person's ID, the generation and the end date from the output of `issue -o json`.
 fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
     let text = files::text(file, ISSUED_BYTES_MAX)?;
     let parsed = || {
@@ -217,7 +218,7 @@ fn issued(file: &Path) -> Result<(Bytes, u32, String), PeopleError> {
     parsed().ok_or_else(|| files::wrong(file, problem.into()))
 }
 
-/// Verifies a credential with files alone.
+/// Verifies a credential offline.
 pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit, Failure> {
     let mut verifier = Verifier::new(published(&shown.keys)?);
     if let Some(file) = &shown.list {
@@ -240,7 +241,7 @@ pub(crate) fn verify(context: &Context, shown: &CredentialVerify) -> Result<Exit
     Ok(Exit::Done)
 }
 
-/// Draws a credential.
+/// Renders a credential to the requested image files.
 pub(crate) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
     let signed = signed(&wanted.text)?;
     let wrong = |error: PictureError| files::wrong(&wanted.text, error.texts());
@@ -258,7 +259,7 @@ pub(crate) fn picture(wanted: &CredentialPicture) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// Signs the list of what the register says is void.
+/// Signs the list of credentials that the registry has revoked.
 pub(crate) async fn list(
     context: &Context,
     key: &Path,
@@ -311,7 +312,7 @@ fn signed(file: &Path) -> Result<SignedCredential, PeopleError> {
     SignedCredential::from_text(text.trim()).map_err(|error| files::wrong(file, error.texts()))
 }
 
-/// The day of central Mexico, by this machine's clock.
+/// Returns today's date in central Mexico, by the local system clock.
 fn today() -> Day {
     ledger::model::Day::of(output::tables::now()).into()
 }
@@ -321,12 +322,12 @@ fn day(date: LocalDate) -> Result<Day, PeopleError> {
     Day::parse(&date.to_string()).ok_or_else(beyond)
 }
 
-/// A day that was said, or today.
+/// Returns the given day, or today.
 fn day_or_today(said: Option<LocalDate>) -> Result<Day, PeopleError> {
     said.map_or_else(|| Ok(today()), day)
 }
 
-/// Random bytes of the system's own generator.
+/// Returns random bytes from the operating system's RNG.
 pub(crate) fn fresh<const BYTES: usize>() -> Result<Fresh<BYTES>, PeopleError> {
     use rand::TryRngCore;
     let mut bytes = [0; BYTES];

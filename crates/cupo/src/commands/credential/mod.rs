@@ -19,10 +19,10 @@ use wire::v1::ChangeCredentialRequest;
 use wire::v1::change_credential_request::Change;
 use wire::v1::people_service_client::PeopleServiceClient;
 
-/// Credentials.
+/// Subcommands for patient credentials.
 #[derive(Debug, Subcommand)]
 pub enum Credential {
-    /// Change one.
+    /// Subcommands that change a credential.
     #[command(flatten)]
     Change(CredentialChange),
     #[command(subcommand,
@@ -46,12 +46,12 @@ pub enum Credential {
     },
 }
 
-/// What becomes of somebody's credential.
+/// Subcommands that change a person's credential.
 #[derive(Clone, Debug, Subcommand)]
 pub enum CredentialChange {
     #[command(about = say(t!("help-credential-issue")))]
     Issue {
-        /// Whose.
+        /// The credential holder.
         #[command(flatten)]
         named: Named,
         #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "YYYY",
@@ -71,10 +71,10 @@ pub enum CredentialChange {
     Revoke(Named),
 }
 
-/// Answers a question about credentials.
+/// Runs `cupo credential`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub(super) async fn run(context: &Context, about: &Credential) -> Result<Exit, Failure> {
     match about {
         Credential::Change(change) => alter(context, change).await,

@@ -19,7 +19,7 @@ use wire::v1::{
     ReopenFacilityRequest, ReopenFacilityServiceRequest, ServiceRecord, SetIntakeRequest,
 };
 
-/// A facility, or one service of it.
+/// Arguments that identify a facility or one of its services.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityPart {
     #[arg(value_parser = values::clues, value_name = "CLUES",
@@ -30,7 +30,7 @@ pub struct FacilityPart {
     pub service: Option<String>,
 }
 
-/// A ward, or a service with appointments.
+/// Arguments of `cupo facility add`: a ward or an appointment service.
 #[derive(Clone, Debug, Args)]
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
@@ -83,10 +83,10 @@ impl NewService {
     }
 }
 
-/// Registers a service: imports the facility's own record again, with that service.
+/// Registers a service by re-importing the facility's record with that service added.
 ///
 /// # Errors
-/// Why it was refused.
+/// Fails if a call fails or is rejected.
 pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
     let consistency = Some(Consistency { want: Some(Want::Linearizable(true)) });
     let request = GetFacilityRequest { name: format!("facilities/{}", new.clues), consistency };
@@ -108,10 +108,10 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, Failure> {
     context.changed(&format!("{}/services/{}", known.name, new.service), answer.revision)
 }
 
-/// Gives a duplicate up: its codes lead to the record that stays.
+/// Merges a duplicate facility, so that its codes resolve to the surviving record.
 ///
 /// # Errors
-/// Why it was refused.
+/// Fails if the call fails or is rejected.
 pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<Exit, Failure> {
     let (name, into) = (format!("facilities/{duplicate}"), format!("facilities/{into}"));
     let (author, request_id) = context.said();
@@ -120,10 +120,10 @@ pub async fn merge(context: &Context, duplicate: Clues, into: Clues) -> Result<E
     context.changed(&request.into, answer.revision)
 }
 
-/// Closes a facility, or one service of it.
+/// Closes a facility or one of its services.
 ///
 /// # Errors
-/// Why it was refused: the bookings in the way, for one.
+/// Fails if the call fails or is rejected, for example because of conflicting bookings.
 pub async fn close(context: &Context, part: &FacilityPart) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let (name, policy_version) = (name(part), None);
@@ -137,10 +137,10 @@ pub async fn close(context: &Context, part: &FacilityPart) -> Result<Exit, Failu
     context.changed(&request.name, answer.revision)
 }
 
-/// Opens a closed facility again, or one service of it.
+/// Reopens a facility or one of its services.
 ///
 /// # Errors
-/// Why it was refused.
+/// Fails if the call fails or is rejected.
 pub async fn reopen(context: &Context, part: &FacilityPart) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let (name, policy_version) = (name(part), None);
@@ -162,10 +162,10 @@ fn name(part: &FacilityPart) -> String {
     }
 }
 
-/// Vouches for the number of beds of a service.
+/// Confirms a service's number of beds.
 ///
 /// # Errors
-/// Why it was refused.
+/// Fails if the call fails or is rejected.
 pub async fn confirm(context: &Context, part: &FacilityPart, beds: u32) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let (name, policy_version) = (name(part), None);
@@ -174,10 +174,10 @@ pub async fn confirm(context: &Context, part: &FacilityPart, beds: u32) -> Resul
     context.changed(&request.name, answer.revision)
 }
 
-/// Says whom a service takes in.
+/// Sets a service's admission criteria.
 ///
 /// # Errors
-/// Why it was refused.
+/// Fails if the call fails or is rejected.
 pub async fn intake(
     context: &Context,
     clues: Clues,

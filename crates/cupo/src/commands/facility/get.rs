@@ -12,11 +12,11 @@ use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{Capacity, Facility, GetFacilityRequest, ListCapacitiesRequest};
 
-/// Shows a facility with its services and their beds: to people as three tables, in JSON as one
-/// record, in CSV as a line for each service.
+/// Prints a facility with its services and beds: as three tables, as one JSON record, or as one CSV
+/// row per service.
 ///
 /// # Errors
-/// Why it cannot be shown.
+/// Fails if the facility does not exist or a call fails.
 pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     let facility = context.facility(clues).await?;
     let beds = beds(context, &facility).await?;
@@ -39,7 +39,7 @@ pub async fn run(context: &Context, clues: Clues) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// The beds of a facility: all its services are on one page.
+/// Fetches a facility's bed capacities. All its services fit in one page.
 pub(crate) async fn beds(context: &Context, facility: &Facility) -> Result<Vec<Capacity>, Failure> {
     let request = ListCapacitiesRequest {
         parent: facility.name.clone(),
@@ -71,10 +71,10 @@ fn tables(
 }
 
 impl Context {
-    /// A facility by its present code or a former one.
+    /// Fetches a facility by its current or a former CLUES.
     ///
     /// # Errors
-    /// There is none, or nobody says.
+    /// Fails if it does not exist or the call fails.
     pub async fn facility(&self, clues: Clues) -> Result<Facility, ClientError> {
         let request = GetFacilityRequest { name: format!("facilities/{clues}"), consistency: None };
         let found = asked!(self, read, CatalogueServiceClient::get_facility, request)?;

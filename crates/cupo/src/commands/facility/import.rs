@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use wire::v1::ErrorReason;
 
-/// A catalogue to read.
+/// Arguments of `cupo facility import`.
 #[derive(Clone, Debug, Args)]
 pub struct Import {
     #[arg(value_name = "CSV",
@@ -28,7 +28,7 @@ pub struct Import {
 }
 
 sheet! {
-    /// A line of the report.
+    /// A row of the import report.
     REMARK row(remark: &Remark, language: Language) {
         let (code, column, texts) = match &remark.finding {
             Finding::Warned(warning) => (warning.code(), None, warning.texts()),
@@ -50,7 +50,7 @@ sheet! {
 }
 
 sheet! {
-    /// What JSON is given: the counts, and the report within them.
+    /// The JSON output: the counts, with the report nested in them.
     SUMMARY summary(counts: Counts, dry_run: bool, report: Vec<Row<REMARK>>) {
         "dry_run" t!("column-summary-dry-run") => Cell::Flag(dry_run);
         "rows" t!("column-summary-rows") => Cell::Whole(counts.rows);
@@ -63,15 +63,15 @@ sheet! {
     }
 }
 
-/// Lines of the report that people are shown; programs get them all.
+/// Maximum number of report rows in table format. Machine-readable formats get all of them.
 const LINES_SHOWN_MAX: usize = 100;
 
-/// Imports a catalogue, or only says what there would be to say about it. Former codes count as
-/// former from today on, since the catalogue does not say since when. The report goes to stdout,
-/// the counts and a progress bar to stderr.
+/// Imports a catalogue, or only validates it in a dry run. Former codes are recorded as superseded
+/// today, because the catalogue gives no date. The report goes to stdout, the counts and a progress
+/// bar to stderr.
 ///
 /// # Errors
-/// When the file cannot be understood, or the cluster does not take it.
+/// Fails if the file cannot be parsed or the cluster rejects the import.
 pub async fn run(context: &Context, wanted: &Import, today: Moment) -> Result<Exit, Failure> {
     let bytes = crate::commands::table_files::table(&wanted.file)?;
     let mut catalogue = Catalogue::read(&bytes, today)?;
@@ -100,14 +100,15 @@ pub async fn run(context: &Context, wanted: &Import, today: Moment) -> Result<Ex
     Ok(if refused { Exit::Other } else { Exit::Done })
 }
 
-/// Sends what was read, and remarks upon the rows the cluster refused.
+/// Sends the parsed rows, and adds a remark for each row that the cluster rejects.
 async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Failure> {
     put_institutions(&context.session, &catalogue.institutions()).await?;
     let mut refused: BTreeMap<u64, Remark> = BTreeMap::new();
     if catalogue.bare {
         keep_known(context, catalogue).await?;
     }
-    // Only the report depends on it: a catalogue that changes while it is listed stops nothing.
+    // Only the report uses this, so ignore a failure, such as the catalogue changing while it is
+    // listed.
     let known = Known::ask(&context.session).await.unwrap_or_default();
     let unchanged = catalogue.hold_against(&known);
     let bar = progress(catalogue.accepted());
@@ -135,8 +136,8 @@ async fn send(context: &Context, catalogue: &mut Catalogue) -> Result<(), Failur
     Ok(())
 }
 
-/// Keeps what the cluster knows of an establishment where the file says less than a catalogue does:
-/// such a file adds codes and services.
+/// Preserves the existing profile of each facility when the file has fewer columns than a full
+/// catalogue. Such a file only adds codes and services.
 async fn keep_known(context: &Context, catalogue: &mut Catalogue) -> Result<(), Failure> {
     for (_, facility) in &mut catalogue.facilities {
         if let Some(known) = known_profile(&context.session, facility.clues).await? {
@@ -146,7 +147,7 @@ async fn keep_known(context: &Context, catalogue: &mut Catalogue) -> Result<(), 
     Ok(())
 }
 
-/// How many rows came to what.
+/// The number of rows with each outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Counts {
     rows: u64,
@@ -178,7 +179,7 @@ impl Counts {
         }
     }
 
-    /// As people are told them, and how many lines of the report were left out.
+    /// Formats the counts for display, with the number of omitted report rows.
     fn lines(self, dry_run: bool, left: usize) -> Vec<Texts<String>> {
         let Self { rows, imported, unchanged, warned, skipped, refused } = self;
         let texts = match dry_run {

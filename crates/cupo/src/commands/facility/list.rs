@@ -13,7 +13,7 @@ use output::tables;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::{ListFacilitiesRequest, ServiceFilter};
 
-/// Which facilities to list.
+/// Arguments of `cupo facility list`.
 #[derive(Clone, Debug, Args)]
 pub struct FacilityList {
     #[arg(long, value_name = "OC", value_parser = any_or_one,
@@ -28,12 +28,12 @@ pub struct FacilityList {
     #[arg(long,
         help = say(t!("help-facility-list-closed")))]
     pub closed: bool,
-    /// Which page.
+    /// Pagination options.
     #[command(flatten)]
     pub page: Page,
 }
 
-/// The letters of a state; nothing for all of them.
+/// Parses a state into its two-letter code. An empty string means all states.
 fn any_or_one(text: &str) -> Result<String, ValueError> {
     if text.is_empty() { Ok(String::new()) } else { values::state(text) }
 }
@@ -41,7 +41,7 @@ fn any_or_one(text: &str) -> Result<String, ValueError> {
 /// Lists a page of facilities.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if the call fails.
 pub async fn run(context: &Context, wanted: &FacilityList) -> Result<Exit, Failure> {
     let offers = match wanted.kind {
         None => ServiceFilter::Unspecified,

@@ -19,7 +19,7 @@ use ledger::model::Clues;
 use output::tables::now;
 use wire::v1::Intake;
 
-/// The facilities.
+/// Subcommands for facilities.
 #[derive(Debug, Subcommand)]
 pub enum Facility {
     #[command(about = say(t!("help-facility-import")))]
@@ -86,10 +86,10 @@ pub enum Facility {
     },
 }
 
-/// Answers a question about facilities.
+/// Runs `cupo facility`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub async fn run(context: &Context, about: Facility) -> Result<Exit, Failure> {
     match about {
         Facility::Import(wanted) => import::run(context, &wanted, now()).await,

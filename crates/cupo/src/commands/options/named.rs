@@ -1,4 +1,4 @@
-//! Somebody, as the command line names them and requests carry them.
+//! Arguments that identify a person, and their conversion to the API message.
 
 use bytes::Bytes;
 use clap::Args;
@@ -13,8 +13,8 @@ use uuid::Uuid;
 use wire::v1::person_reference::Person;
 use wire::v1::{PersonReference, Standing, TemporaryIdentifier};
 
-/// Somebody, in one of three ways. A CURP is never an argument: arguments stand in the list of
-/// processes and in the shell's history.
+/// Identifies a person in one of three ways. A CURP is never passed as an argument, because
+/// arguments appear in the process list and the shell history.
 #[derive(Clone, Debug, Args)]
 #[group(id = "named", required = true, multiple = false)]
 pub struct Named {
@@ -29,7 +29,7 @@ pub struct Named {
     pub temporary: Option<TemporaryIdentifier>,
 }
 
-/// `newborn:OCIMB000123:W-17`.
+/// Parses a temporary identifier such as `newborn:OCIMB000123:W-17`.
 fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
     let parsed = || {
         let (kind, rest) = text.split_once(':')?;
@@ -47,11 +47,11 @@ fn temporary(text: &str) -> Result<TemporaryIdentifier, ValueError> {
     parsed().ok_or_else(|| wrong(t!("cli-written-newborn-ocimb000123")))
 }
 
-/// Bytes of a file with a CURP: one line, with room for blanks.
+/// Maximum size of a CURP file, in bytes: one line plus whitespace.
 const CURP_FILE_BYTES_MAX: usize = 256;
 
-/// Somebody as a request carries them. A CURP is checked here, so that a mistyped one stays on this
-/// machine.
+/// Converts the arguments to a person reference. A CURP is validated locally, so that a mistyped
+/// one is never sent.
 pub(crate) fn reference(named: &Named) -> Result<PersonReference, PeopleError> {
     let person = match (&named.number, &named.curp, &named.temporary) {
         (Some(number), _, _) => return Ok(numbered(*number)),
@@ -62,7 +62,7 @@ pub(crate) fn reference(named: &Named) -> Result<PersonReference, PeopleError> {
     Ok(PersonReference { person, ..Default::default() })
 }
 
-/// Somebody by number.
+/// Returns a reference to a person by ID.
 pub(crate) fn numbered(number: Uuid) -> PersonReference {
     let person = Some(Person::Number(Bytes::copy_from_slice(number.as_bytes())));
     PersonReference { person, ..Default::default() }

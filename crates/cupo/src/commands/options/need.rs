@@ -1,4 +1,4 @@
-//! What is needed, as `place find` and `referral request` take it.
+//! The arguments that describe a care need, shared by `place find` and `referral request`.
 
 use clap::{Args, ValueEnum};
 use i18n::say;
@@ -10,13 +10,13 @@ use input::values::{self, choices, time};
 use ledger::model::Moment;
 use wire::v1::{BedArea, BedNeed, Need, Position, SlotNeed, Specialty, need};
 
-/// What kind of place is wanted.
+/// The kind of place needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Kind {
     /// A bed.
     #[value(alias = "cama")]
     Bed,
-    /// A visit.
+    /// An outpatient appointment.
     #[value(aliases = ["consulta", "cita", "visita", "visit"])]
     Outpatient,
     /// A teleconsultation.
@@ -24,7 +24,7 @@ pub enum Kind {
     Teleconsultation,
 }
 
-/// What is needed, and from where the way is counted.
+/// The care need, and the origin from which travel time is measured.
 #[derive(Clone, Debug, Args)]
 pub struct Needed {
     #[arg(long, value_enum, ignore_case = true, hide_possible_values = true,
@@ -62,19 +62,19 @@ pub struct Needed {
 }
 
 impl Needed {
-    /// From when and until when, by the clocks near the patient.
+    /// Resolves `--from` and `--until` in the patient's local time.
     ///
     /// # Errors
-    /// When a time can be read in two ways, or nobody says of which place it is.
+    /// Fails if a time is ambiguous or its time zone is unknown.
     pub fn span(&self) -> Result<[Option<Moment>; 2], ValueError> {
         let moment = |time: Option<Time>| time.map(|time| time.near(self.near)).transpose();
         Ok([moment(self.from)?, moment(self.until)?])
     }
 }
 
-/// What is needed, without how far and at which institutions.
+/// Converts the arguments to a `Need`, without the radius and the institutions.
 pub fn message(wanted: &Needed) -> Need {
-    // The arguments are not taken where this fails.
+    // Argument validation has already rejected an invalid range.
     let [from, until] = wanted.span().unwrap_or_default();
     let slot = || SlotNeed {
         specialty: wanted.specialty.unwrap_or(Specialty::GeneralPractice.into()),

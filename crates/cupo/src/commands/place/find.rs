@@ -25,13 +25,13 @@ use wire::v1::{
     ReferralStage, Remedies, SearchPlacesRequest, SearchPlacesResponse,
 };
 
-/// What is needed, and where.
+/// Arguments of `cupo place find`.
 #[derive(Clone, Debug, Args)]
 pub struct PlaceFind {
-    /// What is needed.
+    /// The care need.
     #[command(flatten)]
     pub need: Needed,
-    /// Which days and hours suit.
+    /// The acceptable days and hours.
     #[command(flatten)]
     pub suiting: Suiting,
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true,
@@ -70,11 +70,11 @@ pub struct PlaceFind {
     pub limit: i32,
 }
 
-/// Finds places, cheapest first. What was left out, why, and what would change the answer, goes to
-/// stderr.
+/// Finds places, lowest cost first. Exclusions, their reasons, and hints for widening the search go
+/// to stderr.
 ///
 /// # Errors
-/// Why nothing could be looked for.
+/// Fails if a call fails.
 pub async fn run(context: &Context, wanted: &PlaceFind) -> Result<Exit, Failure> {
     let mut request = request(context, wanted);
     if let (Some(id), Some(Kind::Outpatient(slot) | Kind::Teleconsultation(slot))) =
@@ -120,8 +120,8 @@ fn is_nowhere(found: &SearchPlacesResponse) -> bool {
     found.remedies.as_ref().is_some_and(|remedies| remedies.nowhere)
 }
 
-/// While there is no place for who is referred, what there would be otherwise: who refers decides
-/// whether that will do. The referral is made, whoever answers now.
+/// Returns hints for relaxing a new referral that has no place yet, for the referrer to consider.
+/// Errors are ignored, because the referral has already been created.
 pub(crate) async fn instead(
     context: &Context,
     asked: &Referral,
@@ -153,16 +153,16 @@ pub(crate) async fn instead(
     found.remedies.filter(|_| found.candidates.is_empty())
 }
 
-/// Tells people what there would be otherwise.
+/// Prints the hints for relaxing a search.
 ///
 /// # Errors
-/// stderr's.
+/// Fails if writing to stderr fails.
 pub(crate) fn tell_instead(context: &Context, remedies: &Remedies) -> Result<(), Failure> {
     Notice::NoPlace { nowhere: remedies.nowhere }.tell(context.language);
     aside(context, &tables::REMEDY, &tables::remedies(remedies))
 }
 
-/// What helps people to understand the answer, beside the answer.
+/// Prints a supplementary table to stderr, in table format only.
 fn aside<T>(context: &Context, sheet: &Sheet<T>, rows: &[Row<T>]) -> Result<(), Failure> {
     if context.format == Format::Table && !rows.is_empty() {
         tell(&"");

@@ -1,4 +1,4 @@
-//! Where else there is room, when a place was taken meanwhile: a refusal says what to do.
+//! Suggests alternative places when the requested ones have just been taken.
 
 use crate::commands::{Context, Failure};
 use client::ClientError;
@@ -9,11 +9,11 @@ use wire::v1::{
     service_kind,
 };
 
-/// Places that are named.
+/// The number of alternatives suggested.
 const NAMED: usize = 3;
 
-/// The failure with the nearest places of the same kind as the first that was asked for, when all
-/// that were asked for were taken. Whoever cannot be asked now leaves the failure as it was.
+/// If all requested places were taken, adds to the error the nearest places of the same kind as the
+/// first one. If that lookup fails, returns the error unchanged.
 pub(crate) async fn named(context: &Context, error: ClientError, asked: &[String]) -> Failure {
     let taken = error.reason() == Some(ErrorReason::Taken);
     if taken && let Some(found) = instead(context, asked).await {
@@ -37,8 +37,8 @@ async fn instead(context: &Context, asked: &[String]) -> Option<Vec<Candidate>> 
     Some(asked!(context, read, BookingServiceClient::search_places, request).ok()?.candidates)
 }
 
-/// What such a place would be, near its facility; none where its name does not say what it is for:
-/// a slot's does only where its facility has one service with slots.
+/// Derives a need that matches a place, near its facility. Returns `None` if the place's kind is
+/// unknown: for a slot it is known only if the facility has a single appointment service.
 fn need_of(facility: &Facility, place: &str) -> Option<Need> {
     use service_kind::Kind;
     let mut kinds = facility
@@ -66,7 +66,7 @@ fn need_of(facility: &Facility, place: &str) -> Option<Need> {
     Some(Need { kind: Some(kind), near: facility.position, ..Need::default() })
 }
 
-/// The best of those that were found and not asked for already, each with its distance.
+/// Formats the best candidates that were not already requested, each with its distance.
 fn best(found: &[Candidate], asked: &[String]) -> Vec<String> {
     let others = found.iter().filter(|candidate| !asked.contains(&candidate.place));
     let told = |candidate: &Candidate| match candidate.distance_metres {

@@ -15,7 +15,7 @@ use errors::Exit;
 use i18n::say;
 use i18n::t;
 
-/// Free places.
+/// Subcommands for finding available places.
 #[derive(Debug, Subcommand)]
 pub enum Place {
     #[command(about = say(t!("help-place-find")))]
@@ -26,10 +26,10 @@ pub enum Place {
     Sheet(PlaceSheet),
 }
 
-/// Answers a question about places.
+/// Runs `cupo place`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Returns the subcommand's failure.
 pub async fn run(context: &Context, about: Place) -> Result<Exit, Failure> {
     match about {
         Place::Find(wanted) => find::run(context, &wanted).await,

@@ -1,5 +1,5 @@
-//! `cupo place sheet`: a printable list of a region's beds, kept fresh for the hour when the
-//! network or the quorum is gone.
+//! `cupo place sheet`: a printable list of a region's beds, refreshed periodically as a fallback
+//! for network or quorum outages.
 
 use crate::commands::{Context, Failure};
 use crate::messages::Notice;
@@ -23,7 +23,7 @@ use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
-/// A printable list of the beds of a region.
+/// Arguments of `cupo place sheet`.
 #[derive(Clone, Debug, Args)]
 pub struct PlaceSheet {
     #[arg(long = "state", value_name = "OC,PL,…", required = true, value_delimiter = ',',
@@ -41,30 +41,30 @@ pub struct PlaceSheet {
     pub every: Option<Duration>,
 }
 
-/// Why the list is not where it was wanted.
+/// An error in producing the list.
 #[derive(Debug, thiserror::Error)]
 pub enum SheetError {
-    /// It cannot be written.
+    /// The file cannot be written.
     #[error("cannot write {file}: {error}")]
     File {
-        /// Where to.
+        /// The file's path.
         file: String,
-        /// Why not.
+        /// The I/O error.
         error: std::io::Error,
     },
-    /// A state has no hospital here.
+    /// A state has no facility with beds.
     #[error("no facility of {state} has beds")]
     State {
-        /// Which.
+        /// The state's code.
         state: String,
     },
 }
 
-/// Writes the list; and with `--every` writes it again and again, until it is stopped. What cannot
-/// be renewed stays as it is: that is what it is for.
+/// Writes the list, and with `--every` refreshes it until stopped. If a refresh fails, the previous
+/// file stays in place as the fallback.
 ///
 /// # Errors
-/// Why there is none: the first one has to be written.
+/// Fails only if the first list cannot be written.
 pub async fn run(context: &Context, wanted: &PlaceSheet) -> Result<Exit, Failure> {
     renew(context, wanted).await?;
     let Some(pause) = wanted.every else { return Ok(Exit::Done) };
@@ -87,7 +87,7 @@ async fn renew(context: &Context, wanted: &PlaceSheet) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Replaces the file as a whole: who opens it, and who prints it, never sees half of one.
+/// Replaces the file atomically, so that readers never see a partial list.
 fn write(file: &Path, page: &str) -> std::io::Result<()> {
     let mut unfinished = file.as_os_str().to_owned();
     unfinished.push(".part");
@@ -132,7 +132,7 @@ fn is_silent(beds: &v1::Capacity) -> bool {
     beds.heard_time.is_none() || beds.freshness() == v1::Freshness::Silent
 }
 
-/// What was read so far.
+/// The facilities and capacities fetched so far.
 #[derive(Default)]
 struct Found {
     facilities: BTreeMap<String, v1::Facility>,
@@ -140,8 +140,8 @@ struct Found {
     revision: u64,
 }
 
-/// A list may be older than an answer: the hour it is made for is one without a quorum. What is on
-/// it says of each ward when it was heard.
+/// Allows stale reads, because the list must be available without a quorum. It shows when each ward
+/// last reported.
 fn stale() -> Option<v1::Consistency> {
     use v1::consistency::Want;
     let day = prost_types::Duration { seconds: 86_400, nanos: 0 };
@@ -166,7 +166,7 @@ impl Found {
                 break;
             }
         }
-        // An empty list would be taken for hospitals without room.
+        // An empty list would be misread as all hospitals being full.
         let own = |found: &v1::Facility| wire::names::code(&found.name).starts_with(state);
         if self.facilities.values().any(own) {
             return Ok(());
@@ -193,7 +193,7 @@ impl Found {
         }
     }
 
-    /// The zone of the first facility.
+    /// Returns the time zone of the first facility.
     fn zone(&self) -> Option<&str> {
         self.facilities.values().next().map(|facility| facility.time_zone.as_str())
     }
@@ -228,12 +228,13 @@ impl Found {
     }
 }
 
-/// Hours and minutes on the clocks of a zone.
+/// Formats a time as local hours and minutes.
 fn clock(zone: Option<Zone>, moment: Moment) -> String {
     zone.map_or_else(String::new, |zone| zone.local(moment).time.to_string()[..5].to_owned())
 }
 
-/// The great circle between two points in degrees (haversine formula), in whole kilometres.
+/// Returns the great-circle distance between two points in degrees (haversine formula), in whole
+/// kilometres.
 fn kilometres(from: (f64, f64), to: (f64, f64)) -> u32 {
     const RADIUS: f64 = 6_371.0;
     let (dy, dx) = ((to.0 - from.0).to_radians(), (to.1 - from.1).to_radians());

@@ -1,4 +1,4 @@
-//! `cupo place slots`: the days on which a service has room, and the hours of one of them.
+//! `cupo place slots`: a service's days with free slots, and the slots of one day.
 
 use crate::commands::context::Page;
 use crate::commands::schedule::holidays;
@@ -17,7 +17,7 @@ use output::tables;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{self, ListSlotsRequest};
 
-/// Which days and hours suit.
+/// A filter on weekdays and hours.
 #[derive(Clone, Debug, Default, Args)]
 pub struct Suiting {
     #[arg(long, value_parser = hours::weekday, value_delimiter = ',', value_name = "thursday,…",
@@ -29,7 +29,7 @@ pub struct Suiting {
 }
 
 impl Suiting {
-    /// As the public messages have it; none where everything suits.
+    /// Converts to the API message. Returns `None` if no filter is set.
     #[must_use]
     pub fn message(&self) -> Option<v1::Hours> {
         let any = self.weekday.is_empty() && self.hours.is_none();
@@ -38,7 +38,7 @@ impl Suiting {
     }
 }
 
-/// Whose slots.
+/// Arguments of `cupo place slots`.
 #[derive(Clone, Debug, Args)]
 pub struct PlaceSlots {
     #[arg(value_name = "PLACE", value_parser = facility, help = say(t!("help-place-slots-place")))]
@@ -46,25 +46,25 @@ pub struct PlaceSlots {
     #[arg(long, value_parser = values::near_day, value_name = "YYYY-MM-DD",
         help = say(t!("help-place-slots-day")))]
     pub day: Option<LocalDate>,
-    /// Which days and hours suit.
+    /// The acceptable days and hours.
     #[command(flatten)]
     pub suiting: Suiting,
-    /// Which page.
+    /// Pagination options.
     #[command(flatten)]
     pub page: Page,
 }
 
-/// The facility of a place, and the place.
+/// Parses a place name, returning it with its facility's CLUES.
 fn facility(text: &str) -> Result<(Clues, String), values::ValueError> {
     let code = text.strip_prefix("facilities/").and_then(|rest| rest.split('/').next());
     let clues = values::clues(code.unwrap_or(text))?;
     Ok((clues, text.to_owned()))
 }
 
-/// Lists days with room, or the free slots of a day.
+/// Lists the days with free slots, or the free slots of one day.
 ///
 /// # Errors
-/// Why there is no list.
+/// Fails if a call fails.
 pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure> {
     let (clues, parent) = wanted.place.clone();
     let mut request = ListSlotsRequest {
@@ -82,7 +82,7 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
                 .transpose()
                 .map_err(|error| Failure::from(PeopleError::impossible(error.texts())))
         };
-        // Of today the server knows best what can still be booked.
+        // For today, let the server decide which slots can still be booked.
         let ahead = midnight(Some(day))?.filter(|begins| *begins > tables::now());
         request.earliest_time = ahead.and_then(stamp);
         request.latest_time = midnight(day.plus_days(1))?.and_then(stamp);
@@ -90,7 +90,7 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
     let page = asked!(context, read, CapacityServiceClient::list_slots, request)?;
     let days: Vec<_> = page.days.iter().map(tables::free_day).collect();
     let slots: Vec<_> = page.slots.iter().map(tables::slot).collect();
-    // Servers of the first release know slots alone.
+    // First-release servers return only slots, not days.
     match wanted.day.is_none() && slots.is_empty() {
         true => context.records(&tables::FREE_DAY, &days)?,
         false => context.records(&tables::SLOT, &slots)?,
@@ -107,7 +107,7 @@ pub async fn run(context: &Context, wanted: &PlaceSlots) -> Result<Exit, Failure
     Ok(if days.is_empty() && slots.is_empty() { Exit::NoCapacity } else { Exit::Done })
 }
 
-/// Names the next date with a free slot after the empty day of `request`. If there is none, names
+/// Prints the next date with a free slot after the empty day of `request`. If there is none, prints
 /// the first free date from now on.
 async fn tell_next_day(context: &Context, request: &ListSlotsRequest) -> Result<(), Failure> {
     let end = request.latest_time.and_then(|end| wire::time::moment("day", &end).ok());

@@ -1,5 +1,5 @@
-//! `cupo hold create`, `hold extend`, `booking create` and `booking transfer`: what takes places
-//! and answers with their numbers.
+//! The commands that take places and print the resulting grants: `cupo hold create`, `hold extend`,
+//! `booking create` and `booking transfer`.
 
 use super::instead;
 use crate::commands::booking::get::Booked;
@@ -24,7 +24,7 @@ use wire::v1::{
     Place, TransferBookingRequest, TransferSeriesRequest, place,
 };
 
-/// Where a place is to be taken, and for whom.
+/// The places to take and the patient they are for.
 #[derive(Clone, Debug, Args)]
 pub struct Taking {
     #[arg(required = true, value_name = "PLACE", help = say(t!("help-places-order-preference")))]
@@ -48,10 +48,10 @@ pub struct Taking {
     pub another: bool,
 }
 
-/// A hold to be created.
+/// Arguments of `cupo hold create`.
 #[derive(Clone, Debug, Args)]
 pub struct HoldCreate {
-    /// Where and for whom.
+    /// The places and the patient.
     #[command(flatten)]
     pub taking: Taking,
     #[arg(long, value_name = "N",
@@ -62,7 +62,7 @@ pub struct HoldCreate {
     pub ask_person: bool,
 }
 
-/// A hold and the number that proves it was granted.
+/// A hold and its fencing token.
 #[derive(Clone, Debug, Args)]
 pub struct Fenced {
     #[arg(value_parser = values::commitment, value_name = "HOLD",
@@ -73,20 +73,20 @@ pub struct Fenced {
     pub fencing: u64,
 }
 
-/// How long a hold may be kept.
+/// Returns the parser for a hold's duration, in seconds.
 pub(crate) fn hold_seconds() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(i64::from(HOLD_SECONDS_MIN)..=i64::from(HOLD_SECONDS_MAX))
 }
 
-/// How long a bed may wait for its patient.
+/// Returns the parser for how long a bed waits for its patient, in seconds.
 pub(crate) fn arrival_seconds() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(0..=i64::from(ARRIVAL_SECONDS_MAX))
 }
 
-/// A booking and where it is to go.
+/// Arguments of `cupo booking transfer`.
 #[derive(Clone, Debug, Args)]
 pub struct BookingPlaces {
-    /// Which.
+    /// The booking to move.
     #[command(flatten)]
     pub booking: Booked,
     #[arg(value_name = "PLACE",
@@ -100,10 +100,10 @@ pub struct BookingPlaces {
     pub following: bool,
 }
 
-/// Holds the first place that has room.
+/// Holds the first available place.
 ///
 /// # Errors
-/// Why none was held.
+/// Fails if the call fails or is rejected.
 pub async fn hold(context: &Context, wanted: &HoldCreate) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let request = CreateHoldRequest {
@@ -123,10 +123,10 @@ pub async fn hold(context: &Context, wanted: &HoldCreate) -> Result<Exit, Failur
     answered(context, answer, &wanted.taking.places).await
 }
 
-/// Books the first place that has room.
+/// Books the first available place.
 ///
 /// # Errors
-/// Why none was booked.
+/// Fails if the call fails or is rejected.
 pub async fn book(context: &Context, taking: &Taking) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let request = BookRequest {
@@ -144,10 +144,10 @@ pub async fn book(context: &Context, taking: &Taking) -> Result<Exit, Failure> {
     answered(context, answer, &taking.places).await
 }
 
-/// Moves a booking to the first place that has room.
+/// Moves a booking to the first available place.
 ///
 /// # Errors
-/// Why it was not moved.
+/// Fails if a call fails or is rejected.
 pub async fn transfer(context: &Context, to: &BookingPlaces) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let name = format!("bookings/{}", to.booking.booking);
@@ -180,10 +180,10 @@ pub async fn transfer(context: &Context, to: &BookingPlaces) -> Result<Exit, Fai
     answered(context, answer, &places).await
 }
 
-/// Keeps a hold longer; its fencing number changes.
+/// Extends a hold, which changes its fencing token.
 ///
 /// # Errors
-/// Why it is not kept.
+/// Fails if the call fails or is rejected.
 pub async fn extend(context: &Context, hold: &Fenced, seconds: u32) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let request = ExtendHoldRequest {
@@ -206,7 +206,7 @@ pub async fn extend(context: &Context, hold: &Fenced, seconds: u32) -> Result<Ex
     granted(context, answer).await
 }
 
-/// Prints what was taken of these places, or says where else there is room when all were taken.
+/// Prints the grants, or returns the error with alternatives if all places were taken.
 async fn answered(
     context: &Context,
     answer: Result<GrantResponse, ClientError>,
@@ -218,8 +218,8 @@ async fn answered(
     }
 }
 
-/// Prints what was taken. The answer names no time zone, so the commitments are asked for it;
-/// what was granted is told also when nobody says.
+/// Prints the grants. The response has no time zone, so it is read from the commitments; the grants
+/// are printed even if that read fails.
 async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, Failure> {
     let mut taken = Vec::new();
     for grant in &mut answer.grants {
@@ -243,7 +243,7 @@ async fn granted(context: &Context, mut answer: GrantResponse) -> Result<Exit, F
     Ok(Exit::Done)
 }
 
-/// Says what else the person has that is in the way, and how it is given up.
+/// Prints the patient's conflicting bookings and how to cancel them.
 pub(crate) async fn tell_in_the_way(context: &Context, names: &[String]) {
     for name in names {
         let other = context.commitment(name, None).await.unwrap_or_default();

@@ -29,7 +29,7 @@ use uuid::Uuid;
 use wire::v1;
 use wire::v1::referral_service_client::ReferralServiceClient;
 
-/// Referrals.
+/// Subcommands for referrals.
 #[derive(Debug, Subcommand)]
 pub enum Referral {
     #[command(about = say(t!("help-referral-request")))]
@@ -113,7 +113,7 @@ pub enum Referral {
         #[arg(value_parser = values::clues, value_name = "CLUES",
             help = say(t!("help-facility-clues-present")))]
         clues: Clues,
-        /// Which page.
+        /// Pagination options.
         #[command(flatten)]
         page: Page,
     },
@@ -125,16 +125,16 @@ pub enum Referral {
         #[arg(long, value_parser = values::clues, value_name = "CLUES",
             help = say(t!("help-clues-facility-refers")))]
         origin: Option<Clues>,
-        /// Which page.
+        /// Pagination options.
         #[command(flatten)]
         page: Page,
     },
 }
 
-/// A place that is asked for.
+/// Arguments of `cupo referral request`.
 #[derive(Clone, Debug, Args)]
 pub struct ReferralRequest {
-    /// What is needed.
+    /// The care need.
     #[command(flatten)]
     pub need: Needed,
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
@@ -153,7 +153,7 @@ pub struct ReferralRequest {
     pub findings: Option<PathBuf>,
 }
 
-/// Which referrals to list.
+/// Arguments of `cupo referral list`.
 #[derive(Clone, Debug, Args)]
 pub struct ReferralList {
     #[arg(long, value_parser = values::clues, value_name = "CLUES",
@@ -172,12 +172,12 @@ pub struct ReferralList {
     #[arg(long, value_name = "OC", value_parser = values::state,
         help = say(t!("help-only-state-two-letters")))]
     pub state: Option<String>,
-    /// Which page.
+    /// Pagination options.
     #[command(flatten)]
     pub page: Page,
 }
 
-/// What a facility says to an offer.
+/// A facility's answer to an offer.
 #[derive(Clone, Debug, Args)]
 pub struct OfferReply {
     #[arg(value_parser = values::referral, value_name = "REFERRAL",
@@ -196,10 +196,10 @@ pub struct OfferReply {
     pub overcapacity: Option<String>,
 }
 
-/// Answers a question about referrals.
+/// Runs `cupo referral`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if an input file is invalid, or a call fails or is rejected.
 pub async fn run(context: &Context, about: &Referral) -> Result<Exit, Failure> {
     let (author, request_id) = context.said();
     let policy_version = None;
@@ -267,7 +267,7 @@ pub async fn run(context: &Context, about: &Referral) -> Result<Exit, Failure> {
     tell(context, about, &answer).await
 }
 
-/// Says what became of a referral, and what else whoever asked should know.
+/// Prints the result of a referral change, with any related notices.
 async fn tell(
     context: &Context,
     about: &Referral,
@@ -290,7 +290,7 @@ async fn tell(
     Ok(Exit::Done)
 }
 
-/// What a file says was found.
+/// Reads the clinical findings from a file, if one is given.
 fn found(file: Option<&Path>) -> Result<Option<v1::Findings>, Failure> {
     let read = |file: &Path| {
         let text = files::text(file, findings::BYTES_MAX)?;
@@ -311,7 +311,8 @@ async fn suggest(context: &Context, file: &Path) -> Result<Exit, Failure> {
     Ok(Exit::Done)
 }
 
-/// People read below why a level was suggested; programs find it within the record.
+/// Prints the rules behind a suggested triage level, in table format only. Other formats include
+/// them in the record.
 fn reasons(context: &Context, suggestion: Option<&v1::Suggestion>) -> Result<(), Failure> {
     let rows = tables::triage_rules(suggestion, context.language);
     if context.format == Format::Table && !rows.is_empty() {
@@ -324,7 +325,7 @@ fn name(id: u64) -> String {
     format!("referrals/{id}")
 }
 
-/// The moment at which the clocks of the place that a referral has taken show a time.
+/// Resolves a time in the time zone of the referral's destination.
 async fn there(context: &Context, id: u64, time: Option<Time>) -> Result<Option<Moment>, Failure> {
     let time = match time {
         None => return Ok(None),
@@ -379,7 +380,8 @@ fn returning(id: u64, places: &[String], reason: Option<i32>) -> v1::ReturnRefer
     }
 }
 
-/// People read the offers and the candidates below; programs find them within the record.
+/// Prints a referral. In table format its offers and candidates follow; other formats include them
+/// in the record.
 async fn show(context: &Context, id: u64) -> Result<Exit, Failure> {
     let request = v1::GetReferralRequest { name: name(id), consistency: None };
     let answer = asked!(context, read, ReferralServiceClient::get_referral, request)?;

@@ -16,10 +16,11 @@ use wire::v1::catalogue_service_client::CatalogueServiceClient;
 use wire::v1::referral_service_client::ReferralServiceClient;
 use zeroize::Zeroizing;
 
-/// Writes a referral's sheet as a PDF, with what a note says: read before anything is asked.
+/// Writes a referral's transfer form as a PDF. The transfer note is read first, so that an invalid
+/// one fails before any call.
 ///
 /// # Errors
-/// Why it was not written.
+/// Fails if the note is invalid, a call fails, or the file cannot be written.
 pub async fn run(
     context: &Context,
     id: u64,
@@ -48,8 +49,8 @@ pub async fn run(
     Ok(Exit::Done)
 }
 
-/// The place the patient is sent to. Once they are to be returned, what the referral lives from is
-/// the visit at its origin.
+/// Fetches the booking at the destination. Returns `None` from the counter-referral stage on, when
+/// the referral's commitment is the visit at its origin.
 async fn booking(
     context: &Context,
     referral: &v1::Referral,
@@ -61,13 +62,13 @@ async fn booking(
     Ok(Some(context.commitment(&format!("bookings/{number}"), None).await?))
 }
 
-/// The service that accepted last; empty where none has.
+/// Returns the last service that accepted an offer, or an empty string.
 fn accepted(referral: &v1::Referral) -> &str {
     let yes = |offer: &&v1::Offer| offer.answer() == v1::OfferAnswer::Accepted;
     referral.offers.iter().rev().find(yes).map_or("", |offer| offer.service.as_str())
 }
 
-/// An establishment by its name; none without one.
+/// Fetches a facility with its institution's name. Returns `None` if the name has no CLUES.
 pub(crate) async fn party(context: &Context, name: &str) -> Result<Option<Party>, Failure> {
     let Ok(clues) = Clues::parse(wire::names::code(name)) else { return Ok(None) };
     let facility = context.facility(clues).await?;

@@ -13,7 +13,7 @@ use notifications::channels::{Channel, PERSON};
 use notifications::outbox::hash;
 use std::path::{Path, PathBuf, absolute};
 
-/// A channel as the command line names it.
+/// The arguments that select a channel.
 #[derive(Clone, Debug, Args)]
 pub struct Destination {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["webhook", "secret"],
@@ -41,7 +41,7 @@ impl Destination {
         hash(format!("{self:?} {modified:?}").as_bytes())
     }
 
-    /// The channel, once what is said of it is checked.
+    /// Validates the arguments and creates the channel.
     pub fn channel(&self, outbox: &Path) -> Result<Channel, Failure> {
         match self {
             Self { to: Some(file), .. } if absolute(file).ok() == absolute(outbox).ok() => {

@@ -36,7 +36,7 @@ use wire::v1::{
     TailEventsResponse,
 };
 
-/// Whom to remind, when, and by which way.
+/// Arguments of `cupo remind`.
 #[derive(Clone, Debug, Args)]
 pub struct Remind {
     #[arg(long, value_name = "FILE", help = say(t!("help-remind-outbox")))]
@@ -64,7 +64,7 @@ pub struct Remind {
 }
 
 sheet! {
-    /// What a round did.
+    /// The summary of a round.
     ROUND round_of(sent: usize, unsent: usize, outbox: &Outbox) {
         "sent" t!("column-round-sent") => Cell::Whole(sent as u64);
         "unsent" t!("column-round-unsent") => Cell::Whole(unsent as u64);
@@ -73,10 +73,11 @@ sheet! {
     }
 }
 
-/// Sends what is due, once or again and again. Once, it ends with 1 if something was not delivered.
+/// Sends the reminders that are due, once or periodically. A single run exits with 1 if any was not
+/// delivered.
 ///
 /// # Errors
-/// What does not pass by waiting.
+/// When running periodically, fails only on errors that are not retryable.
 pub fn run(common: &Common, wanted: &Remind) -> Result<Exit, Failure> {
     let mut settings = wanted.destination.settings();
     let mut channel = wanted.destination.channel(&wanted.outbox)?;
@@ -90,7 +91,7 @@ pub fn run(common: &Common, wanted: &Remind) -> Result<Exit, Failure> {
             (channel, settings) = (renewed, current);
         }
         outbox.use_channel(settings);
-        // Each round begins anew: its login may have been renewed meanwhile.
+        // Use a new session for each round, because the credentials may have been renewed.
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let done = runtime.block_on(run_round(common, wanted, &channel, &mut outbox));
         drop(runtime);

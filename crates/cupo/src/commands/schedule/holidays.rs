@@ -1,4 +1,4 @@
-//! `cupo schedule holidays` and `recompute`, and why a day has no slots.
+//! `cupo schedule holidays` and `recompute`, and the explanation of why a day has no slots.
 
 use super::hours::{self, Care, Services};
 use crate::commands::{Context, Failure};
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use wire::v1;
 use wire::v1::catalogue_service_client::CatalogueServiceClient;
 
-/// The clocks and holidays by which hours become slots.
+/// Subcommands for the holidays and time zones used to generate slots.
 #[derive(Debug, Subcommand)]
 pub enum Calendar {
     #[command(about = say(t!("help-schedule-calendar-holidays")))]
@@ -43,16 +43,16 @@ pub enum Calendar {
         #[arg(long, value_parser = choices::institution, value_name = "IMS",
             conflicts_with = "clues", help = say(t!("help-only-institution-imb")))]
         institution: Option<String>,
-        /// How.
+        /// How to treat existing bookings.
         #[command(flatten)]
         care: Care,
     },
 }
 
-/// Shows or replaces holidays, or computes slots again.
+/// Shows or replaces holidays, or recomputes slots.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the file is invalid, or a call fails or is rejected.
 pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
     match about {
         Calendar::Holidays { institution, file, clear } => {
@@ -79,7 +79,8 @@ pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
             let last = answers.iter().map(|answer| answer.revision).max();
             let mut rows = Vec::new();
             for one in answers.iter().flat_map(|answer| &answer.affected) {
-                // A side of a teleconsultation may have come back with a later service.
+                // Recomputing a later service may have restored this teleconsultation participant's
+                // slot.
                 if let Some(side) = one.booking.as_ref().filter(|it| it.joint_count > 1)
                     && !care.preview
                     && one.same_clock_time.is_none()
@@ -109,8 +110,8 @@ fn read_holidays(context: &Context, file: &Path) -> Result<Vec<v1::Holiday>, Fai
         .with_warnings(|warnings| holidays::read(&bytes, &name.to_string_lossy(), warnings))?)
 }
 
-/// Says what the hours of a service have against a day, if anything: it is told beside an answer,
-/// so nothing is said where they cannot be read.
+/// Prints why a service's schedule has no slots on a day, if it gives a reason. This is only a
+/// hint, so errors are ignored.
 pub(crate) async fn tell_of_day(context: &Context, clues: Clues, service: &str, day: LocalDate) {
     let of = Services { clues, service: Some(service.to_owned()) };
     let hours = of.hours(context).await.ok().and_then(|mut all| all.pop());
@@ -136,7 +137,7 @@ fn against(hours: &v1::Schedule, day: &str) -> Option<Texts<String>> {
     }
 }
 
-/// An institution; where there is none of this code, it says which there are.
+/// Fetches an institution by code. If there is none, prints the existing codes.
 async fn known(context: &Context, code: &str) -> Result<Option<v1::Institution>, Failure> {
     let want = Some(v1::consistency::Want::Linearizable(true));
     let (page_size, consistency) = (PAGE_SIZE_MAX, Some(v1::Consistency { want }));
@@ -176,7 +177,7 @@ async fn rest_days(
     context.changed(&name, answer.revision)
 }
 
-/// The open facilities of an institution, or of all.
+/// Lists the open facilities of an institution, or of all institutions.
 async fn facilities(context: &Context, institution_code: String) -> Result<Vec<Clues>, Failure> {
     let page_size = PAGE_SIZE_MAX;
     let mut request =

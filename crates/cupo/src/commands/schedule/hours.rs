@@ -1,4 +1,4 @@
-//! `cupo schedule publish`, `show` and `except`: a clinic says its hours once.
+//! `cupo schedule publish`, `show` and `except`: a service's recurring schedule.
 
 use super::file;
 use super::quotas::Quotas;
@@ -20,14 +20,14 @@ use uuid::Uuid;
 use wire::v1;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 
-/// The hours from which slots are made.
+/// Subcommands for the recurring schedule that generates slots.
 #[derive(Debug, Subcommand)]
 pub enum Standing {
     #[command(about = say(t!("help-schedule-standing-publish")))]
     Publish(Box<Publish>),
     #[command(about = say(t!("help-schedule-standing-show")))]
     Show {
-        /// Whose.
+        /// The facility and service.
         #[command(flatten)]
         of: Services,
         #[arg(long,
@@ -41,7 +41,7 @@ pub enum Standing {
     Except(Except),
 }
 
-/// One service of a facility, or all that have hours.
+/// Selects one service of a facility, or all that have a schedule.
 #[derive(Debug, Args)]
 pub struct Services {
     #[arg(value_parser = values::clues, value_name = "CLUES",
@@ -52,7 +52,7 @@ pub struct Services {
     pub(crate) service: Option<String>,
 }
 
-/// What is to happen to those who are booked.
+/// Options for changes that affect existing bookings.
 #[derive(Clone, Copy, Debug, Args)]
 pub struct Care {
     #[arg(long,
@@ -63,7 +63,7 @@ pub struct Care {
     pub(crate) strand: bool,
 }
 
-/// One shift, or a table of them.
+/// Arguments of `cupo schedule publish`: one shift, or a table of shifts.
 #[derive(Debug, Args)]
 pub struct Publish {
     #[arg(value_parser = values::clues, value_name = "CLUES", required_unless_present = "file",
@@ -140,7 +140,7 @@ pub struct Publish {
     care: Care,
 }
 
-/// A closure or an extra session.
+/// Arguments of `cupo schedule except`: a closure or an extra session.
 #[derive(Debug, Args)]
 pub struct Except {
     #[command(flatten)]
@@ -174,13 +174,13 @@ pub struct Except {
     care: Care,
 }
 
-/// A message takes 0 for "not said", so nobody may say it.
+/// Returns a parser that rejects 0, which means "unset" in API messages.
 fn positive() -> RangedI64ValueParser<u32> {
     RangedI64ValueParser::new().range(1..=i64::from(calendar::DAY_MINUTES))
 }
 
-/// Asks for one change for each service, each under an identity that follows from the command's.
-/// Several are all tried first, so that a mistake in one changes none.
+/// Sends one request per service, each with a request ID derived from the command's. Multiple
+/// requests are all previewed first, so that an error in one changes none.
 macro_rules! each {
     ($context:ident, $call:ident, $care:expr, $requests:expr) => {{
         let (requests, care): (Vec<_>, Care) = ($requests.collect(), $care);
@@ -206,7 +206,7 @@ macro_rules! each {
     }};
 }
 
-/// Computes the slots of these services again.
+/// Recomputes the slots of these services.
 pub(crate) async fn recompute(
     context: &Context,
     services: Vec<String>,
@@ -216,10 +216,10 @@ pub(crate) async fn recompute(
     Ok(each!(context, recompute_schedule, care, services.into_iter().map(request)))
 }
 
-/// Shows or changes hours.
+/// Shows or changes schedules.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the input is invalid, or a call fails or is rejected.
 pub async fn run(context: &Context, about: &Standing) -> Result<Exit, Failure> {
     match about {
         Standing::Show { of, no_shows: true, .. } => {
@@ -303,7 +303,7 @@ fn changed(
     Ok(())
 }
 
-/// Says at which of several services it stopped, and what was changed before.
+/// Reports the service at which a multi-service change failed, and the changes already made.
 fn stopped(
     context: &Context,
     service: &str,
@@ -332,7 +332,8 @@ impl Services {
         Ok(found)
     }
 
-    /// The one that is named; else all that have hours, or shifts of this practitioner.
+    /// Returns the selected service, or else all services with a schedule, filtered by practitioner
+    /// if one is given.
     pub(crate) async fn names(
         &self,
         context: &Context,
@@ -390,7 +391,7 @@ impl Except {
     }
 }
 
-/// A day as messages have it: empty for none.
+/// Formats an optional date for an API message; empty for `None`.
 pub(crate) fn date(day: Option<LocalDate>) -> String {
     day.map(|day| day.to_string()).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! `cupo schedule close` and `open`: slots out of use and back into it, by the clinic's own clock.
+//! `cupo schedule close` and `open`: blocks and unblocks slots, in the facility's local time.
 
 pub(crate) mod file;
 pub(crate) mod holidays;
@@ -23,18 +23,18 @@ use wire::time::timestamp;
 use wire::v1::capacity_service_client::CapacityServiceClient;
 use wire::v1::{BlockSlotsRequest, ErrorReason, SlotWindow};
 
-/// The hours of a service with appointments.
+/// Subcommands for the schedule of an appointment service.
 #[derive(Debug, Subcommand)]
 pub enum Schedule {
-    /// The hours from which slots are made.
+    /// Subcommands for the recurring schedule that generates slots.
     #[command(flatten)]
     Standing(Standing),
-    /// The clocks and holidays by which they are.
+    /// Subcommands for time zones and public holidays.
     #[command(flatten)]
     Calendar(Calendar),
     #[command(about = say(t!("help-schedule-close")))]
     Close {
-        /// When.
+        /// The service and the time window.
         #[command(flatten)]
         hours: Hours,
         #[arg(long, help = say(t!("help-schedule-close-preview")))]
@@ -44,7 +44,7 @@ pub enum Schedule {
     Open(Hours),
 }
 
-/// Some hours of a service, as the clocks of its facility show them.
+/// A time window of a service, in its facility's local time.
 #[derive(Clone, Debug, Args)]
 pub struct Hours {
     #[arg(value_parser = values::clues, value_name = "CLUES",
@@ -63,10 +63,10 @@ pub struct Hours {
     pub to: Option<Until>,
 }
 
-/// Closes or opens hours.
+/// Runs `cupo schedule`.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if a call fails or is rejected.
 pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
     let (hours, blocked, preview) = match about {
         Schedule::Standing(about) => return hours::run(context, about).await,
@@ -110,7 +110,7 @@ pub async fn run(context: &Context, about: &Schedule) -> Result<Exit, Failure> {
 }
 
 impl Hours {
-    /// From when until when; none on a day that no clock knows.
+    /// Returns the start and end of the window, or `None` if the zone or date is invalid.
     fn moments(&self, zone: &str) -> Option<(Moment, Moment)> {
         let zone = Zone::parse(zone).ok()?;
         let midnight = LocalTime::new(0, 0, 0).ok()?;
@@ -123,7 +123,7 @@ impl Hours {
     }
 }
 
-/// The hour at which something ends; none for 24:00, which no clock shows.
+/// An end time of day. `None` stands for 24:00.
 #[derive(Clone, Copy, Debug)]
 pub struct Until(Option<LocalTime>);
 

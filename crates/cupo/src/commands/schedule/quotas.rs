@@ -1,11 +1,11 @@
-//! The options of `cupo schedule publish` that say for whom slots are kept.
+//! The slot quota options of `cupo schedule publish`.
 
 use clap::Args;
 use i18n::say;
 use i18n::t;
 use wire::v1;
 
-/// Slots of each session, in this order from its beginning on.
+/// The number of slots per session reserved for each use, allocated in this order from its start.
 #[derive(Debug, Args)]
 #[group(multiple = true, conflicts_with = "file")]
 pub struct Quotas {
@@ -27,7 +27,7 @@ pub struct Quotas {
 }
 
 impl Quotas {
-    /// As messages have them.
+    /// Converts to the API message.
     pub fn message(&self) -> v1::Quotas {
         v1::Quotas {
             walk_in: self.walk_in.unwrap_or_default(),

@@ -1,4 +1,4 @@
-//! `cupo calendar`: addresses at which telephones subscribe to appointments.
+//! `cupo calendar`: URLs for subscribing to appointments from a calendar app.
 
 use crate::commands::booking::keep::bytes;
 use crate::commands::{Context, Failure};
@@ -13,7 +13,7 @@ use uuid::Uuid;
 use wire::v1::access_service_client::AccessServiceClient;
 use wire::v1::{EndCalendarRequest, ShareCalendarRequest, ShareCalendarResponse};
 
-/// The address of a calendar.
+/// Subcommands for calendar subscription URLs.
 #[derive(Debug, Subcommand)]
 pub enum Calendar {
     #[command(about = say(t!("help-subscription-calendar-share")))]
@@ -22,7 +22,7 @@ pub enum Calendar {
     End(Owner),
 }
 
-/// Whose calendar.
+/// The service or person whose calendar it is.
 #[derive(Debug, Args)]
 pub struct Owner {
     #[arg(value_name = "SERVICE", conflicts_with = "person",
@@ -34,17 +34,17 @@ pub struct Owner {
 }
 
 sheet! {
-    /// Where a calendar is.
+    /// The path of a shared calendar.
     SHARED shared(answer: &ShareCalendarResponse) {
         "path" t!("column-shared-path") => Cell::text(&answer.path);
         "revision" t!("column-shared-revision") => Cell::Number(answer.revision);
     }
 }
 
-/// Makes an address, or ends it.
+/// Creates or revokes a calendar URL.
 ///
 /// # Errors
-/// Why it was not done.
+/// Fails if the call fails or is rejected.
 pub async fn run(context: &Context, about: &Calendar) -> Result<Exit, Failure> {
     let (Calendar::Share(of) | Calendar::End(of)) = about;
     let (service, person) = (of.service.clone().unwrap_or_default(), bytes(of.person));

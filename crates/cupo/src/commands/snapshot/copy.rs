@@ -1,4 +1,4 @@
-//! A checkpoint in a directory of its own, apart from any node.
+//! Backups: checkpoints stored in their own directory, separate from any node.
 
 use crate::commands::{Context, Failure};
 use crate::limits::CHUNK_MESSAGE_BYTES_MAX;
@@ -21,34 +21,34 @@ use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::copy_snapshot_response::Part;
 use wire::v1::{CopySnapshotRequest, VerifySnapshotResponse};
 
-/// Why a directory has no copy.
+/// An error in reading or writing a backup.
 #[derive(Debug, thiserror::Error)]
 pub enum CopyError {
     /// The directory cannot be used.
     #[error("{directory}: {reason}")]
     Directory {
-        /// Which.
+        /// The directory's path.
         directory: String,
-        /// What stands against it.
+        /// The cause.
         reason: String,
     },
-    /// What is in it is not what was written.
+    /// The backup is corrupt.
     #[error("{directory}: {damage}")]
     Damaged {
-        /// Which.
+        /// The directory's path.
         directory: String,
-        /// What is damaged, and where.
+        /// The description and location of the corruption.
         damage: String,
     },
-    /// There is nothing in it.
+    /// The directory has no backup.
     #[error("there is no copy in {directory}")]
     Nothing {
-        /// Which.
+        /// The directory's path.
         directory: String,
     },
 }
 
-/// A directory that is this process's alone, with the copies that it holds.
+/// A backup directory that this process has locked.
 pub(crate) struct Destination {
     shown: String,
     checkpoints: Checkpoints,
@@ -56,10 +56,10 @@ pub(crate) struct Destination {
 }
 
 impl Destination {
-    /// Opens a directory, which is made where there is none.
+    /// Opens a backup directory, creating it if needed.
     ///
     /// # Errors
-    /// It cannot be used, or a copy in it is damaged.
+    /// Fails if it cannot be used or contains a corrupt backup.
     pub fn open(directory: &Path) -> Result<Self, CopyError> {
         std::fs::create_dir_all(directory).map_err(|error| unusable(directory, &error))?;
         Self::of(directory)
@@ -75,8 +75,8 @@ impl Destination {
         Ok(Self { shown, checkpoints, _lock: lock })
     }
 
-    /// Reads a copy as a whole, since what a former one had was not written again; then takes
-    /// away all but it and the one before.
+    /// Reads back every chunk of a backup, since chunks shared with an earlier one were not
+    /// rewritten. Then deletes all backups but this one and the previous one.
     fn settle(&mut self, copy: &Checkpoint) -> Result<(), StoreError> {
         let reader = self.checkpoints.reader();
         for chunk in &copy.chunks {
@@ -87,12 +87,12 @@ impl Destination {
     }
 }
 
-/// Copies a server's newest checkpoint. What a former copy has already is not written again; the
-/// former one stays until this one is whole, and after it.
+/// Backs up a server's newest checkpoint incrementally: chunks that an earlier backup has are not
+/// rewritten. The previous backup is retained.
 ///
 /// # Errors
-/// The server gives none, or none for there, or the directory cannot be used, or the copy in it is
-/// not sound.
+/// Fails if the server has no checkpoint or denies it for this jurisdiction, the directory cannot
+/// be used, or the backup is corrupt.
 pub(crate) async fn take(
     context: &Context,
     address: &str,
@@ -133,10 +133,10 @@ pub(crate) async fn take(
     }
 }
 
-/// Reads a copy as a whole, and builds the state from it.
+/// Verifies a backup by reading all of it and rebuilding the state.
 ///
 /// # Errors
-/// There is none, or the directory cannot be used.
+/// Fails if there is no backup or the directory cannot be used.
 pub(crate) fn look(directory: &Path) -> Result<VerifySnapshotResponse, CopyError> {
     let nothing = || CopyError::Nothing { directory: directory.display().to_string() };
     if !directory.join(COPY).exists() {
@@ -159,7 +159,7 @@ fn unusable(directory: &Path, error: &dyn std::error::Error) -> CopyError {
     CopyError::Directory { directory: directory.display().to_string(), reason: error.to_string() }
 }
 
-/// Why the store in a directory did not do it.
+/// Converts a storage error to a backup error.
 fn broken(directory: &str, error: &StoreError) -> CopyError {
     let directory = directory.to_owned();
     match error {

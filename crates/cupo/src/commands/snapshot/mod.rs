@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 use wire::v1::cluster_service_client::ClusterServiceClient;
 use wire::v1::{ErrorReason, SaveSnapshotRequest, VerifySnapshotRequest, VerifySnapshotResponse};
 
-/// Copies of the state, at every server that `--cluster` names.
+/// Subcommands for backups, which act on every server in `--cluster`.
 #[derive(Clone, Debug, Subcommand)]
 pub enum Snapshot {
     #[command(about = say(t!("help-snapshot-save")))]
@@ -42,11 +42,11 @@ pub enum Snapshot {
     Restore(SnapshotRestore),
 }
 
-/// Writes checkpoints, or verifies the state: at every server, each on its own. It is done when
-/// every one has done it.
+/// Writes checkpoints or verifies the state, on each server independently. Succeeds only if all of
+/// them do.
 ///
 /// # Errors
-/// The copy's, or stdout's.
+/// Fails if the backup directory cannot be used or writing to stdout fails.
 pub async fn run(context: &Context, wanted: Snapshot) -> Result<Exit, Failure> {
     let well = match wanted {
         Snapshot::Restore(from) => return restore::run(context, &from).await,
@@ -62,7 +62,7 @@ async fn save(
     to: Option<&Path>,
     jurisdiction: Jurisdiction,
 ) -> Result<bool, Failure> {
-    // What cannot take a copy is said before every server writes its whole state.
+    // Check the destination before every server writes its whole state.
     let to = to.map(Destination::open).transpose()?;
     let save = SaveSnapshotRequest {};
     let answers = context.session.ask_all(call!(ClusterServiceClient::save_snapshot, save)).await;
@@ -83,7 +83,8 @@ async fn verify(context: &Context) -> Result<bool, Failure> {
     let request = VerifySnapshotRequest {};
     let look = call!(ClusterServiceClient::verify_snapshot, request);
     let mut answers = context.session.ask_all(look).await;
-    // A journal of years takes longer to read than a call may wait: who still reads is asked again.
+    // Reading years of journal takes longer than a call's timeout, so poll the servers that are
+    // still verifying.
     if answers.iter().any(reads_on) {
         Notice::Verifying.tell(context.language);
     }
@@ -110,17 +111,17 @@ fn verify_copy(context: &Context, directory: &Path) -> Result<bool, Failure> {
     Ok(sound(&found))
 }
 
-/// Whether a server has not read everything yet.
+/// Returns whether a server is still verifying.
 fn reads_on<T>((_, answer): &(String, Result<T, ClientError>)) -> bool {
     answer.as_ref().is_err_and(|error| error.reason() == Some(ErrorReason::Verifying))
 }
 
-/// Whether what a server holds is what was agreed and written.
+/// Returns whether a server's digests match and it found no corruption.
 fn sound(found: &VerifySnapshotResponse) -> bool {
     found.equal && found.damage.is_empty()
 }
 
-/// What keeps a server from doing it, in the language of the process.
+/// Describes a server's error in the process's language; empty on success.
 fn problem<T>(context: &Context, answer: &Result<T, ClientError>) -> String {
     let heard = |error: &ClientError| error.heard().into_language(context.language);
     answer.as_ref().err().map(heard).unwrap_or_default()

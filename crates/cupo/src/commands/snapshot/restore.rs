@@ -1,4 +1,4 @@
-//! `cupo snapshot restore`: a lost cluster goes on as another incarnation, from what is left.
+//! `cupo snapshot restore`: restores a lost cluster from its remaining data, as a new incarnation.
 
 use crate::commands::options::named;
 use crate::commands::server::NodeFiles;
@@ -18,10 +18,10 @@ use output::sheet;
 use output::tables;
 use std::path::PathBuf;
 
-/// What a lost cluster is founded anew from, and with which node.
+/// Arguments of `cupo snapshot restore`.
 #[derive(Clone, Debug, Args)]
 pub struct SnapshotRestore {
-    /// The node that it begins with.
+    /// The first node of the restored cluster.
     #[command(flatten)]
     pub files: NodeFiles,
     #[arg(long, required = true, value_name = "DIRECTORY",
@@ -39,7 +39,7 @@ pub struct SnapshotRestore {
 }
 
 sheet! {
-    /// What a restoration comes to.
+    /// The outcome of a restore.
     RESTORED outcome(read: &Configuration, restored: &Restored, done: bool) {
         let Restored { found, first_number, .. } = restored;
         let lost = found.lost_commitments.iter().map(|id| Cell::Number(id.0)).collect::<Vec<_>>();
@@ -66,29 +66,29 @@ sheet! {
     }
 }
 
-/// Why a cluster is not restored although it could be.
+/// A reason for rejecting a restore that would otherwise be possible.
 #[derive(Debug, thiserror::Error)]
 pub enum RestoreRefusal {
-    /// A majority still answers.
+    /// The cluster still has a quorum.
     #[error("{address} says that node {leader} leads")]
     Alive {
-        /// Who says so.
+        /// The address of the server that responded.
         address: String,
-        /// Who leads.
+        /// The leader's node ID.
         leader: u64,
     },
-    /// Nobody has said that the loss is known.
+    /// The operator has not accepted the possible data loss.
     #[error("what the cluster acknowledged after {until} may be missing")]
     LossNotAccepted {
-        /// Up to when everything is there.
+        /// The time up to which the data is complete.
         until: String,
     },
 }
 
-/// Says what a restoration comes to, and carries it out where the loss is accepted.
+/// Prints the outcome of a restore, and performs it if the loss is accepted.
 ///
 /// # Errors
-/// A cluster still answers, nothing can be restored, or the loss is not accepted.
+/// Fails if the cluster still responds, nothing can be restored, or the loss is not accepted.
 pub async fn run(context: &Context, wanted: &SnapshotRestore) -> Result<Exit, Failure> {
     let read = config::read(&wanted.files)?;
     nobody_leads(context, &read).await?;
@@ -114,7 +114,7 @@ pub async fn run(context: &Context, wanted: &SnapshotRestore) -> Result<Exit, Fa
     Ok(Exit::Done)
 }
 
-/// Two incarnations that serve at once would give the same beds twice.
+/// Fails if the old cluster still has a leader: two live incarnations would double-book beds.
 async fn nobody_leads(context: &Context, read: &Configuration) -> Result<(), Failure> {
     let members = read.cluster.members.iter().map(|member| member.address.to_string());
     let members: Vec<String> = members.collect();

@@ -1,4 +1,4 @@
-//! Why somebody may not ask: who they are, and whose it is.
+//! Authentication and authorisation errors.
 
 use super::words::words;
 use super::{Code, Duration, Exit, Reason, first, rows};

@@ -1,4 +1,4 @@
-//! The ledger's bounds in words, with their numbers, by the names that metadata give them.
+//! Descriptions of the ledger's limits, keyed by their names in error metadata.
 
 use super::words::words;
 use i18n::t;

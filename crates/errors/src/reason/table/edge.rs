@@ -1,5 +1,5 @@
-//! Why a request is refused whatever it asks for: its identity, its time, its form, and the state
-//! of the node that was asked.
+//! Errors that can affect any request: its ID, deadline or format, or the state of the node that
+//! received it.
 
 use super::{Code, Duration, Exit, Reason, first, rows};
 use i18n::t;

@@ -1,4 +1,4 @@
-//! The table: a row for each reason, by subject.
+//! The catalogue's entries, grouped by subject.
 
 mod access;
 mod bounds;
@@ -37,12 +37,12 @@ const fn first(lengths: &[Duration]) -> Option<Duration> {
     if let [length, ..] = lengths { Some(*length) } else { None }
 }
 
-/// Every reason.
+/// Returns all reasons.
 pub fn all() -> impl Iterator<Item = &'static Reason> {
     [edge::ROWS, places::ROWS, people::ROWS, access::ROWS].into_iter().flatten()
 }
 
-/// What a value under a key is called in a sentence.
+/// Returns the localised phrase for a metadata key and value.
 pub fn word(key: &str, value: &str) -> Option<Message> {
     let all = [words::WORDS, bounds::WORDS, access::WORDS, problems::WORDS].into_iter().flatten();
     let mut known = all.filter(|(of, said, _)| (*of, *said) == (key, value));

@@ -1,4 +1,4 @@
-//! Why the cluster refuses something about people, permissions and referrals.
+//! Errors about people, legal bases and referrals.
 
 use super::{Code, Exit, Reason, first, rows};
 use i18n::t;

@@ -1,4 +1,4 @@
-//! Why the cluster refuses something about the catalogue, reports, agendas, holds and bookings.
+//! Errors about the catalogue, bed reports, agendas, holds and bookings.
 
 use super::{Code, Exit, Reason, first, rows};
 use i18n::t;

@@ -1,4 +1,5 @@
-//! What is wrong with a file that somebody gives, by name. `{keys}` stand for what is told with it.
+//! Messages for problems in user-supplied files, by name. `{keys}` are replaced with the problem's
+//! details.
 
 use super::words::words;
 use i18n::t;

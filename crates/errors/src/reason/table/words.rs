@@ -1,14 +1,14 @@
-//! What values of metadata are called in a sentence. A value without a word is written as it is.
+//! Localised phrases for metadata values. A value without a phrase is shown unchanged.
 
 use i18n::{Message, t};
 
-/// One value under one key, in words.
+/// A metadata key, a value, and the localised phrase for them.
 pub type Word = (&'static str, &'static str, Message);
 
 /// Makes words: `"key" "value": message;`.
 macro_rules! words {
     ($($key:literal $value:literal: $message:expr;)*) => {
-        /// The words of this file.
+        /// The phrases defined in this file.
         pub const WORDS: &[crate::reason::table::words::Word] =
             &[$(($key, $value, $message)),*];
     };

@@ -1,27 +1,27 @@
-//! What a call touches, and whether that is its caller's.
+//! Ownership checks: whether the resources that a call accesses belong to its caller.
 //!
-//! | touched | a citizen | a facility | a desk |
+//! | resource | a citizen | a facility | a desk |
 //! |---|---|---|---|
-//! | beds, hours, lists of a facility | never | at their own | at their own |
-//! | a place that is taken | any | at their own | any |
-//! | more than there is room for | never | with a reason | the same; a slot at their own |
+//! | a facility's beds, schedules and lists | never | own facility | own facility |
+//! | a place to hold or book | any | own facility | any |
+//! | overcapacity | never | with a reason | the same; slots only at own facility |
 //! | a triage level | never | any | any |
-//! | for whom | for themself | anybody | anybody |
-//! | record, credential | their own record | of covered people | the same |
-//! | identifiers | never | the same, or an admitted unidentified patient or newborn | the same |
-//! | a death | never | of covered people, or of a patient who has arrived | the same |
-//! | who acts for somebody | as one of the two | of covered people | the same |
-//! | an institution's feed | never | their own, if the policy lists the login | the same |
-//! | a booking, referral or consent | their own | at their own, or theirs | the same |
+//! | the patient | self | any | any |
+//! | record, credential | own record | covered people | the same |
+//! | identifiers | never | covered people, or an admitted unidentified patient or newborn | the same |
+//! | a death | never | covered people, or a patient who has arrived | the same |
+//! | a representation | as either party | covered people | the same |
+//! | an institution's feed | never | own institution, if the policy lists the login | the same |
+//! | a booking, referral or consent | own | at own facility, or created by the caller | the same |
 //!
-//! Staff *cover* the people of their institution, and people whom no institution covers. Anybody
-//! who knows a CURP can claim that its owner is at the counter, so the claim gives access only to a
+//! Staff *cover* the people of their institution, and people that no institution covers. Anyone who
+//! knows a CURP can claim that its owner is at the counter, so the claim gives access only to a
 //! covered person, or together with the person's signed credential.
 //!
-//! A login with an institution and no facility works for all facilities of that institution.
-//! Operators and auditors work for the whole country: an institution in their login only says whose
-//! list they feed and on whose behalf they look. A citizen whose account nobody has verified has
-//! only what they booked with it: the CURP may be somebody else's.
+//! A login with an institution and no facility acts for all facilities of that institution.
+//! Operators and auditors act for the whole country: an institution in their login only determines
+//! which feed they supply and on whose behalf they read. A citizen with an unverified account can
+//! access only what they booked with it, because the CURP may belong to another person.
 
 use crate::admission::{Proof, Who};
 use crate::errors::Complaint;
@@ -35,52 +35,52 @@ use wire::convert::referral_message;
 use wire::names;
 use wire::v1::ErrorReason;
 
-/// Something that a call touches.
+/// A resource that a call accesses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Touched {
-    /// What is a facility's own.
+    /// A facility's own data.
     Facility(FacilityId),
-    /// A place of a facility that somebody takes.
+    /// A place at this facility that the caller holds or books.
     Place(FacilityId),
-    /// More than there is room for.
+    /// Booking beyond capacity.
     Overcapacity,
     /// A triage level, which can make a booking an emergency.
     Triage,
-    /// For whom something is asked.
+    /// The patient of a request.
     Patient(PersonId),
-    /// What is kept of somebody.
+    /// A person's record.
     Record(PersonId),
-    /// The identifiers that lead to a person.
+    /// A person's identifiers.
     Identity(PersonId),
-    /// Whether a person has died.
+    /// A person's death record.
     Death(PersonId),
-    /// That the second acts for the first.
+    /// The second person's representation of the first.
     Representation(PersonId, PersonId),
     /// An institution's affiliation feed.
     Feed(InstitutionCode),
     /// A booking, a referral or a consent.
     Care(Care),
-    /// Somebody's login.
+    /// A user's credentials.
     Login(Author),
-    /// What names everybody.
+    /// Data about all people, such as an export.
     Everybody,
 }
 
-/// Whose a booking or a referral is.
+/// The parties to a booking, referral or consent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Care {
     /// The patient.
     pub person: Option<PersonId>,
-    /// Who arranged it.
+    /// The author who created it.
     pub author: Option<Author>,
-    /// The facilities that see to it.
+    /// The facilities involved.
     pub at: Vec<FacilityId>,
-    /// Whether a citizen asked for the referral. The desks that cover them handle it.
+    /// Whether a citizen requested the referral. The desks that cover the citizen handle it.
     pub asked_by_patient: bool,
 }
 
 impl Care {
-    /// A booking, as those who may change it see it.
+    /// Returns the parties that may change a booking.
     pub fn booking(view: &View, known: &Commitment) -> Self {
         let referral = known.referral().and_then(|id| view.referral(id));
         let at = view.service_of(known.place).map(|(_, service)| service.facility);
@@ -92,7 +92,7 @@ impl Care {
         }
     }
 
-    /// A referral, as those who may change it see it.
+    /// Returns the parties that may change a referral.
     pub fn referral(view: &View, known: &Referral) -> Self {
         let at = known.origin.into_iter().chain(referral_message::receiver(view, known));
         Self {
@@ -103,7 +103,7 @@ impl Care {
         }
     }
 
-    /// A consent, which concerns the caller who recorded it and their facility.
+    /// Returns the parties to a consent, including the caller who recorded it and their facility.
     pub fn consent(consent: &Consent) -> Self {
         let attestation = consent.attestation.0;
         let witness = consent.witness.map(|principal| Author { principal, role: Role::Desk });
@@ -115,7 +115,8 @@ impl Care {
         }
     }
 
-    /// What has ended and is known from its events alone: whoever began it arranged it.
+    /// Returns the parties to an ended record from its events. The first author counts as its
+    /// creator.
     pub fn told(events: &[Event]) -> Self {
         Self {
             person: events.iter().find_map(|event| event.happening.person()),
@@ -125,7 +126,8 @@ impl Care {
         }
     }
 
-    /// The same for those who only look: whoever is asked for a place looks for whom.
+    /// Adds the parties that may only read: the referral's origin and the facilities with an open
+    /// offer.
     pub fn shown(mut self, view: &View, known: Option<&Referral>) -> Self {
         let Some(known) = known else { return self };
         let asked = known.open_offers().filter_map(|offer| view.service(offer.service));
@@ -154,14 +156,15 @@ fn may_feed(view: &View, author: Author) -> Result<(), Complaint> {
     Err(Complaint::with(ErrorReason::FeedNotPermitted, &[("login", &author)]))
 }
 
-/// That somebody would do what is for these roles.
+/// Returns the error for an action reserved for other roles.
 fn for_others(mine: Author, roles: &str) -> Complaint {
     let facts: [(&str, &dyn Display); 2] = [("login", &mine), ("roles", &roles)];
     Complaint::with(ErrorReason::OtherRole, &facts)
 }
 
 impl Who {
-    /// Refuses a caller, by their proven role, what is not theirs.
+    /// Rejects access to a resource that the caller does not own, according to their authenticated
+    /// role.
     pub fn judge(&self, view: &View, touched: &Touched) -> Result<(), Complaint> {
         let Some(author) = self.author else { return Self::stranger(touched) };
         if let Touched::Login(whose) = touched {
@@ -177,7 +180,7 @@ impl Who {
         }
     }
 
-    /// Whoever has no login looks for places, and for nobody's.
+    /// An anonymous caller may only search for places, without naming a patient.
     fn stranger(touched: &Touched) -> Result<(), Complaint> {
         match touched {
             Touched::Place(_) => Ok(()),
@@ -203,7 +206,7 @@ impl Who {
             Touched::Representation(one, other) => {
                 self.is_for(view, *one) || self.is_for(view, *other)
             }
-            // Without a name it is whose who took it.
+            // A booking without a patient belongs to its author.
             Touched::Care(Care { person: None, author: taken, .. }) => {
                 taken.is_some_and(|theirs| theirs == author)
             }
@@ -269,13 +272,13 @@ impl Who {
         at.any(|(_, service)| self.works_at(view, service.facility))
     }
 
-    /// Whether they are a citizen whose account nobody has verified.
+    /// Returns whether the caller is a citizen with an unverified account.
     pub fn is_unverified(&self) -> bool {
         let caller = self.proof.caller();
         caller.is_some_and(|caller| caller.author.role == Role::Citizen && !caller.verified)
     }
 
-    /// Whether what this author arranged for their person is shown to them.
+    /// Returns whether the caller may see their person's records created by this author.
     pub fn has(&self, author: Option<Author>) -> bool {
         !self.is_unverified() || author == self.author
     }
@@ -294,13 +297,14 @@ impl Who {
         Err(Complaint::with(ErrorReason::NotYourInstitution, &facts))
     }
 
-    /// Whether this is the person they are, or who is with them.
+    /// Returns whether this person is the caller, or the patient being attended.
     fn is_for(&self, view: &View, person: PersonId) -> bool {
         let now = |id| view.person(id).map_or(id, |(now, _)| now);
         self.person.is_some_and(|own| now(own) == now(person))
     }
 
-    /// Whether they speak for a facility: the one they work at, or each of their institution's.
+    /// Returns whether the caller acts for a facility: their own, or any of their institution's if
+    /// they have none.
     fn works_at(&self, view: &View, facility: FacilityId) -> bool {
         match self.facility {
             Some(own) => {
@@ -314,7 +318,7 @@ impl Who {
         }
     }
 
-    /// Whose they are: as their login says, or else the facility's where they work.
+    /// Returns the caller's institution: from their credentials, or else from their facility.
     pub fn own_institution(&self, view: &View) -> Option<InstitutionCode> {
         let facility = || view.facility(view.resolve(&self.facility?)?);
         self.institution.or_else(|| facility().map(|found| found.profile.institution))
@@ -328,8 +332,8 @@ impl Who {
         Complaint::with(ErrorReason::NotYourFacility, &facts)
     }
 
-    /// On behalf of which institution they look at people: their own, also where they do not say.
-    /// Those who answer for the register look in their own right, and a citizen at themself.
+    /// Returns the institution on whose behalf the caller reads personal data; by default their
+    /// own. Operators and auditors read in their own right, as do citizens for their own data.
     ///
     /// # Errors
     /// [`ErrorReason::NotYourInstitution`].

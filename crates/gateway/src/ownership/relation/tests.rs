@@ -1,4 +1,4 @@
-//! Every role with everything that a call can touch, their own and another's.
+//! Tests ownership checks for every role against own and foreign resources.
 
 use crate::admission::rights::Right;
 use crate::admission::{Proof, Who};
@@ -20,7 +20,7 @@ use std::num::NonZeroU128;
 use tonic::Request;
 
 const NOW: Moment = Moment::from_seconds(1_790_000_000);
-/// Of IMB, of IMS, and of IMB again.
+/// Facilities of IMB, IMS and IMB, in that order.
 const FACILITIES: [&str; 3] = ["OCIMB000010", "OCIMS000010", "OCIMB000020"];
 
 fn code(text: &str) -> InstitutionCode {
@@ -35,7 +35,7 @@ const fn author(principal: u64, role: Role) -> Author {
     Author { principal, role }
 }
 
-/// A ward with five free beds.
+/// Returns a report of five free beds.
 fn count(service: u32) -> Report {
     Report {
         service: ServiceId(service),
@@ -49,9 +49,10 @@ fn count(service: u32) -> Report {
     }
 }
 
-/// Three hospitals; Ana (1) of IMB, Beto (2) of IMS and Carla (3) of nobody; a booking of each of
-/// the two at their own hospital, by desks 17 and 18, and one by citizen 9 for nobody named; a
-/// referral of Beto's by desk 18 from his hospital, and one that Ana asked for herself.
+/// Builds a ledger with three hospitals; Ana (1) of IMB, Beto (2) of IMS and uninsured Carla (3);
+/// bookings for Ana and Beto at their own hospitals by desks 17 and 18, and one without a patient
+/// by citizen 9; a referral for Beto by desk 18 from his hospital, and one that Ana requested
+/// herself.
 fn picture() -> View {
     let (mut view, mut events) = (View::new(1), Vec::new());
     let mut carry_out = |author: Option<Author>, act: Act| {
@@ -121,7 +122,7 @@ fn picture() -> View {
     view
 }
 
-/// Whoever proved to be this, as a call that reads records has them.
+/// Returns the context of an authenticated caller on a method that reads records.
 fn login(
     principal: u64,
     role: Role,
@@ -159,9 +160,9 @@ fn callers() -> [(&'static str, Who); 9] {
     ]
 }
 
-/// What each caller is told, in the order above: `.` for yes, `f` for another facility, `i` for
-/// another institution, `p` for another person, `y` for somebody else's, `r` for another role,
-/// `n` for a feeder that the policy does not list.
+/// Returns one character per caller, in the order above: `.` allowed, `f` other facility, `i` other
+/// institution, `p` other person, `y` not the owner, `r` wrong role, `n` feeder not listed in the
+/// policy.
 fn told(view: &View, touched: &[Touched]) -> String {
     let one = |who: &Who| {
         let refused = touched.iter().find_map(|touched| who.judge(view, touched).err());
@@ -191,8 +192,8 @@ fn everybody_may_touch_what_is_theirs_and_nothing_else() {
         Touched::Care(Care::referral(&view, known))
     };
     let [first, second, third] = [0, 1, 2].map(FacilityId);
-    // The callers: desk 17, clerk of the first, desk of IMB; the first, system of IMB; Ana,
-    // citizen 9; operator, auditor of IMS.
+    // The callers: desk 17, clerk of the first facility, desk of IMB; the first facility, system of
+    // IMB; Ana, citizen 9; operator, auditor of IMS.
     for (expected, touched) in [
         ("f....pp..", Touched::Facility(first)),
         ("fffffpp..", Touched::Facility(second)),
@@ -226,7 +227,7 @@ fn acts_touch_what_they_name() {
     };
     let commitment = CommitmentId(0);
     check(Act::Cancel(Cancel { commitment }), "......p..");
-    // Whoever booked does not say who has arrived.
+    // The desk that booked may not record the arrival.
     check(Act::Arrive(Arrive { commitment }), "f....pp..");
     check(Act::Report(count(1)), "fffffpp..");
     let gone = Act::Cancel(Cancel { commitment: CommitmentId(99) });

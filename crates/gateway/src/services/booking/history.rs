@@ -1,4 +1,4 @@
-//! What happened to bookings, as far as this node's history has followed.
+//! Booking history, as far as this node's index has caught up.
 
 use crate::admission::Call;
 use crate::disclosure::Looker;
@@ -16,12 +16,12 @@ use wire::convert::{event, request};
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// How often, and how far apart, it is looked whether the history has followed: two seconds in all.
+/// The number of polls, and their interval, while waiting for the index: two seconds in total.
 const FOLLOWED_LOOKS: u32 = 80;
 /// See [`FOLLOWED_LOOKS`].
 const FOLLOWED_PAUSE: Duration = Duration::from_millis(25);
 
-/// A page of history.
+/// Returns a page of booking history.
 pub(crate) async fn page(
     edge: &Arc<Edge>,
     call: &Call,
@@ -65,8 +65,8 @@ pub(crate) async fn page(
     Ok(v1::ListBookingHistoryResponse { histories, next_page_token, revision })
 }
 
-/// Waits a moment until the history has taken in what there was when it was asked for: who has just
-/// booked finds it there. It comes from the journal, which is written a little later.
+/// Waits briefly for the index to reach `revision`, so that a caller finds a booking just made. The
+/// index follows the journal, which is written with a short delay.
 pub(crate) async fn followed(edge: &Edge, revision: Revision) {
     for _ in 0..FOLLOWED_LOOKS {
         if edge.replica.history_revision().is_none_or(|known| known >= revision) {
@@ -106,7 +106,7 @@ fn history(view: &View, entry: &HistoryEntry) -> v1::BookingHistory {
     }
 }
 
-/// The token of a request; none for the first page.
+/// Parses a request's page token; `None` for the first page.
 pub(crate) fn after(text: &str) -> Result<Option<HistoryToken>, Complaint> {
     if text.is_empty() {
         return Ok(None);

@@ -1,4 +1,4 @@
-//! Holds and bookings as they stand.
+//! Reads of holds and bookings.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -14,7 +14,7 @@ use ledger::model::{CommitmentId, Purpose};
 use wire::convert::commitment;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// A hold or booking that is live, or ended not long ago.
+/// Returns a live or recently ended hold or booking.
 pub(crate) async fn find(
     edge: &Edge,
     call: &Call,
@@ -35,7 +35,7 @@ pub(crate) async fn find(
     Ok(v1::GetBookingResponse { commitment, teleconsultation, revision: view.revision().0 })
 }
 
-/// The live holds and bookings of a facility, by service and number.
+/// Lists a facility's live holds and bookings, by service and id.
 pub(crate) async fn live(
     edge: &Edge,
     call: &Call,
@@ -75,7 +75,7 @@ pub(crate) async fn live(
     Ok(v1::ListBookingsResponse { commitments, next_page_token, revision: view.revision().0 })
 }
 
-/// The live holds and bookings of one practitioner on one day, by time.
+/// Lists one practitioner's live holds and bookings on one day, by time.
 pub(crate) async fn practitioner_day(
     edge: &Edge,
     call: &Call,

@@ -1,4 +1,4 @@
-//! Finding places, holding and booking them.
+//! The booking service: searching, holding and booking places.
 
 pub(crate) mod history;
 pub(crate) mod list;
@@ -287,7 +287,7 @@ impl BookingService for Booking {
 }
 
 impl Booking {
-    /// A change of one commitment that answers only where it took effect.
+    /// Applies a change to one commitment, and responds with only the revision.
     async fn one<T: Changing + Send + Sync>(
         &self,
         request: Request<T>,
@@ -303,8 +303,8 @@ impl Booking {
     }
 }
 
-/// Takes back what was recorded by mistake. After a cancellation, it names the following visits of
-/// the series that could not be restored.
+/// Reverts a status recorded by mistake. After a cancellation, also lists the later visits of the
+/// series that could not be restored.
 async fn correct(
     edge: &Edge,
     call: &Call,
@@ -324,7 +324,7 @@ async fn correct(
     Ok(v1::ChangeResponse { revision: changed.revision.0, still_cancelled, ..Default::default() })
 }
 
-/// What was granted, in the words of the request.
+/// Builds the grant response, resolving the places from the request.
 fn granted<'a>(
     view: &View,
     changed: &Changed,
@@ -343,7 +343,8 @@ fn granted<'a>(
     })
 }
 
-/// Says where a side of a moved teleconsultation went, or nothing while this node does not know.
+/// Sets the new place of a participant in a moved teleconsultation; empty if this node does not
+/// know it yet.
 fn followed(view: Option<&View>, side: &mut v1::Grant) {
     let found = view.and_then(|view| Some((view, view.commitment(CommitmentId(side.id))?.place)));
     let told = found.map(|(view, at)| (names::place_name(view, at), place::number(at)));
@@ -357,7 +358,7 @@ fn grant(changed: &Changed) -> Result<&Granted, Complaint> {
     }
 }
 
-/// The places that a change took.
+/// Returns the commitments that a change created.
 pub(super) fn taken(changed: &Changed) -> impl Iterator<Item = CommitmentId> + use<> {
     let granted = match &changed.done {
         Done::Granted(granted) => Some(*granted),
@@ -368,7 +369,7 @@ pub(super) fn taken(changed: &Changed) -> impl Iterator<Item = CommitmentId> + u
     granted.into_iter().flat_map(numbers).map(CommitmentId)
 }
 
-/// When what was granted expires, as long as it is remembered.
+/// Returns the expiry of a granted hold, while it is still held.
 fn expiry(view: &View, done: &Done) -> Option<Moment> {
     match done {
         Done::Granted(granted) => {
@@ -379,7 +380,7 @@ fn expiry(view: &View, done: &Done) -> Option<Moment> {
     }
 }
 
-/// What became of a request: asked of a picture that certainly has whatever was acknowledged.
+/// Returns a request's outcome, from a linearizable view.
 async fn look_up(
     edge: &Edge,
     call: &Call,
@@ -395,7 +396,7 @@ async fn look_up(
     if let Outcome::Done(Done::Granted(granted)) = &receipt.outcome
         && let Some(known) = view.commitment(granted.first)
     {
-        // The answer has its fencing number.
+        // The response includes the fencing token, so check ownership.
         edge.own(call, &view, &Touched::Care(Care::booking(&view, known)))?;
     }
     let applied = ledger::Applied { revision: receipt.revision, outcome: receipt.outcome.clone() };

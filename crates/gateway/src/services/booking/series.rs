@@ -16,7 +16,7 @@ use wire::convert::commitment;
 use wire::convert::schedule::{YEAR_WEEKS, bits, within};
 use wire::{FieldError, Problem, names, time, v1};
 
-/// Books visits at the same hour of a clinic's clock.
+/// Books a series of visits at the same local time.
 pub(super) async fn book(
     edge: &Edge,
     call: &Call,
@@ -55,7 +55,7 @@ pub(super) async fn book(
     Ok(v1::BookSeriesResponse { visits, time_zone, revision: changed.revision.0 })
 }
 
-/// Cancels a visit and the following ones.
+/// Cancels a visit and the later ones in its series.
 pub(super) async fn cancel(
     edge: &Edge,
     call: &Call,
@@ -72,7 +72,7 @@ pub(super) async fn cancel(
     Ok(v1::SeriesResponse { bookings, revision: changed.revision.0, in_the_way: Vec::new() })
 }
 
-/// Moves a visit and the following ones.
+/// Moves a visit and the later ones in its series.
 pub(super) async fn transfer(
     edge: &Edge,
     call: &Call,
@@ -106,7 +106,7 @@ pub(super) async fn transfer(
     })
 }
 
-/// The recently cancelled visits of a booking's series, from that booking's time on.
+/// Returns the recently cancelled visits of a booking's series, from that booking's time on.
 pub(super) fn cancelled_from(view: &View, id: CommitmentId) -> Vec<CommitmentId> {
     let Some(own) = view.commitment(id) else { return Vec::new() };
     let visits = own.series().into_iter().flat_map(|series| view.visits_of(series));
@@ -126,7 +126,8 @@ fn slot(view: &View, name: &str) -> Result<Place, Complaint> {
     Ok(place)
 }
 
-/// Visits by time, without the patient's number: that would be a read that must be audited.
+/// Converts visits to messages, sorted by time. The patient id is omitted, because returning it
+/// would need an audit record.
 fn messages(view: &View, mut ids: Vec<CommitmentId>) -> Vec<v1::Commitment> {
     ids.sort_by_key(|id| view.commitment(*id).map(|visit| view.start_of(visit.place)));
     let message = |id: CommitmentId| match view.commitment(id) {

@@ -1,5 +1,4 @@
-//! Slots taken out of use, and those who are booked there: who they are, and where else they could
-//! go.
+//! Blocked slots and their stranded bookings, with alternative places for them.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -24,13 +23,13 @@ use wire::convert::{agenda, commitment, place, request};
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, time, v1};
 
-/// Takes slots out of use, or back into it, and says who is booked there.
+/// Blocks or unblocks slots, and returns the bookings in the blocked ones.
 pub(crate) async fn block(
     edge: &Edge,
     call: &Call,
     asked: &v1::BlockSlotsRequest,
 ) -> Result<v1::ChangeResponse, Complaint> {
-    // Whoever closes a day means every slot that there is by now.
+    // Closing a day must cover all slots that exist now, so read linearizably.
     let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
     let blocks = blocks(&view, asked)?;
     if blocks.is_empty() {
@@ -51,7 +50,7 @@ pub(crate) async fn block(
     let author = call.who.author(asked.author.as_ref())?;
     let presence = edge.presence(call)?;
     let policy = request::policy(asked.policy_version);
-    // Blocking what is blocked changes nothing, so only the first needs an identity.
+    // Blocking is idempotent, so only the first command needs a request id.
     let ids = std::iter::once(id).chain(std::iter::repeat(RequestId::Natural));
     let commands = blocks.iter().zip(ids).map(|(block, request)| {
         let act = Act::BlockSlots(block.clone());
@@ -73,7 +72,7 @@ pub(crate) async fn block(
     Ok(v1::ChangeResponse { revision: revision.0, stranded, ..Default::default() })
 }
 
-/// The slots that a request means, by agenda.
+/// Returns the slots that a request selects, grouped by agenda.
 fn blocks(view: &View, asked: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>, InputError> {
     let Some(window) = &asked.window else {
         return Ok(vec![agenda::block("block", asked.block.as_ref())?]);
@@ -97,7 +96,7 @@ fn blocks(view: &View, asked: &v1::BlockSlotsRequest) -> Result<Vec<BlockSlots>,
     Ok(blocks.collect())
 }
 
-/// Who waits for a slot of these blocks, by time.
+/// Returns the holds and bookings in these blocks, sorted by time.
 fn booked(edge: &Edge, call: &Call, view: &View, blocks: &[BlockSlots]) -> Vec<v1::Commitment> {
     let mut found = Vec::new();
     for block in blocks {
@@ -116,7 +115,7 @@ fn booked(edge: &Edge, call: &Call, view: &View, blocks: &[BlockSlots]) -> Vec<v
     known().map(|(id, known)| commitment::message(view, id, known)).collect()
 }
 
-/// The bookings whose slots were taken out of use, each with the next best places.
+/// Lists the stranded bookings, each with the best alternative places.
 pub(crate) async fn list(
     edge: &Edge,
     call: &Call,
@@ -153,7 +152,7 @@ pub(crate) async fn list(
     Ok(v1::GetStrandedBookingsResponse { bookings, total, revision: view.revision().0 })
 }
 
-/// One appointment, or those of a facility that are stranded, with when they begin.
+/// Returns one appointment, or a facility's stranded ones, with their start times.
 fn wanted(
     edge: &Edge,
     call: &Call,
@@ -177,25 +176,26 @@ fn wanted(
     Ok(stranded.collect())
 }
 
-/// An appointment that looks for another slot.
+/// An appointment for which alternative slots are sought.
 struct Moving<'a> {
     view: &'a View,
     id: CommitmentId,
     known: &'a Commitment,
     caller: Booker,
     now: Moment,
-    /// The slots that other appointments were sent to.
+    /// The slots already suggested for other appointments.
     given: &'a [(SlotId, CommitmentId)],
 }
 
 impl Moving<'_> {
-    /// The next slots of a service that would do.
+    /// Returns the next suitable slots of a service.
     fn at(&self, service: ServiceId) -> Vec<SlotId> {
         let Self { view, id, known, caller, now, given } = *self;
         let Place::Slot(own) = known.place else { return Vec::new() };
         let Some(agenda) = view.agenda(own.agenda) else { return Vec::new() };
         let (hours, show_full) = (None, false);
-        // A follow-up visit stays one, and nobody is sent to what is kept for the counter.
+        // A follow-up visit keeps its quota, and slots reserved for the counter are never
+        // suggested.
         let follows = service == agenda.service
             && caller.counter == Some(agenda.facility)
             && agenda.quota(own.index) == Some(Quota::FollowUp);
@@ -211,9 +211,10 @@ impl Moving<'_> {
             .collect()
     }
 
-    /// From when until when it may be held at a service: from its own time on, and on no day on
-    /// which its patient has or was sent to another visit of this kind. A series keeps its gaps:
-    /// a visit stays a whole gap after the previous one, and two thirds of one before the next.
+    /// Returns the periods in which the appointment may take place at a service: from its own time
+    /// on, except days on which the patient has or was offered another visit of this kind. A series
+    /// keeps its spacing: a full gap after the previous visit, and two thirds of one before the
+    /// next.
     fn free_days(&self, service: ServiceId) -> Vec<(Moment, Moment)> {
         let Self { view, id, known, now, given, .. } = *self;
         let Some(there) = view.service(service) else { return Vec::new() };
@@ -247,7 +248,7 @@ impl Moving<'_> {
     }
 }
 
-/// The fewest days between two visits of a series as it was booked; at least one.
+/// Returns the fewest days between two visits of a series as it was booked; at least one.
 fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) -> u16 {
     let is_original = |visit: &Commitment| {
         view.service_of(visit.place).is_some()
@@ -265,13 +266,14 @@ fn series_gap(view: &View, series: CommitmentId, day_of: impl Fn(Place) -> u16) 
     smallest(days_of(true)).or_else(|| smallest(days_of(false))).unwrap_or(1)
 }
 
-/// Whether a slot has room beside those who were sent there.
+/// Returns whether a slot has capacity beyond the appointments already directed to it.
 fn has_more(view: &View, slot: SlotId, given: &[(SlotId, CommitmentId)]) -> bool {
     let sent = given.iter().filter(|(other, _)| *other == slot).count();
     view.agenda(slot.agenda).is_some_and(|agenda| usize::from(agenda.available(slot.index)) > sent)
 }
 
-/// The nearest other services of the same kind that have room, and that the person may use.
+/// Returns the nearest other services of the same kind that have capacity and that the patient may
+/// use.
 async fn elsewhere(
     edge: &Edge,
     view: &Arc<View>,
@@ -299,7 +301,7 @@ async fn elsewhere(
         ..Default::default()
     };
     let booker = Booker { counter: None, ..caller };
-    // Where nobody can be found a place for, the booking is listed all the same.
+    // List the booking even if the search fails.
     let Ok(answer) = edge.search(view, &asked, booker).await else { return Vec::new() };
     let found = answer.candidates.into_iter();
     let services = found.filter_map(|one| names::service(view, "service", &one.service).ok());

@@ -1,5 +1,5 @@
-//! Why a visit of a series cannot be booked. The ledger only names its time: holidays and closures
-//! need the calendar.
+//! Explains why a visit of a series cannot be booked. The ledger reports only its time; holidays
+//! and closures need the calendar.
 
 use crate::errors::Complaint;
 use calendar::{Zone, holiday};
@@ -9,7 +9,7 @@ use ledger::{Refusal, View};
 use wire::time;
 use wire::v1::{ErrorReason, VisitProblem};
 
-/// The visits that a request asks for, and the state before it.
+/// The requested visits, and the state before the request.
 pub(super) struct Visits<'a> {
     pub view: &'a View,
     pub service: &'a Service,
@@ -19,7 +19,7 @@ pub(super) struct Visits<'a> {
     pub person: Option<PersonId>,
     pub booker: Booker,
     pub now: Moment,
-    /// The bookings that the request moves. They are in nobody's way.
+    /// The bookings that the request moves. They do not count as conflicts.
     pub moving: &'a [CommitmentId],
 }
 
@@ -38,8 +38,8 @@ impl Visits<'_> {
         )
     }
 
-    /// The problem of the visit at this time. The patient's own bookings are considered last, as in
-    /// the ledger, which has checked the legal basis by then.
+    /// Returns the problem of the visit at this time. The patient's own bookings are considered
+    /// last, as in the ledger, which has checked the legal basis by then.
     pub fn problem(&self, start: Moment) -> VisitProblem {
         let agendas = self.service.agendas.iter().filter_map(|id| self.view.agenda(*id));
         let slots = agendas.filter_map(|agenda| {
@@ -47,7 +47,7 @@ impl Visits<'_> {
             let exists = agenda.shape.slot_start(index) == start && !agenda.is_dropped(index);
             exists.then_some((agenda, index))
         });
-        // Of several slots, the one that passed the most checks tells the cause.
+        // Of several slots, the one that passed the most checks determines the cause.
         let furthest = slots.map(|(agenda, index)| self.of_slot(agenda, index)).max();
         match furthest {
             _ if start <= self.now => VisitProblem::Past,
@@ -87,7 +87,7 @@ impl Visits<'_> {
         if same_day >= DAILY_VISITS_MAX { VisitProblem::TooManyVisits } else { VisitProblem::Full }
     }
 
-    /// Why the schedule has no slot at this time.
+    /// Returns why the schedule has no slot at this time.
     fn of_day(&self, start: Moment) -> VisitProblem {
         let Some(known) = &self.service.timetable.0 else { return VisitProblem::NoSlot };
         let local = self.zone.local(start);

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use wire::convert::commitment;
 use wire::{time, v1};
 
-/// The entries of a calendar, earliest first.
+/// Returns a calendar's entries, earliest first.
 pub(super) fn feed(
     index: &mut Index,
     owner: CalendarOwner,
@@ -35,7 +35,7 @@ pub(super) fn feed(
     Ok(entries.into_values().collect())
 }
 
-/// The start and number of the owner's live bookings and recent past visits.
+/// Returns the start time and id of the owner's live bookings and recent past visits.
 fn candidates(
     index: &Index,
     owner: CalendarOwner,
@@ -69,8 +69,8 @@ fn candidates(
     Ok(all.filter(|(start, _)| *start < until).collect())
 }
 
-/// The entry in a patient's calendar. All sides of a teleconsultation are one entry, with the
-/// number of the first side and the time of the specialist.
+/// Returns the entry in a patient's calendar. All participants of a teleconsultation form one
+/// entry, with the first participant's id and the specialist's time.
 pub(super) fn of_visit(
     index: &mut Index,
     id: CommitmentId,
@@ -82,7 +82,7 @@ pub(super) fn of_visit(
     build(index, first, timed, &sides).map(Some)
 }
 
-/// The entry in a service's calendar, with the time of the service's own slot.
+/// Returns the entry in a service's calendar, with the time of the service's own slot.
 fn of_booking(
     index: &mut Index,
     id: CommitmentId,

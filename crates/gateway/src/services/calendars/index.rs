@@ -97,7 +97,7 @@ impl Booking {
         })
     }
 
-    /// A booking from the ledger alone, for when the journal no longer has its grant.
+    /// Builds a booking from the ledger alone, for when the journal no longer has its grant.
     fn remembered(view: &View, id: CommitmentId) -> Option<Self> {
         let found = view.commitment(id)?;
         let Place::Slot(slot) = found.place else { return None };
@@ -171,7 +171,7 @@ impl Index {
         Ok(self.bookings[&id].clone())
     }
 
-    /// The bookings that were granted with this one and overlap it, itself included, by number.
+    /// Returns the bookings granted with this one that overlap it, itself included, sorted by id.
     pub fn sides(&mut self, booking: &Booking) -> Result<Vec<Booking>, HistoryError> {
         let first = booking.id.0.saturating_sub(booking.joint.index.into());
         let (end, mut sides) = (self.end(booking)?, Vec::new());
@@ -250,7 +250,7 @@ impl Index {
         Ok(events.filter(|event| (from..=until).contains(&event.revision)).filter(affects).count())
     }
 
-    /// Whether a booking is the specialist's side of a teleconsultation.
+    /// Returns whether a booking is the specialist's part of a teleconsultation.
     pub fn is_remote(&self, booking: &Booking) -> bool {
         let class = self.view.service(booking.service).map(|service| service.profile.kind.class());
         matches!(class, Some(ServiceClass::Teleconsultation(_)))

@@ -1,4 +1,4 @@
-//! Calendars that telephones subscribe to. They cannot sign in, so the address is the secret.
+//! Calendar subscriptions for phones. Calendar apps cannot sign in, so the URL contains a secret.
 
 mod entries;
 mod index;
@@ -22,7 +22,7 @@ use wire::convert::request;
 use wire::v1::ErrorReason;
 use wire::{FieldError, InputError, Problem, names, v1};
 
-/// Gives a calendar a new address.
+/// Creates a new secret URL for a calendar.
 pub(super) async fn share(
     edge: &Edge,
     call: &Call,
@@ -39,7 +39,7 @@ pub(super) async fn share(
     Ok(v1::ShareCalendarResponse { path, secret, revision })
 }
 
-/// Ends its address.
+/// Revokes a calendar's URL.
 pub(super) async fn end(
     edge: &Edge,
     call: &Call,
@@ -72,13 +72,13 @@ fn hash(secret: &str) -> [u8; 32] {
     Sha256::digest(secret).into()
 }
 
-/// What a calendar shows. It is journalled as read by whoever was given its address.
+/// Returns a calendar's entries. The read is journalled under the author who created the URL.
 pub(super) async fn read(
     edge: &Edge,
     call: &Call,
     asked: &v1::GetCalendarRequest,
 ) -> Result<v1::GetCalendarResponse, Complaint> {
-    // An address that was ended is ended on every node.
+    // Linearizable, so that a revoked URL is rejected on every node.
     let view = edge.replica.read(Consistency::Linearizable, call.until).await?;
     let (owner, calendar) =
         view.calendar(hash(&asked.secret)).ok_or(ErrorReason::UnknownCalendar)?;
@@ -116,8 +116,8 @@ pub(super) async fn entry(
     Ok(v1::GetCalendarEntryResponse { entry, revision: view.revision().0 })
 }
 
-/// Runs a function that reads from disk, once the history index has caught up with the view. An
-/// index that lags is an error: a calendar keeps its entries then, but would accept wrong ones.
+/// Runs a blocking read once the history index has caught up with the view. A lagging index is an
+/// error: a calendar app then keeps its entries, whereas it would accept wrong ones.
 async fn with_index<T: Send + 'static>(
     edge: &Edge,
     call: &Call,

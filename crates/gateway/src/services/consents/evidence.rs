@@ -1,4 +1,4 @@
-//! The evidence behind consents: how a request shows it, countersignatures, and disputes.
+//! Consent evidence: how a request supplies it, countersignatures and disputes.
 
 use super::withdrawal;
 use crate::admission::{Call, Who};
@@ -49,7 +49,8 @@ pub(crate) fn check_holder(call: &Call, view: &View, person: PersonId) -> Result
     Ok(())
 }
 
-/// The channel and the witness. The caller who scans a credential is the witness by default.
+/// Parses the channel and witness of a consent statement. A caller who scans a credential is the
+/// default witness.
 pub(crate) fn utterance(
     call: &Call,
     given: Option<&v1::Utterance>,
@@ -59,7 +60,7 @@ pub(crate) fn utterance(
     Ok((channel, witness.or(scanner.map(|author| author.principal))))
 }
 
-/// What shows that the person agreed to a consent that this caller records.
+/// Returns the kind of evidence for a consent that this caller records.
 pub(crate) fn evidence(call: &Call, view: &View) -> Added<Evidence> {
     let evidence = match call.who.proven() {
         _ if call.who.credential_presented => Some(Evidence::Credential),

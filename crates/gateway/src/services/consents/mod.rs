@@ -1,4 +1,4 @@
-//! What people permit, withdraw and are asked.
+//! The consent service: granting, revoking and requesting consent.
 
 pub(crate) mod evidence;
 
@@ -135,7 +135,7 @@ fn consent_of(changed: &Changed) -> Option<u64> {
     }
 }
 
-/// What rests on a permission.
+/// Returns the commitments that depend on a consent.
 fn kept_by(view: &View, id: ConsentId) -> Vec<String> {
     let consent = view.consent(id).map(|consent| person::consent_message(view, id, consent));
     consent.unwrap_or_default().commitments

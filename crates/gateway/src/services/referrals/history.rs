@@ -1,5 +1,5 @@
-//! What happened to a referral, as far as this node's history has followed, with each decision's
-//! costs computed again.
+//! A referral's history, as far as this node's index has caught up, with each decision's costs
+//! recomputed.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -18,7 +18,7 @@ use wire::convert::event;
 use wire::v1::ErrorReason;
 use wire::{names, v1};
 
-/// A page of it.
+/// Returns a page of a referral's history.
 pub(crate) async fn page(
     edge: &Arc<Edge>,
     call: &Call,
@@ -48,7 +48,7 @@ pub(crate) async fn page(
     })
 }
 
-/// What happened; of a decision also what it comes to today.
+/// Converts an event to its message, adding the recomputed costs to a decision.
 fn told(view: &View, happened: &Event) -> v1::Event {
     let mut told = event::message(view, happened);
     if let Some(why) = decision(happened)

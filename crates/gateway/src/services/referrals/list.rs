@@ -1,4 +1,4 @@
-//! Referrals, offers and returns, page by page.
+//! Paginated lists of referrals, offers and counter-referrals.
 
 use crate::admission::Call;
 use crate::errors::Complaint;
@@ -18,13 +18,13 @@ use std::sync::Arc;
 use wire::convert::{referral, referral_message};
 use wire::{names, v1};
 
-/// What orders referrals in a list: how much they press, since when, and their number.
+/// A referral's sort key: urgency, time and id.
 type Order = [u64; 3];
 
-/// Referrals in the order of a list, each with its key there.
+/// Referrals in list order, each with its sort key.
 type Walk<'a> = Box<dyn Iterator<Item = (Order, ReferralId, &'a Referral)> + 'a>;
 
-/// A page of referrals.
+/// Returns a page of referrals.
 pub(crate) async fn referrals(
     edge: &Edge,
     call: &Call,
@@ -82,7 +82,7 @@ pub(crate) async fn referrals(
     Ok(v1::ListReferralsResponse { referrals, next_page_token, revision })
 }
 
-/// A page of returns that are owed.
+/// Returns a page of referrals whose counter-referral is due.
 pub(crate) async fn returns(
     edge: &Edge,
     call: &Call,
@@ -114,7 +114,7 @@ pub(crate) async fn returns(
     Ok(v1::ListReturnsResponse { referrals, next_page_token, revision })
 }
 
-/// A page of what a facility has to answer.
+/// Returns a page of the offers that a facility must answer.
 pub(crate) async fn offers(
     edge: &Edge,
     call: &Call,
@@ -150,34 +150,33 @@ pub(crate) async fn offers(
     Ok(v1::ListOffersResponse { offers, next_page_token, revision: view.revision().0 })
 }
 
-/// Whether a referral is for its reader to see: whoever may see only what they have in hand finds
-/// nothing else in a list.
+/// Returns whether the caller may see a referral. Lists omit the others.
 pub(crate) fn is_own(edge: &Edge, call: &Call, view: &View, found: &Referral) -> bool {
     let care = || Care::referral(view, found).shown(view, Some(found));
     !call.who.own_only || edge.own(call, view, &Touched::Care(care())).is_ok()
 }
 
-/// Whether somebody's referral is this state's: its desks see to it.
+/// Returns whether a referral belongs to this state, whose desks handle it.
 fn is_in(view: &View, atlas: &Atlas, found: &Referral, state: &str) -> bool {
     let near = || atlas.nearest_facility(found.need.kind.class(), found.need.near?);
     let facility = found.origin.or_else(near).and_then(|id| view.facility(id));
     facility.is_some_and(|facility| facility.clues.state().eq_ignore_ascii_case(state))
 }
 
-/// Whether a facility is this one by now, whatever it was known as when it referred or accepted.
+/// Returns whether `facility` is `here`, following any merges since it referred or accepted.
 fn is_at(view: &View, facility: Option<FacilityId>, here: FacilityId) -> bool {
     facility.is_some_and(|id| view.survivor(id) == here)
 }
 
-/// Offers to a service that wait for its answer: whoever said yes has nothing to do, also where the
-/// place was gone by then.
+/// Returns a service's unanswered offers. An accepted offer needs no action, even if the place was
+/// gone by then.
 fn unanswered(found: &Referral, service: ServiceId) -> impl Iterator<Item = &Offer> {
     let open = found.open_offers();
     open.filter(move |offer| offer.service == service && offer.answer == OfferAnswer::Open)
 }
 
-/// The referrals of which a facility has an offer to answer, or for which it keeps a place or has
-/// the patient.
+/// Returns the referrals for which a facility has an offer to answer, holds a place or has the
+/// patient.
 fn concerning(view: &View, facility: FacilityId) -> BTreeSet<ReferralId> {
     let services = view.facility(facility).into_iter().flat_map(|found| found.services.iter());
     let asked = services.flat_map(|(_, service)| {
@@ -189,7 +188,7 @@ fn concerning(view: &View, facility: FacilityId) -> BTreeSet<ReferralId> {
     asked.chain(received).collect()
 }
 
-/// A list in the order of its keys, from one of them on.
+/// Attaches sort keys to an ordered list and skips to the key `from`.
 fn keyed<'a>(
     list: impl Iterator<Item = (ReferralId, &'a Referral)> + 'a,
     key: impl Fn(&Referral) -> [u64; 2] + 'a,
@@ -202,8 +201,8 @@ fn keyed<'a>(
     Box::new(all.skip_while(move |(key, ..)| *key < from))
 }
 
-/// A page, whom it names, and where the next one begins; what fits nothing does not walk the nation
-/// at once.
+/// Returns a page, the people in it, and the next page's key. The scan is bounded even if nothing
+/// matches.
 fn page(
     view: &View,
     walk: Walk<'_>,

@@ -1,4 +1,4 @@
-//! Referrals: asking for a place, and following the patient until they are back.
+//! The referral service: requesting a place, and following the patient until the counter-referral.
 
 pub(crate) mod history;
 pub(crate) mod list;
@@ -147,9 +147,8 @@ impl ReferralService for Referrals {
 }
 
 impl Referrals {
-    /// Room for who is about to be referred: whoever refers is answered with a place. Nobody is
-    /// looked for before they are triaged, nor where something is wrong with the request, which is
-    /// said when it becomes a command.
+    /// Finds a place for a new referral, so that the response can include one. Skipped before
+    /// triage, and for invalid requests, whose error is reported when the command is built.
     async fn advice(&self, call: &Call, asked: &v1::CreateReferralRequest) -> Advice {
         let author = call.who.author(asked.author.as_ref()).ok().flatten();
         let Some(author) = author.filter(|_| asked.triage != 0) else { return Advice::default() };
@@ -166,7 +165,7 @@ impl Referrals {
         router::advise(&atlas, &view, &wanted, author, self.0.now(&view))
     }
 
-    /// A nearer bed than the one that is kept for somebody who turns out to be in danger.
+    /// Finds a bed nearer than the one held, for a patient whose triage has become urgent.
     async fn nearer(&self, call: &Call, asked: &v1::TriageReferralRequest) -> Advice {
         let author = call.who.author(asked.author.as_ref()).ok().flatten();
         let (Some(author), Ok(triage)) = (author, referral::triage(asked)) else {
@@ -177,7 +176,7 @@ impl Referrals {
         router::nearer(&atlas, &view, &triage, author, self.0.now(&view))
     }
 
-    /// A change of a referral, answered with how it stands.
+    /// Applies a change to a referral and responds with its new state.
     async fn change<T: Changing + Sync>(
         &self,
         request: Request<T>,
@@ -189,13 +188,14 @@ impl Referrals {
     }
 }
 
-/// What is asked for, without a place yet.
+/// Builds the referral request, without a place yet.
 fn wanted(view: &View, asked: &v1::CreateReferralRequest) -> Result<RequestReferral, InputError> {
     let made = request::made(request::uuid("request_id", &asked.request_id)?);
     referral::request(view, asked, made)
 }
 
-/// What the rules make of findings. Wrong ones are refused where the request is read.
+/// Returns the triage suggestion for the findings. Invalid findings are rejected when the request
+/// is parsed.
 fn suggested(found: Option<&v1::Findings>) -> Option<v1::Suggestion> {
     findings::suggest(found).ok().flatten().map(findings::explained)
 }
@@ -217,7 +217,8 @@ fn stands(changed: &Changed) -> Result<v1::ReferralChangeResponse, Complaint> {
 }
 
 impl Referrals {
-    /// Adds what else is asked or kept for the person of a referral: one of them may be enough.
+    /// Adds the patient's other open referrals and conflicting commitments, one of which may
+    /// already suffice.
     async fn with_others(
         &self,
         call: &Call,
@@ -238,7 +239,7 @@ impl Referrals {
     }
 }
 
-/// That a referral is not there, and why.
+/// Returns the error for a referral that was not found.
 pub(super) fn missing(view: &View, id: ReferralId, name: &str) -> InputError {
     InputError::unknown("name", name, view.missing_referral(id))
 }

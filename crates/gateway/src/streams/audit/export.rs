@@ -18,7 +18,7 @@ use std::sync::Arc;
 use wire::v1;
 use wire::v1::ErrorReason;
 
-/// An export, piece after piece.
+/// An export, as a stream of chunks.
 pub(crate) type Export = Answer<v1::ExportResponse>;
 
 /// Opens an export.
@@ -63,7 +63,7 @@ pub(crate) async fn open(
     Ok(until_closing(edge, call, pieces))
 }
 
-/// Where the journal stands before the export, and at its end.
+/// Returns the tree state before the export's first batch and after its last.
 fn range(
     tree: &Tree<'_>,
     asked: &v1::ExportRequest,
@@ -94,7 +94,7 @@ struct Exporter {
     edge: Arc<Edge>,
     header: Header,
     leaves: Leaves,
-    /// What is written and not yet given out.
+    /// Encoded bytes not yet sent.
     out: Vec<u8>,
     batches: u64,
     ended: bool,
@@ -114,7 +114,7 @@ impl Exporter {
         Ok(Some((piece, self)))
     }
 
-    /// Writes some batches, and behind the last one the end.
+    /// Encodes some batches, and the trailer after the last one.
     fn step(&mut self) -> Result<(), Complaint> {
         for _ in 0..JOURNAL_BATCHES_PER_STEP {
             let Some(batch) = self.leaves.next() else {

@@ -1,5 +1,5 @@
-//! Streams for auditors: an export of the journal, and what happened from any revision on. Both
-//! read the journal on disk, as their reader takes it.
+//! Audit streams: a journal export, and the events from any revision on. Both read the journal from
+//! disk at the consumer's pace.
 
 mod export;
 
@@ -23,10 +23,10 @@ use wire::convert::{event, request};
 use wire::v1::ErrorReason;
 use wire::{names, v1};
 
-/// What happened, message after message.
+/// A stream of event messages.
 pub(crate) type Events = Answer<v1::TailEventsResponse>;
 
-/// Opens a list of what happened.
+/// Opens an event stream.
 pub(crate) async fn events(
     edge: &Arc<Edge>,
     call: &Call,
@@ -76,8 +76,8 @@ pub(crate) async fn events(
     Ok(until_closing(edge, call, messages))
 }
 
-/// Whether an event is a death that ends a booking at this facility. The facility's reminders need
-/// it, or they would announce the cancellation to the dead patient.
+/// Returns whether an event is a death that ends a booking at this facility. The facility's
+/// reminders need it, or they would announce the cancellation to the dead patient.
 fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) -> bool {
     let Happening::PersonDied { mistake: None, .. } = event.happening else { return false };
     batch.iter().any(|other| {
@@ -86,11 +86,11 @@ fn ends_booking(event: &Event, batch: &[Event], facility: Option<FacilityId>) ->
     })
 }
 
-/// Which events are told.
+/// The event filter.
 #[derive(Clone)]
 struct Interest {
     facility: Option<FacilityId>,
-    /// The numbers of whom it is about; none for everybody.
+    /// The ids of the person to filter by; empty for all people.
     people: Vec<Bytes>,
     author: Option<v1::Author>,
 }
@@ -114,16 +114,17 @@ impl Interest {
 struct Lister {
     edge: Arc<Edge>,
     interest: Interest,
-    /// Everything up to here was told.
+    /// The last revision sent.
     seen: Revision,
     leaves: Option<Leaves>,
-    /// Up to where it is told: what had happened when it was asked for. None while it is followed.
+    /// The last revision to send, which is the newest at the time of the request; `None` when
+    /// following.
     until: Option<Revision>,
 }
 
 impl Lister {
-    /// The next message; nothing once all is told. The journal follows what happens when it is
-    /// synced, a moment later.
+    /// Returns the next message, or `None` at the end. The journal lags slightly, until it is
+    /// synced.
     async fn next(mut self) -> Result<Option<(v1::TailEventsResponse, Self)>, Complaint> {
         loop {
             let before = self.seen;
@@ -155,14 +156,14 @@ impl Lister {
             if told.len() >= EVENTS_PER_MESSAGE_MAX {
                 break;
             }
-            // Behind the end the journal is opened again, when there is more of it.
+            // At the end, drop the reader; it is reopened when the journal has grown.
             let Some(batch) = leaves.next() else { return (Ok(told), self) };
             let read = batch.and_then(|batch| Ok((batch.first(), batch.last(), batch.events()?)));
             let (first, last, events) = match read {
                 Ok(read) => read,
                 Err(error) => return (Err(error.into()), self),
             };
-            // What was to come next may have left the journal since this list was opened.
+            // The next entries may have been pruned since the stream was opened.
             if first > self.seen.next() {
                 return (Err(Complaint::compacted(first)), self);
             }

@@ -1,4 +1,4 @@
-//! One thing a facility says, as a command.
+//! Converts one item of a facility's stream to a command.
 
 use super::Speaker;
 use ledger::model::{
@@ -13,10 +13,9 @@ use wire::convert::{agenda, booking, capacity};
 use wire::{FieldError, InputError, Problem, names, v1};
 
 impl Speaker {
-    /// The command an item stands for. What says of itself what it is about (a report by its
-    /// number, an arrival by its commitment) may be sent again at any time, however long the stream
-    /// was quiet; everything else is known again by the item's number, as long as its stream is
-    /// remembered.
+    /// Returns an item's command. Self-identifying items (a report by its number, an arrival by its
+    /// commitment) can be resent at any time. Others are deduplicated by sequence number, for as
+    /// long as the ledger retains the stream.
     pub(super) fn command(
         &self,
         view: &View,
@@ -38,7 +37,7 @@ impl Speaker {
                 RequestId::Stream { stream: self.stream, sequence: item.sequence }
             }
         };
-        // A stream is its facility's.
+        // The stream acts for its facility.
         let facility = self.facility.filter(|_| view.level().supports(Feature::OwnershipChecks));
         let presence = Presence { facility: Added(facility), ..Presence::NONE };
         let Self { author, policy, .. } = *self;
@@ -100,8 +99,8 @@ impl Speaker {
         Ok(Heartbeat { facility, incarnation: given.incarnation })
     }
 
-    /// A stream of one facility speaks of nobody else. What is not known here yet passes: the
-    /// ledger will say.
+    /// Rejects another facility's resource on a single-facility stream. Resources unknown here
+    /// pass, and the ledger checks them.
     fn own_facility(&self, field: &str, facility: FacilityId) -> Result<(), FieldError> {
         if self.facility.is_none_or(|own| own == facility) {
             return Ok(());

@@ -1,4 +1,5 @@
-//! A facility's stream: what it says goes up, what became of it and its commitments come down.
+//! A facility's bidirectional stream: it sends reports, and receives their outcomes and its
+//! commitments.
 
 mod item;
 
@@ -26,10 +27,10 @@ use v1::stream_capacity_response::Message as Down;
 use wire::convert::{capacity, commitment, request};
 use wire::{FieldError, InputError, Problem, names, v1};
 
-/// What comes down.
+/// The response stream.
 pub(crate) type FacilityStream = Answer<v1::StreamCapacityResponse>;
 
-/// Opens a stream; its first message says whose it is.
+/// Opens a stream. Its first message identifies the facility.
 pub(crate) fn open(
     edge: &Arc<Edge>,
     call: Call,
@@ -56,7 +57,7 @@ pub(crate) fn open(
     Ok(until_closing(edge, &call, down))
 }
 
-/// What the first message said.
+/// The stream's sender, from its first message.
 #[derive(Clone, Copy)]
 struct Speaker {
     facility: Option<FacilityId>,
@@ -71,9 +72,9 @@ struct Speaker {
 struct Opening {
     edge: Arc<Edge>,
     speaker: Speaker,
-    /// What stands: the opening, and the live commitments unless the stream resumes.
+    /// The initial messages: the opening, and the live commitments unless the stream resumes.
     head: Vec<Down>,
-    /// From where changes are told, for a stream of one facility.
+    /// The watch and its start revision, for a single-facility stream.
     changes: Option<(Watch, Revision)>,
 }
 
@@ -100,7 +101,7 @@ impl Opening {
         };
         let resumed = match first.resume_after_revision.map(Revision) {
             Some(revision) => match edge.watch_after(revision, call.until).await {
-                // What happened since is gone, so what stands is told instead.
+                // The events since then are compacted, so send the current state instead.
                 Err(gone) if gone.reason() == v1::ErrorReason::RevisionCompacted => None,
                 watching => Some((watching?, revision)),
             },
@@ -118,7 +119,7 @@ impl Opening {
         Ok(Self { edge, speaker, head, changes: Some(changes) })
     }
 
-    /// Everything that comes down: it ends when the facility has said its last and was answered.
+    /// Returns the response stream, which ends after the facility's last message is answered.
     fn run(
         self,
         first: v1::StreamCapacityRequest,
@@ -140,7 +141,7 @@ impl Opening {
         });
         let up = Up { edge: Arc::clone(&edge), speaker, last: 0 };
         let messages = stream::once(ready(Ok(first))).chain(messages);
-        // One after the other, so that what is said of one thing stays in order.
+        // Parse sequentially, so that updates to one resource stay in order.
         let read = stream::unfold((up, messages), move |(mut up, mut messages)| async move {
             let message = match messages.next().await? {
                 Ok(message) => up.read(&message).await.map_err(|error| error.status(language)),
@@ -166,7 +167,7 @@ fn is_empty(answer: &Down) -> bool {
     matches!(answer, Down::Outcomes(outcomes) if outcomes.outcomes.is_empty())
 }
 
-/// The facility a stream is opened for, looked up in a picture that is new enough.
+/// Resolves a stream's facility, retrying in a linearizable view if it is not found.
 async fn find(
     edge: &Edge,
     call: &Call,
@@ -199,7 +200,7 @@ fn opened(edge: &Edge, view: &View, facility: Option<FacilityId>) -> v1::StreamO
     }
 }
 
-/// The live commitments of a facility, in parts.
+/// Returns a facility's live commitments, split into messages.
 fn live(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
     let ids = live_of(view, facility);
     let part = |ids: &[_]| v1::LiveCommitments {
@@ -220,11 +221,11 @@ fn live(view: &View, facility: FacilityId) -> Vec<v1::LiveCommitments> {
     parts
 }
 
-/// The facility's side.
+/// The parser of the facility's incoming messages.
 struct Up {
     edge: Arc<Edge>,
     speaker: Speaker,
-    /// The last item's number.
+    /// The last item's sequence number.
     last: u64,
 }
 
@@ -237,9 +238,8 @@ struct Message {
 }
 
 impl Up {
-    /// Reads a message. What is wrong with one item is that item's outcome; what is wrong with the
-    /// message ends the stream. What names something that is not known here yet is read once more
-    /// in a picture that is certainly new enough.
+    /// Parses a message. An invalid item gets an error outcome; an invalid message ends the stream.
+    /// Unknown references are resolved again in a linearizable view.
     async fn read(&mut self, message: &v1::StreamCapacityRequest) -> Result<Message, Complaint> {
         let given = message.items.len();
         if given > BATCH_MAX {
@@ -265,7 +265,7 @@ impl Up {
         })
     }
 
-    /// What each item stands for; each has a greater number than all before it.
+    /// Converts items to commands. Sequence numbers must be strictly increasing.
     fn commands(
         &self,
         view: &View,

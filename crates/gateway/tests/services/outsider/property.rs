@@ -27,7 +27,7 @@ use wire::v1;
 const SEEDS: u64 = 6;
 const CALLS_PER_SEED: usize = 400;
 
-/// Every unary method that changes something about people or their care.
+/// Returns every unary method that changes data about people or their care.
 fn methods() -> Vec<MethodDescriptor> {
     let pool = DescriptorPool::decode(v1::FILE_DESCRIPTOR_SET).expect("it was generated");
     let services = ["Booking", "Consent", "People", "Policy", "Referral"];
@@ -60,14 +60,15 @@ async fn call(
     (body.len() >= 5).then(|| body.slice(5..))
 }
 
-/// What the outsider must not be able to change: her record, consent, booking and referral.
+/// Formats what the outsider must not be able to change: Ana's record, consent, booking and
+/// referral.
 fn protected(view: &View, ana: PersonId) -> String {
     let referral = view.referral(ReferralId(0)).map(|one| (one.stage, one.triage));
     let (consent, booking) = (view.consent(ConsentId(0)), view.commitment(CommitmentId(0)));
     format!("{:?}\n{consent:?}\n{booking:?}\n{referral:?}", view.person(ana))
 }
 
-/// The reads of her data that succeed for a caller.
+/// Returns the reads of Ana's data that succeed for a caller.
 async fn readable(scene: &Scene, caller: &Asked) -> Vec<&'static str> {
     let person = || by_curp(&curp(ANA));
     let (mut people, mut consents) = (People::new(caller.clone()), Consents::new(caller.clone()));
@@ -96,7 +97,8 @@ async fn readable(scene: &Scene, caller: &Asked) -> Vec<&'static str> {
     reads.into_iter().filter(|(_, reason)| reason.is_empty()).map(|(read, _)| read).collect()
 }
 
-/// Checks the legal basis of her places at the outsider's hospital. Returns whether she is there.
+/// Checks the legal basis of Ana's commitments at the outsider's hospital. Returns whether she has
+/// arrived there.
 fn check_bases(view: &View, ana: PersonId, justified: bool) -> bool {
     let hospital = view.resolve(&ledger::model::Clues::parse(HOSPITAL).expect("a CLUES"));
     let places = view.owned_by(ana).filter_map(|id| view.commitment(id));

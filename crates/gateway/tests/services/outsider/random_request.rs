@@ -22,7 +22,7 @@ use wire::{names, v1};
 /// The values that one request is filled with.
 pub struct Filler<'a> {
     rng: &'a mut StdRng,
-    /// The patient's number, then those of people whom the caller covers or has registered.
+    /// The patient's id, then those of people that the caller covers or has registered.
     people: &'a [Bytes],
     /// The booking, hold or referral that the request names.
     name: String,

@@ -1,4 +1,4 @@
-//! A clinic's hours by its own clock.
+//! Clinic schedules in local time.
 
 mod practitioners;
 mod series;
@@ -22,7 +22,8 @@ async fn put_in(world: &World, zone: &str) {
     assert_eq!(world.import(vec![record]).await[0].reason(), v1::ErrorReason::Unspecified);
 }
 
-/// A cluster with its workers, and a clinic with slots at 8:00 and 9:00 from three days ahead on.
+/// Starts a cluster with workers, and a clinic with slots at 8:00 and 9:00, beginning in three
+/// days.
 pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishScheduleRequest) {
     crate::world::clock::fix();
     let world = World::tuned(1, Settings::default()).await;
@@ -35,7 +36,7 @@ pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishSchedul
         until_minute: 600,
         slot_minutes: 60,
         first_date: today.plus_days(3).expect("a day").to_string(),
-        // Before the horizon, so that no day opens while a test counts.
+        // Ends before the horizon, so that no day opens while a test counts slots.
         last_date: today.plus_days(horizon_days as u16 - 3).expect("a day").to_string(),
         on_holidays: true,
         ..Default::default()
@@ -59,13 +60,13 @@ pub async fn slots(world: &World) -> Vec<v1::Slot> {
     world.capacity().await.list_slots(asked).await.expect("a list").into_inner().slots
 }
 
-/// The hour that the clocks of a zone show.
+/// Returns the local hour of a timestamp in a zone.
 pub fn hour(zone: &str, time: Option<prost_types::Timestamp>) -> u32 {
     let moment = wire::time::moment("", &time.expect("it is said")).expect("a moment");
     Zone::parse(zone).expect("a zone").local(moment).time.second_of_day() / 3_600
 }
 
-/// Waits for what a worker does.
+/// Polls until a worker has produced a result.
 pub async fn soon<T>(mut found: impl AsyncFnMut() -> Option<T>) -> T {
     for _ in 0..1_200 {
         if let Some(found) = found().await {
@@ -180,7 +181,7 @@ async fn after_a_change_of_zone_every_appointment_is_told_by_both_clocks() {
 async fn the_leader_opens_the_days_that_are_due() {
     let (world, _) = clinic("America/Mexico_City", 10).await;
     let (before, replica) = (slots(&world).await.len(), &world.nodes[0].replica);
-    // As if the cluster had stood still for weeks.
+    // Simulate a cluster that was down for weeks.
     let view = replica.view();
     let service = wire::names::service(&view, "", ROOM).expect("it is there");
     let known = view.service(service).and_then(|one| one.timetable.0.as_deref()).expect("hours");

@@ -1,4 +1,4 @@
-//! A series as a whole: why it cannot be booked, and changing it in one step.
+//! Whole series: why one cannot be booked, and changing it in one step.
 
 use super::{ROOM, clinic, hour, slots};
 use crate::world::{book, reason, request_id};
@@ -34,7 +34,7 @@ async fn rejected_series_names_its_cause() {
 
 #[tokio::test]
 async fn series_is_moved_cancelled_and_restored_in_one_step_each() {
-    // Longer than the time between two changes of the clocks, so the series always crosses one.
+    // Longer than the interval between DST changes, so the series always crosses one.
     let (world, _) = clinic(ZONE, 300).await;
     let (all, mut desk) = (slots(&world).await, world.booking().await);
     let visits = desk.book_series(weekly(&all[0], 40)).await.expect("all are free").into_inner();

@@ -18,7 +18,7 @@ thread_local! {
     static FIXED: Cell<Option<Fixed>> = const { Cell::new(None) };
 }
 
-/// Starts at a known moment and then runs, so that deadlines pass and workers wake up.
+/// A clock that starts at a known time and then runs, so that deadlines pass and workers wake up.
 #[derive(Clone, Copy)]
 struct Fixed {
     start: Moment,

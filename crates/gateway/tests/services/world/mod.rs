@@ -1,4 +1,4 @@
-//! A cluster in this process, served on real sockets.
+//! An in-process test cluster, served on real sockets.
 
 pub mod clock;
 
@@ -30,7 +30,7 @@ use wire::v1::consent_service_client::ConsentServiceClient;
 use wire::v1::people_service_client::PeopleServiceClient;
 use wire::v1::policy_service_client::PolicyServiceClient;
 
-/// The nodes that can be reached.
+/// The in-memory network of reachable nodes.
 #[derive(Clone, Default)]
 pub struct Mesh(Arc<Mutex<BTreeMap<u64, Replica>>>);
 
@@ -53,7 +53,7 @@ impl Network for Mesh {
     }
 }
 
-/// A node that is served.
+/// A node with a running gateway.
 pub struct Node {
     pub address: SocketAddr,
     pub replica: Replica,
@@ -61,19 +61,19 @@ pub struct Node {
     served: JoinHandle<()>,
 }
 
-/// A cluster.
+/// A test cluster.
 pub struct World {
     pub nodes: Vec<Node>,
     mesh: Mesh,
 }
 
 impl World {
-    /// A cluster of so many nodes, served, with an institution and nothing else.
+    /// Starts a cluster of `nodes` nodes with one institution.
     pub async fn new(nodes: u64) -> Self {
         Self::tuned(nodes, Settings { dispatch: false, ..Settings::default() }).await
     }
 
-    /// The same with other settings of the edge.
+    /// Like `new`, with the given gateway settings.
     pub async fn tuned(nodes: u64, settings: Settings) -> Self {
         let world = Self::unfounded(nodes, settings).await;
         let members = (1..=nodes).map(member).collect();
@@ -86,7 +86,7 @@ impl World {
         world
     }
 
-    /// Nodes that are served and in no cluster yet.
+    /// Starts nodes that are not yet in a cluster.
     pub async fn unfounded(nodes: u64, settings: Settings) -> Self {
         let mesh = Mesh::default();
         let mut served = Vec::new();
@@ -97,17 +97,17 @@ impl World {
         Self { nodes: served, mesh }
     }
 
-    /// A node that is served already.
+    /// Wraps a node that is already serving.
     pub fn of(node: Node) -> Self {
         Self { nodes: vec![node], mesh: Mesh::default() }
     }
 
-    /// Takes a node off the network.
+    /// Disconnects a node from the network.
     pub fn cut(&self, node: u64) {
         self.mesh.0.lock().expect("no test panics with the lock").remove(&node);
     }
 
-    /// Puts a node on the network again.
+    /// Reconnects a node to the network.
     pub fn mend(&self, node: u64) {
         let replica = self.nodes[node as usize - 1].replica.clone();
         self.mesh.0.lock().expect("no test panics with the lock").insert(node, replica);
@@ -177,7 +177,7 @@ impl World {
         answer.expect("the import is answered").into_inner().outcomes
     }
 
-    /// The ward of a hospital says so many beds are free.
+    /// Reports `available` free beds in a hospital's ward.
     pub async fn report(&self, clues: &str, sequence: u64, available: u32) -> v1::Outcome {
         let items = vec![report(clues, sequence, available)];
         let message =
@@ -193,14 +193,14 @@ impl World {
         panic!("a report was not answered")
     }
 
-    /// Puts everything in force that this program can do.
+    /// Raises the cluster to the newest feature level.
     pub async fn newest_level(&self) {
         let author = Some(v1::Author { principal: 1, role: v1::Role::Operator.into() });
         let request = v1::UpgradeRequest { author, ..Default::default() };
         self.cluster().await.upgrade(request).await.expect("every node knows it");
     }
 
-    /// Stops a node as planned.
+    /// Stops a node gracefully.
     pub async fn stop(&mut self, node: usize) {
         let node = &mut self.nodes[node];
         if let Some(stop) = node.stop.take() {
@@ -214,7 +214,7 @@ pub fn member(id: u64) -> Member {
     Member { id: NodeId(id), address: format!("node-{id}") }
 }
 
-/// The settings of a node whose cluster elects quickly.
+/// Returns replica settings with fast elections.
 pub fn settings(id: u64) -> replica::Settings {
     let pact = Pact { cluster: 7, fingerprint: [3; 32] };
     let mut settings = replica::Settings::new(NodeId(id), pact, 1, u128::from(id));
@@ -253,7 +253,7 @@ pub async fn serve(replica: Replica, settings: Settings) -> Node {
     Node { address, replica, stop: Some(stop), served }
 }
 
-/// A new request id. The ledger compares its timestamp with the cluster's clock.
+/// Returns a new request id. The ledger compares its timestamp with the cluster's clock.
 pub fn request_id() -> String {
     let now = Duration::from_micros(clock::current().now().micros());
     let time = uuid::Timestamp::from_unix(uuid::NoContext, now.as_secs(), now.subsec_nanos());
@@ -299,14 +299,14 @@ pub fn book(place: &str) -> v1::BookRequest {
     v1::BookRequest { legs: vec![leg(place)], request_id: request_id(), ..Default::default() }
 }
 
-/// A request whose caller waits this long.
+/// Wraps a message in a request with this timeout.
 pub fn within<T>(seconds: u64, message: T) -> Request<T> {
     let mut request = Request::new(message);
     request.set_timeout(Duration::from_secs(seconds));
     request
 }
 
-/// The published reason of a refusal.
+/// Returns the published reason of an error.
 pub fn reason(status: &Status) -> String {
     let details: ErrorDetails = status.get_error_details();
     details.error_info().map(|info| info.reason.clone()).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! Which credentials no longer count: a signed list, small enough for every clinic to carry.
+//! Signed lists of revoked credentials, small enough for every clinic to store.
 
 mod rice;
 
@@ -13,29 +13,29 @@ use ledger::model::PersonId;
 use sha2::{Digest, Sha256};
 use std::fmt;
 
-/// The claim with the number of entries, from the labels for private use (RFC 8392, 9.1).
+/// Claim label for the number of entries, from the private-use range (RFC 8392, 9.1).
 const COUNT: i64 = -70_001;
 
-/// The claim with the entries themselves.
+/// Claim label for the entries.
 const ENTRIES: i64 = -70_002;
 
-/// The credentials revoked as of a moment: of each the first eight bytes of SHA-256 of person and
-/// generation, so that the list says nothing to who does not hold the card. That a card in force is
-/// taken for a revoked one among a million has a chance of 2^-44.
+/// The credentials revoked as of a given time. Each entry is the first eight bytes of the SHA-256
+/// of person and generation, so the list reveals nothing without the card. With a million entries,
+/// the false positive probability is 2^-44.
 #[derive(Clone, PartialEq, Eq)]
 pub struct RevocationList {
     issued_at_seconds: u64,
     next_update_seconds: u64,
-    /// Ascending, each once.
+    /// Sorted and deduplicated.
     entries: Vec<u64>,
 }
 
 impl RevocationList {
-    /// The list of these credentials, each a person and a generation, in any order.
+    /// Builds a list from (person, generation) pairs in any order.
     ///
     /// # Errors
-    /// When the next update is not after the issue, a moment is beyond what can be written, or
-    /// there are more than four million.
+    /// Fails if the next update is not after the issue time, a timestamp is out of range, or there
+    /// are more than four million entries.
     pub fn new(
         issued_at_seconds: u64,
         next_update_seconds: u64,
@@ -44,7 +44,7 @@ impl RevocationList {
         Self::bounded(issued_at_seconds, next_update_seconds, revoked, REVOCATIONS_MAX)
     }
 
-    /// The list as signed: a COSE_Sign1 of CWT claims, its entries as differences in Rice's code.
+    /// Signs the list as a COSE_Sign1 of CWT claims, with the entries as Rice-coded deltas.
     #[must_use]
     pub fn sign(&self, issuer: &Issuer) -> Vec<u8> {
         let claims = [
@@ -59,10 +59,10 @@ impl RevocationList {
         issuer.sign(Content::Revocations, payload)
     }
 
-    /// The list in these bytes, if a published key signed it in its days.
+    /// Parses a list and verifies that a published key signed it during that key's signing period.
     ///
     /// # Errors
-    /// When it is longer than 24 MiB, no list, or not signed so.
+    /// Fails if the input exceeds 24 MiB, is malformed, or has no such signature.
     pub fn read(bytes: &[u8], keys: &PublishedKeys) -> Result<Self, ListError> {
         let malformed = ListError::Malformed { bytes: bytes.len() };
         if bytes.len() > REVOCATION_LIST_BYTES_MAX {
@@ -82,25 +82,25 @@ impl RevocationList {
         Ok(list)
     }
 
-    /// Whether this generation of a person's credential is revoked.
+    /// Returns whether this generation of a person's credential is revoked.
     #[must_use]
     pub fn contains(&self, person: PersonId, generation: u16) -> bool {
         self.entries.binary_search(&entry(person, generation)).is_ok()
     }
 
-    /// How many are revoked.
+    /// Returns the number of revoked credentials.
     #[must_use]
     pub fn count(&self) -> usize {
         self.entries.len()
     }
 
-    /// When it was issued, in seconds since 1970 UTC.
+    /// Returns the issue time, in seconds since the Unix epoch.
     #[must_use]
     pub fn issued_at_seconds(&self) -> u64 {
         self.issued_at_seconds
     }
 
-    /// When a newer one is due.
+    /// Returns the time when the next list is due, in seconds since the Unix epoch.
     #[must_use]
     pub fn next_update_seconds(&self) -> u64 {
         self.next_update_seconds
@@ -115,7 +115,7 @@ impl RevocationList {
         if next_update_seconds <= issued_at_seconds || i64::try_from(next_update_seconds).is_err() {
             return Err(ListError::Moments { issued_at_seconds, next_update_seconds });
         }
-        // One more than fit is enough to know, whatever is handed in.
+        // One entry over the limit is enough to detect overflow, however long the input is.
         let revoked = revoked.into_iter().take(count_max + 1);
         let mut entries: Vec<u64> =
             revoked.map(|(person, generation)| entry(person, generation)).collect();

@@ -1,10 +1,11 @@
-//! Sorted numbers as the differences between them, in Rice's code: what hashes cost at the least.
+//! Rice coding of the deltas between sorted numbers, a near-optimal encoding for hashes.
 //!
-//! Differences of n numbers drawn from 2^64 are about 2^64 / n. Each is written as its low bits,
-//! as many as that mean has, after its high part in ones and a zero. The width follows from n, so
-//! there is one spelling, and neither part can ask for more memory than its bytes deserve.
+//! The deltas of n numbers sampled from 2^64 average 2^64 / n. Each delta is written as its high
+//! part in unary (ones, then a zero), followed by as many low bits as that mean has. The width
+//! follows from n, so the encoding is canonical, and the decoder's memory use is bounded by the
+//! input size.
 
-/// The code of numbers in ascending order, each once.
+/// Encodes strictly ascending numbers.
 pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
     let Some(width) = width(numbers.len()) else { return Vec::new() };
     let mut bits = Writer::default();
@@ -21,7 +22,7 @@ pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
     bits.finish()
 }
 
-/// The numbers of a code, if these bytes are the code of that many.
+/// Decodes exactly `count` numbers. Returns `None` if the bytes are not a valid encoding.
 pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     let Some(width) = width(count) else { return bytes.is_empty().then(Vec::new) };
     let bits_min = (width as usize + 1).checked_mul(count)?;
@@ -30,7 +31,7 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     }
     let mut bits = Reader { bytes, at: 0 };
     let mut numbers = Vec::with_capacity(count);
-    // The least the next number can be; beyond the greatest there is none.
+    // Lower bound of the next number; `None` after `u64::MAX`.
     let mut least = Some(0_u64);
     for _ in 0..count {
         let mut high = 0_u64;
@@ -45,7 +46,7 @@ pub(super) fn decode(count: usize, bytes: &[u8]) -> Option<Vec<u64>> {
     bits.is_spent().then_some(numbers)
 }
 
-/// Bits of the low part: those of the mean difference, less one.
+/// Returns the width of the low part: the bits of the mean delta, minus one.
 fn width(count: usize) -> Option<u32> {
     Some(63 - count.checked_ilog2()?)
 }
@@ -57,7 +58,7 @@ fn low_bits(width: u32) -> u64 {
 #[derive(Default)]
 struct Writer {
     bytes: Vec<u8>,
-    /// Bits not yet a byte, the last in the lowest place.
+    /// Pending bits that do not yet fill a byte; the latest is the least significant.
     rest: u128,
     rest_bits: u32,
 }
@@ -84,12 +85,12 @@ impl Writer {
 
 struct Reader<'a> {
     bytes: &'a [u8],
-    /// The next bit.
+    /// Index of the next bit.
     at: usize,
 }
 
 impl Reader<'_> {
-    /// The next bits as a number, at most 64.
+    /// Reads up to 64 bits as a number.
     fn take(&mut self, bits: u32) -> Option<u64> {
         let mut number = 0_u64;
         let mut left = bits as usize;
@@ -105,7 +106,7 @@ impl Reader<'_> {
         Some(number)
     }
 
-    /// Whether nothing is left but the zeros that fill the last byte.
+    /// Returns whether only the zero padding of the last byte remains.
     fn is_spent(&mut self) -> bool {
         let left = self.bytes.len() * 8 - self.at;
         left < 8 && self.take(left as u32) == Some(0)
@@ -138,7 +139,7 @@ mod tests {
         assert_eq!(decode(1, &[0; 9]), None);
         assert_eq!(decode(1, &[255; 9]), None);
         assert_eq!(decode(usize::MAX, &[0; 64]), None);
-        // Beyond the greatest number there is none.
+        // Edge case: the last number is `u64::MAX`.
         let last = encode(&[u64::MAX - 1, u64::MAX]);
         assert_eq!(decode(2, &last), Some(vec![u64::MAX - 1, u64::MAX]));
     }

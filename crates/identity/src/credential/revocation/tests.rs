@@ -1,4 +1,4 @@
-//! Revocation lists from signing to refusal, and what an entry costs.
+//! Tests of signing, verification and size of revocation lists.
 
 use super::*;
 use crate::credential::PublishedKey;
@@ -69,7 +69,7 @@ fn an_entry_costs_what_hashes_must() {
         assert_eq!(found.map(|found| found.count() as u128), Ok(count));
         assert!(signed.len() <= bytes_max, "{} bytes for {count}", signed.len());
     }
-    // Around 150 bytes, and for each entry 65.5 bits less the logarithm of their number.
+    // About 150 bytes of overhead, plus 65.5 - log2(count) bits per entry.
     check(0, 150);
     check(1, 160);
     check(1_000, 150 + 7_000);
@@ -151,7 +151,7 @@ proptest! {
 }
 
 proptest! {
-    // A signature takes milliseconds where nothing is optimised.
+    // Signing takes milliseconds in debug builds.
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]

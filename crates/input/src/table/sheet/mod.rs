@@ -13,17 +13,18 @@ use std::collections::BTreeMap;
 use std::io::Cursor;
 use std::ops::ControlFlow;
 
-/// Columns of a sheet that are read; the widest table has some 70. A blank somewhere far to the
-/// right makes no row wider.
+/// Maximum number of columns read from a sheet; the widest table has about 70. This keeps a stray
+/// cell far to the right from widening a row.
 const COLUMNS_MAX: u32 = 1_024;
 
-/// How a workbook begins: those of today are archives, older and locked ones containers.
+/// The magic bytes of workbooks: ZIP for current formats, OLE for legacy and password-protected
+/// ones.
 const BEGINNINGS: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
 
-/// Bytes at the end of an archive in which its files are named.
+/// The number of trailing bytes of a ZIP archive that are searched for its file names.
 const NAMES_BYTES: usize = 64 << 10;
 
-/// Whether these bytes are a workbook, or an archive of something else.
+/// Returns whether the bytes start like a workbook. Other ZIP archives also match.
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
     BEGINNINGS.iter().any(|start| bytes.starts_with(start))
 }
@@ -105,7 +106,8 @@ impl<'a> Workbook<'a> {
         rows.end().map(drop)
     }
 
-    /// The merged ranges of a sheet. A chart has none, and reading a damaged sheet fails anyway.
+    /// Returns the merged ranges of a sheet. A chart has none, and a corrupt sheet fails later when
+    /// it is read.
     fn merges(&mut self, name: &str) -> Vec<Dimensions> {
         let index = self.book.sheets_metadata().iter().position(|sheet| sheet.name == name);
         let merges = match &mut self.book {
@@ -119,7 +121,7 @@ impl<'a> Workbook<'a> {
     }
 }
 
-/// Why an archive or a container cannot be opened.
+/// Returns the error for a ZIP or OLE file that cannot be opened.
 fn unknown(bytes: &[u8]) -> TableError {
     let names = &bytes[bytes.len().saturating_sub(NAMES_BYTES)..];
     let has = |name: &[u8]| names.windows(name.len()).any(|part| part == name);
@@ -129,13 +131,13 @@ fn unknown(bytes: &[u8]) -> TableError {
     TableError::workbook("it is damaged, or locked with a password")
 }
 
-/// Puts cells, which come one by one, into rows. A merged cell counts in each of its rows, in its
+/// Assembles a stream of cells into rows. A merged cell is repeated in each of its rows, in its
 /// first column.
 struct Rows<F> {
     cells: Vec<String>,
     /// The length of the text in `cells`.
     bytes: usize,
-    /// Its number, from 0.
+    /// The 0-based index of the current row.
     row: u32,
     /// The last row of each merged cell, by its first row and column.
     merges: BTreeMap<(u32, u32), u32>,

@@ -1,4 +1,4 @@
-//! Workbooks, as spreadsheets save them.
+//! Tests of reading workbooks.
 
 use crate::table::tests::{check, told, warnings};
 use crate::table::{LINE_BYTES_MAX, TableError};
@@ -19,7 +19,7 @@ fn archive(files: &[(&str, &str)]) -> Vec<u8> {
 const MAIN: &str = "xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" \
     xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\"";
 
-/// A workbook of two sheets, a cover and a table, with these rows.
+/// Builds a workbook with a cover sheet and a second sheet with these rows.
 fn workbook(rows: &str) -> Vec<u8> {
     two_sheets(("visible", "<row r=\"1\"><c r=\"A1\"><v>2027</v></c></row>"), rows, "")
 }

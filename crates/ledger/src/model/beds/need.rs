@@ -1,4 +1,4 @@
-//! What is asked for, without identity.
+//! The care that a patient needs, without their identity.
 
 use crate::model::catalogue::facility::{Level, Position};
 use crate::model::catalogue::service::{
@@ -6,16 +6,17 @@ use crate::model::catalogue::service::{
 };
 use crate::model::moment::Moment;
 
-/// What is asked for. It names nobody: what is searched, ranked and offered carries no more.
+/// The requirements for a bed or slot. Searching, ranking and offering use only these, never the
+/// patient's identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Need {
     /// A bed or a slot.
     pub kind: NeedKind,
-    /// From where the way is counted; without it distance plays no part.
+    /// The origin for travel times. If unset, distance is ignored.
     pub near: Option<Position>,
-    /// The least level of care that will do; [`Level::NotApplicable`] for any.
+    /// The minimum level of care; [`Level::NotApplicable`] for any.
     pub level: Level,
-    /// The patient's sex, for services that take one only.
+    /// The patient's sex, for single-sex services.
     pub sex: Sex,
 }
 
@@ -24,31 +25,32 @@ pub struct Need {
 pub enum NeedKind {
     /// A bed.
     Bed {
-        /// In this area.
+        /// The care area.
         area: BedArea,
-        /// For this age group; with [`AgeGroup::Any`] it was not said, and a bed for children is
-        /// not offered but in the areas of the newborn: who needs one says so.
+        /// The patient's age group. [`AgeGroup::Any`] means unspecified, which excludes paediatric
+        /// beds outside the newborn areas.
         age: AgeGroup,
-        /// It must be in isolation.
+        /// Whether isolation is required.
         isolation: bool,
-        /// It must have a ventilator.
+        /// Whether a ventilator is required.
         ventilator: bool,
     },
     /// A slot.
     Slot {
-        /// Of this specialty.
+        /// The specialty.
         specialty: Specialty,
-        /// At a distance rather than in person.
+        /// Whether it is a teleconsultation.
         remote: bool,
-        /// It begins at this moment or later.
+        /// The earliest start time (inclusive).
         earliest: Moment,
-        /// It begins before this moment.
+        /// The latest start time (exclusive).
         latest: Moment,
     },
 }
 
 impl NeedKind {
-    /// When it can be met no more: a slot that was to begin before; never for a bed.
+    /// Returns the time after which the need cannot be met: the end of a slot's window, or never
+    /// for a bed.
     pub(crate) const fn latest(self) -> Moment {
         match self {
             Self::Bed { .. } => Moment::MAX,
@@ -56,7 +58,8 @@ impl NeedKind {
         }
     }
 
-    /// The class of the services that may meet it: within it needs queue for each other's places.
+    /// Returns the class of services that can meet the need. Needs of the same class compete for
+    /// places.
     #[must_use]
     pub const fn class(self) -> ServiceClass {
         match self {
@@ -68,8 +71,8 @@ impl NeedKind {
 }
 
 impl Need {
-    /// Whether it can be searched for: the way is counted from somewhere on earth, and the time in
-    /// which a slot may begin is not over before it has begun.
+    /// Whether the need can be searched for: it has a valid origin and, for a slot, a non-empty
+    /// time window.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         let window = match self.kind {
@@ -79,7 +82,7 @@ impl Need {
         window && self.near.is_some_and(|near| near.is_on_earth())
     }
 
-    /// Whether a service of this kind has places of the sort.
+    /// Whether a service of this kind can meet the need.
     #[must_use]
     pub fn suits_kind(&self, service: ServiceKind) -> bool {
         service.class() == self.kind.class()
@@ -93,17 +96,16 @@ impl Need {
             }
     }
 
-    /// Whether a service that takes in these takes the patient: who does not say their sex is taken
-    /// by those alone that take everybody.
+    /// Whether a service's intake criteria admit the patient. A patient of unspecified sex is
+    /// admitted only by services without a sex restriction.
     #[must_use]
     pub fn suits_intake(&self, intake: Intake) -> bool {
         intake.sex == Sex::Any || intake.sex == self.sex
     }
 }
 
-/// Whether a bed for these takes a patient of this age group. Who does not say it is taken for a
-/// grown-up: nobody puts one among children, while who looks for a child's bed knows that they do.
-/// Who asks for a newborn's bed has said it.
+/// Whether a bed's age group suits the patient's. An unspecified age is treated as adult, because
+/// callers who need a child's bed specify it. The newborn areas imply the age.
 fn suits_age(area: BedArea, needed: AgeGroup, bed: AgeGroup) -> bool {
     let newborn = matches!(area, BedArea::Newborn | BedArea::NeonatalIntensive);
     match needed {

@@ -1,34 +1,34 @@
-//! What there is to be had of a service at a glance, before anybody looks closer.
+//! A compact availability summary of a service, used to filter before a detailed check.
 
-/// What there is to be had of a service. It is written in four bits, so that a nation's fit into a
-/// processor's near memory.
+/// A summary of a service's availability. It takes four bits, so that the summaries of the whole
+/// country fit in the CPU cache.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Vacancy {
-    /// It is closed, nobody has confirmed its beds, or it has published no slots.
+    /// The service is closed, has no confirmed bed count, or has published no slots.
     #[default]
     Nothing,
-    /// Its ward has never reported, or not since fewer beds were confirmed than it spoke of.
+    /// The ward has no current report.
     Unheard,
-    /// Its ward is full, as far as it was heard of.
+    /// The ward is full according to its last report.
     Full,
-    /// It has a free bed, or slots at all.
+    /// The service has a free bed or published slots.
     Room {
-        /// How many whole twelfths of its beds are taken, up to 11; 0 for slots.
+        /// Bed occupancy in whole twelfths, up to 11; 0 for slots.
         twelfths: u8,
     },
 }
 
-/// Room is written as this and its twelfths, which fill the four bits.
+/// `Room` is encoded as this base plus its twelfths, which fills the four bits.
 const ROOM: u64 = 4;
 
 impl Vacancy {
-    /// Whether there may be something.
+    /// Whether a place may be available.
     #[must_use]
     pub const fn has_room(self) -> bool {
         matches!(self, Self::Room { .. })
     }
 
-    /// How full it is at least, in thousandths.
+    /// Returns a lower bound of the occupancy, in thousandths.
     #[must_use]
     pub const fn least_load_permille(self) -> u16 {
         match self {
@@ -37,7 +37,7 @@ impl Vacancy {
         }
     }
 
-    /// Its four bits.
+    /// Encodes the summary in four bits.
     #[must_use]
     pub(crate) const fn bits(self) -> u64 {
         match self {
@@ -48,7 +48,7 @@ impl Vacancy {
         }
     }
 
-    /// The one of these four bits.
+    /// Decodes a summary from the low four bits.
     #[must_use]
     pub(crate) const fn from_bits(bits: u64) -> Self {
         match bits & 15 {

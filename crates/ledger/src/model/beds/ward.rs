@@ -1,8 +1,9 @@
-//! The beds of one service: what the ward says, what cupo has given away, and what is left.
+//! The beds of one service: the ward's report, the commitments that cupo has granted, and the
+//! remaining availability.
 //!
-//! The arithmetic of reconciliation lives here, apart from the commands that use it:
-//! *available = what the ward counted free − beds that nobody vouches for − live commitments that
-//! count does not yet know of*.
+//! The reconciliation arithmetic is kept here, separate from the operations that use it: *available
+//! = beds reported free − reported beds beyond the confirmed total − live commitments that the
+//! report does not include*.
 
 use crate::collections::derived::Derived;
 use crate::model::added::Added;
@@ -13,35 +14,37 @@ use alloc::collections::BTreeMap;
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 
-/// How many beds a service has, as far as anybody vouches for it. The published catalogue has no
-/// bed counts, so the number comes from an import or a first report, and an operator confirms it.
+/// A service's registered number of beds. The published catalogue has no bed counts, so the number
+/// comes from an import or a first report, and an operator confirms it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub enum Registered {
-    /// Nobody has said.
+    /// No number has been given.
     #[default]
     Unknown,
-    /// An import or a first report says so; nothing is granted on its word.
+    /// Taken from an import or a first report. No beds are granted until it is confirmed.
     Proposed(u32),
-    /// An operator confirmed it; what a report claims beyond it is not granted.
+    /// Confirmed by an operator. Beds reported beyond it are not granted.
     Confirmed(u32),
 }
 
-/// A count of beds on its two axes; each sums to the beds there are (HL7 v2 table 0116 mixes them).
+/// Bed counts by physical state and by usability. Each of the two groups sums to the total number
+/// of beds (HL7 v2 table 0116 mixes them).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct BedCount {
     /// Physically free.
     pub free: u32,
-    /// With a patient in it (0116: O).
+    /// Occupied by a patient (0116: O).
     pub occupied: u32,
-    /// Left by a patient, not yet cleaned (K).
+    /// Vacated, but not yet cleaned (K).
     pub dirty: u32,
     /// Being cleaned (H).
     pub cleaning: u32,
-    /// Broken or away.
+    /// Broken or removed.
     pub out_of_order: u32,
-    /// May be used.
+    /// Usable.
     pub open: u32,
-    /// May not: no staff, no oxygen, works, a neighbour in isolation.
+    /// Not usable, for example for lack of staff or oxygen, building work, or a neighbour in
+    /// isolation.
     pub blocked: u32,
     /// Would be opened only in a surge.
     pub surge: u32,
@@ -50,7 +53,7 @@ pub struct BedCount {
 }
 
 impl BedCount {
-    /// All beds by their physical state.
+    /// Returns the sum of the counts by physical state.
     #[must_use]
     pub fn physical_total(&self) -> u64 {
         [self.free, self.occupied, self.dirty, self.cleaning, self.out_of_order]
@@ -59,33 +62,33 @@ impl BedCount {
             .sum()
     }
 
-    /// All beds by whether they may be used.
+    /// Returns the sum of the counts by usability.
     #[must_use]
     pub fn usable_total(&self) -> u64 {
         [self.open, self.blocked, self.surge, self.closed].into_iter().map(u64::from).sum()
     }
 }
 
-/// What a ward said.
+/// A ward's report of its beds.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Statement {
-    /// The number of the report; a later one has a greater number.
+    /// The report's sequence number, which increases with each report.
     pub sequence: u64,
-    /// The beds on both axes.
+    /// The bed counts.
     pub beds: BedCount,
-    /// Places that are free *and* usable, as the ward sees them.
+    /// Beds that the ward considers both free and usable.
     pub available: u32,
-    /// The statement accounts for every commitment numbered up to this …
+    /// The report includes every commitment up to this number, except for `exceptions`.
     pub accounted_through: u64,
-    /// … except these.
+    /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: BTreeSet<u64>,
-    /// Of a count by somebody who knows no such numbers: up to which commitment the last report
-    /// accounted, from where the next one may go on.
+    /// Set for a manual count, which carries no commitment numbers: the watermark of the last full
+    /// report, from which the next one may continue.
     pub reported_through: Added<u64>,
 }
 
 impl Statement {
-    /// Whether another report repeats this one's numbers, be they looked at again or only copied.
+    /// Whether another report has the same figures, regardless of whether they were recounted.
     #[must_use]
     pub fn says_the_same(&self, other: &Self) -> bool {
         self.beds == other.beds
@@ -94,88 +97,88 @@ impl Statement {
             && self.exceptions == other.exceptions
     }
 
-    /// Up to which commitment the next report must account at least.
+    /// Returns the lowest `accounted_through` that the next report may have.
     #[must_use]
     pub fn watermark(&self) -> u64 {
         self.reported_through.0.unwrap_or(self.accounted_through)
     }
 
-    /// Whether the ward had this commitment in mind when it counted.
+    /// Whether the report includes the commitment with this number.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
         number <= self.accounted_through && !self.exceptions.contains(&number)
     }
 }
 
-/// A claim of more beds than are registered: shown to operators, and nothing is granted on it.
+/// A report of more beds than are registered. It is shown to operators, and the excess is not
+/// granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Claim {
     /// Beds claimed.
     pub beds: u32,
-    /// The report that claimed them.
+    /// The sequence number of the report.
     pub sequence: u64,
-    /// When.
+    /// The time of the report.
     pub at: Moment,
 }
 
 /// The beds of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Ward {
-    /// How many beds there are.
+    /// The registered number of beds.
     pub registered: Registered,
-    /// The last report. Of more beds than are confirmed it offers fewer: see [`Ward::offered`].
+    /// The latest report. Beds beyond the confirmed number are not offered: see [`Ward::offered`].
     pub statement: Option<Statement>,
-    /// What the last report claimed, when it was too much.
+    /// The latest report's bed total, if it exceeded the registered number.
     pub claim: Option<Claim>,
-    /// When the facility last had news: a changed report, a count, or a heartbeat. A repeated
-    /// number is not news, unless it was counted again. [`Moment::ZERO`] before the first report,
-    /// and from when the service is closed.
+    /// The time of the last fresh information: a changed report, a count or a heartbeat. Repeated
+    /// figures are fresh only if they were recounted. [`Moment::ZERO`] before the first report and
+    /// after the service is closed.
     pub heard: Moment,
-    /// When its beds were counted last; where nobody said, when the report came.
+    /// The time of the last bed count; the report's arrival time if it specified none.
     pub counted: Added<Moment>,
-    /// Places given back by acknowledgement since the statement.
+    /// Beds returned by acknowledgement since the report.
     pub returned: u32,
-    /// Commitments that the statement accounts for, that ended since, and whose place the ward has
-    /// not yet said to be free.
+    /// Commitments included in the report that have since ended, and whose beds the ward has not
+    /// yet acknowledged as free.
     pub awaiting_return: BTreeSet<u64>,
     /// The number of the newest commitment here; numbers are dense, from 1.
     pub last_number: u64,
-    /// The number of the newest commitment when a report last brought news of room to spare: all
-    /// up to it have a bed, also those that were sent beyond the beds there were.
+    /// The newest commitment number at the time of the last fresh report of spare capacity. All
+    /// commitments up to it have a bed, including those granted over capacity.
     pub eased_through: Added<u64>,
-    /// Patients of whom the last report says other than what was said of their arrival; none where
-    /// there is nobody.
+    /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
     pub contradicted: Added<u32>,
-    /// Live commitments by their number here.
+    /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
-    /// How many of them the statement does not account for.
+    /// The number of live commitments that the report does not include.
     pub unaccounted: Derived<u32>,
 }
 
 impl Ward {
-    /// Whether the statement accounts for this commitment; without one nothing is.
+    /// Whether the latest report includes this commitment; `false` without a report.
     #[must_use]
     pub fn accounts_for(&self, number: u64) -> bool {
         self.statement.as_ref().is_some_and(|s| s.accounts_for(number))
     }
 
-    /// What the ward said, while it counts: what it said before its service was closed does not,
-    /// but its number and watermark stay, so that no older report that was delayed on its way is
-    /// believed once the service is open again.
+    /// Returns the latest report if it is still valid. Closing the service invalidates it, but its
+    /// sequence number and watermark are retained, so that a delayed older report is not accepted
+    /// after reopening.
     #[must_use]
     pub fn word(&self) -> Option<&Statement> {
         self.statement.as_ref().filter(|_| self.heard > Moment::ZERO)
     }
 
-    /// When its beds were counted last, as far as is known.
+    /// Returns the time of the last known bed count.
     #[must_use]
     pub fn last_counted(&self) -> Moment {
         self.counted.0.unwrap_or(self.heard)
     }
 
-    /// Places the ward's own words leave, before what it does not know of: what it counted, and
-    /// what it gave back since, less the beds it speaks of and nobody vouches for. Which of its
-    /// beds those are is not known, so they are taken to be among the free ones.
+    /// Returns the free beds before subtracting unreported commitments: those reported available,
+    /// plus those returned since, minus those beyond the confirmed total. Unconfirmed beds are
+    /// conservatively assumed to be among the free ones.
     #[must_use]
     pub fn offered(&self) -> u32 {
         let (Registered::Confirmed(beds), Some(said)) = (self.registered, self.word()) else {
@@ -192,7 +195,7 @@ impl Ward {
         self.offered().saturating_sub(*self.unaccounted)
     }
 
-    /// How full it is, in thousandths of the beds that an operator vouches for.
+    /// Returns the occupancy in thousandths of the confirmed beds.
     #[must_use]
     pub fn load_permille(&self) -> u16 {
         let Registered::Confirmed(beds) = self.registered else { return 0 };
@@ -200,22 +203,23 @@ impl Ward {
         u16::try_from(u64::from(taken) * 1_000 / u64::from(beds.max(1))).unwrap_or(1_000)
     }
 
-    /// Commitments for which there is no room any more: *overcommitted* when above zero.
+    /// Returns the number of commitments without a bed. The ward is *overcommitted* if it is above
+    /// zero.
     #[must_use]
     pub fn overcommitted(&self) -> u32 {
         self.unaccounted.saturating_sub(self.offered())
     }
 
-    /// An operator vouches for this many beds.
+    /// Sets the number of beds confirmed by an operator.
     pub(crate) fn confirm(&mut self, beds: u32) {
         self.registered = Registered::Confirmed(beds);
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }
 
-    /// Patients on whom the ward's report and what was said of their arrival disagree: who is there
-    /// and is not counted, or lies in no bed that is taken; and who is in one, by its count,
-    /// although nobody said that they came. A bed that is set aside for somebody late is no
-    /// contradiction: it is free, and not available.
+    /// Counts the patients whose recorded arrival contradicts the ward's report: those who arrived
+    /// but are not included or have no occupied bed, and those who appear to occupy a bed without a
+    /// recorded arrival. A bed set aside for a late patient is free but not available, which is no
+    /// contradiction.
     pub(crate) fn contradictions<'a>(
         &self,
         known: impl Fn(CommitmentId) -> Option<&'a Commitment>,
@@ -237,7 +241,7 @@ impl Ward {
         astray + there.saturating_sub(occupied) + taken_in
     }
 
-    /// How many live commitments a statement would not account for.
+    /// Counts the live commitments that the report does not include.
     #[must_use]
     pub fn count_unaccounted(&self) -> u32 {
         let count = self.live.keys().filter(|number| !self.accounts_for(**number)).count();

@@ -1,24 +1,24 @@
-//! CLUES: the code by which every Mexican health establishment is known.
+//! CLUES, the unique code of each Mexican health facility.
 
 use core::fmt;
 
-/// An establishment's code: two letters of the state, three of the institution, five digits of
-/// serial number and one check digit (Clave Única de Establecimientos de Salud, DGIS).
+/// A facility code: two letters for the state, three for the institution, a five-digit serial
+/// number and a check digit (Clave Única de Establecimientos de Salud, DGIS).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub struct Clues([u8; 11]);
 
-/// Why a text is no CLUES. A wrong check digit is not among the reasons: 4 % of the codes in use
-/// fail it, so it is a warning (see [`Clues::check_digit_holds`]).
+/// An error from parsing a CLUES. A wrong check digit is only a warning, because 4 % of the codes
+/// in use have one (see [`Clues::check_digit_holds`]).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CluesError {
-    /// It does not have eleven characters.
+    /// The input is not eleven characters long.
     Length {
-        /// Bytes given.
+        /// Length of the input in bytes.
         bytes: usize,
     },
-    /// A character is not what its place asks for: five letters A–Z, then six digits.
+    /// A character does not match the format: five letters A–Z, then six digits.
     Character {
-        /// Its place, from 0.
+        /// Zero-based position of the character.
         position: usize,
     },
 }
@@ -40,10 +40,10 @@ impl fmt::Display for CluesError {
 impl core::error::Error for CluesError {}
 
 impl Clues {
-    /// The code in this text; lower case is taken for upper case.
+    /// Parses a code, ignoring case.
     ///
     /// # Errors
-    /// When the text is not five letters and six digits.
+    /// Fails unless the text is five letters followed by six digits.
     pub fn parse(text: &str) -> Result<Self, CluesError> {
         let bytes: [u8; 11] =
             text.as_bytes().try_into().map_err(|_| CluesError::Length { bytes: text.len() })?;
@@ -75,9 +75,9 @@ impl Clues {
         &self.as_str()[2..5]
     }
 
-    /// The check digit that the first ten characters ask for: with A = 1 … Z = 26,
-    /// `(5 × sum of the letters + 2 × serial) mod 7`. Found in the published catalogue, where it
-    /// holds for 10,573 of 10,573 IMSS-Bienestar codes and 96 % of the older ones.
+    /// Computes the check digit of the first ten characters: `(5 × sum of the letters + 2 × serial)
+    /// mod 7`, with A = 1 … Z = 26. The formula was inferred from the published catalogue, where it
+    /// matches all 10,573 IMSS-Bienestar codes and 96 % of the older ones.
     #[must_use]
     pub fn check_digit(&self) -> u8 {
         let letters: u32 = self.0[..5].iter().map(|b| u32::from(b - b'A') + 1).sum();

@@ -1,4 +1,4 @@
-//! Facilities: the establishments that have places.
+//! Health facilities.
 
 use super::clues::Clues;
 use super::institution::InstitutionCode;
@@ -12,7 +12,7 @@ use crate::model::people::envelope::{EnvelopeKey, EnvelopeKeys};
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
-/// What a facility's record says of it: the part that a catalogue import replaces.
+/// The descriptive part of a facility record, which a catalogue import replaces.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct FacilityProfile {
     /// The institution that owns or runs it.
@@ -21,22 +21,24 @@ pub struct FacilityProfile {
     pub name: Text<NAME_BYTES_MAX>,
     /// Its level of care.
     pub level: Level,
-    /// Where it stands.
+    /// Its geographic position.
     pub position: Position,
     /// INEGI's code of its municipality: state × 1000 + municipality, 1,001 to 32,999.
     pub municipality: u16,
-    /// The IANA name of its time zone. Whether such a zone exists is judged before proposing:
-    /// the tables of zones may differ between two versions of the program.
+    /// The IANA name of its time zone. It is validated before the command is proposed, because time
+    /// zone databases may differ between binaries.
     pub zone: Text<ZONE_BYTES_MAX>,
-    /// The number of its switchboard, for the hour without a network. A catalogue that gives none
-    /// leaves the one that is known.
+    /// Its switchboard number, for use during network outages. An import that omits it keeps the
+    /// stored value.
     pub telephone: Added<Text<TELEPHONE_BYTES_MAX>>,
-    /// Its street address, for a patient's slip. A catalogue that gives none leaves the known one.
+    /// Its street address, printed on appointment slips. An import that omits it keeps the stored
+    /// value.
     pub address: Added<Text<ADDRESS_BYTES_MAX>>,
 }
 
 impl FacilityProfile {
-    /// What is known once an import has said this: what it leaves out stays.
+    /// Returns the profile after applying an import. Optional fields that the import omits keep
+    /// their values.
     #[must_use]
     pub fn updated(&self, said: &Self) -> Self {
         Self {
@@ -47,7 +49,7 @@ impl FacilityProfile {
     }
 }
 
-/// A place on earth in millionths of a degree (WGS 84), about 11 cm.
+/// A geographic position in millionths of a degree (WGS 84), a resolution of about 11 cm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Position {
     /// Degrees north × 1,000,000, from −90,000,000 to 90,000,000.
@@ -57,7 +59,7 @@ pub struct Position {
 }
 
 impl Position {
-    /// Whether both numbers are on the globe.
+    /// Whether latitude and longitude are in range.
     #[must_use]
     pub const fn is_on_earth(self) -> bool {
         self.latitude_e6.unsigned_abs() <= 90_000_000
@@ -82,44 +84,44 @@ pub enum Level {
 
 numbered!(Level: NotApplicable, First, Second, Third);
 
-/// Whether a facility takes part.
+/// The operating status of a facility.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum FacilityStatus {
-    /// It operates.
+    /// The facility is operating.
     #[default]
     Open = 0,
     /// It was closed; it keeps its codes and its history.
     Closed = 1,
-    /// It was found to be another facility's duplicate, to which its codes now lead.
+    /// It was a duplicate of another facility, to which its codes resolve.
     Merged = 2,
 }
 
 numbered!(FacilityStatus: Open, Closed, Merged);
 
-/// A former or second code of a facility and the day from which it is one.
+/// A former or alternative code of a facility.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Alias {
-    /// The code that leads here.
+    /// The code that resolves to the facility.
     pub clues: Clues,
-    /// Since when; [`Moment::ZERO`] when nobody said.
+    /// The time from which the code is an alias; [`Moment::ZERO`] if unspecified.
     pub since: Moment,
 }
 
-/// A facility as the ledger keeps it.
+/// A health facility.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Facility {
-    /// The code by which it is named now.
+    /// Its current code.
     pub clues: Clues,
-    /// What the catalogue says of it.
+    /// Its catalogue data.
     pub profile: FacilityProfile,
-    /// Whether it takes part.
+    /// Its operating status.
     pub status: FacilityStatus,
     /// Its other codes, oldest first.
     pub aliases: Vec<Alias>,
     /// Its services, ordered by code.
     pub services: Vec<(ServiceCode, ServiceId)>,
-    /// To which keys envelopes for it are sealed.
+    /// The public keys for encrypting its envelopes.
     pub envelope_keys: Added<EnvelopeKeys>,
 }
 
@@ -130,7 +132,7 @@ impl Facility {
         self.envelope_keys.0.as_ref().map_or(&[], |published| &published.keys)
     }
 
-    /// The service that has this code here.
+    /// Returns the facility's service with this code.
     #[must_use]
     pub fn service(&self, code: &ServiceCode) -> Option<ServiceId> {
         let at = self.services.binary_search_by(|(c, _)| c.cmp(code)).ok()?;

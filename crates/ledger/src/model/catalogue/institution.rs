@@ -6,13 +6,13 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// An institution's three letters as they stand in a CLUES: `IMS` (IMSS), `IST` (ISSSTE),
-/// `IMB` (IMSS-Bienestar), `SSA`, `PMX`, …
+/// An institution's three-letter code, as used in a CLUES: `IMS` (IMSS), `IST` (ISSSTE), `IMB`
+/// (IMSS-Bienestar), `SSA`, `PMX`, …
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub struct InstitutionCode([u8; 3]);
 
 impl InstitutionCode {
-    /// The code in this text: three letters A–Z, in either case; `None` for anything else.
+    /// Parses three letters A–Z, ignoring case. Returns `None` for any other input.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let bytes: [u8; 3] = text.as_bytes().try_into().ok()?;
@@ -42,40 +42,40 @@ impl fmt::Display for InstitutionCode {
 /// An institution that owns or runs facilities.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Institution {
-    /// What people call it, e.g. "IMSS-Bienestar".
+    /// Its display name, e.g. "IMSS-Bienestar".
     pub name: Text<NAME_BYTES_MAX>,
-    /// Its own days of rest. Who registers it without them leaves those that are known.
+    /// Its own holidays. An update that omits them keeps the stored ones.
     pub holidays: Added<Arc<Holidays>>,
 }
 
 impl Institution {
-    /// One of which only the name is said.
+    /// Creates an institution with only a name.
     #[must_use]
     pub const fn named(name: Text<NAME_BYTES_MAX>) -> Self {
         Self { name, holidays: Added(None) }
     }
 
-    /// Its own days of rest.
+    /// Returns the institution's own holidays.
     #[must_use]
     pub fn holidays(&self) -> &[Holiday] {
         self.holidays.0.as_ref().map_or(&[], |all| &all.days)
     }
 }
 
-/// The days on which an institution's clinics rest, beside those of the law.
+/// The days on which an institution's clinics close, in addition to statutory holidays.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Holidays {
-    /// In the order of time.
+    /// The holidays, sorted by date.
     pub days: Vec<Holiday>,
 }
 
-/// A day of rest.
+/// An institutional holiday.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Holiday {
-    /// The date, on each clinic's own calendar.
+    /// The date, in each clinic's local time.
     pub day: Day,
-    /// What people call it.
+    /// Its display name.
     pub name: Text<NAME_BYTES_MAX>,
-    /// The contract or circular that says so.
+    /// The labour contract or circular that establishes it.
     pub source: Text<NAME_BYTES_MAX>,
 }

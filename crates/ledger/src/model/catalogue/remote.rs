@@ -1,4 +1,4 @@
-//! How a teleconsultation is held.
+//! Teleconsultation modalities and contact details.
 
 use crate::limits::CONTACT_BYTES_MAX;
 use crate::model::Text;
@@ -18,13 +18,13 @@ pub enum Modality {
 
 numbered!(Modality: Video, Telephone, InPerson);
 
-/// How the specialist of a service is reached.
+/// The contact details of a service's specialist.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Contact {
-    /// The link of a video call, with `{room}` for each appointment's own room; empty for none.
+    /// The video call URL, where `{room}` stands for each appointment's own room; empty for none.
     pub link: Text<CONTACT_BYTES_MAX>,
     /// The number to call; empty for none.
     pub telephone: Text<CONTACT_BYTES_MAX>,
-    /// Random bits, so that nobody can tell another patient's room from their own.
+    /// A random salt, so that a patient cannot derive another patient's room from their own.
     pub salt: u64,
 }

@@ -1,4 +1,4 @@
-//! What a facility offers: beds by type, outpatient specialties, teleconsultation.
+//! The services of a facility: beds by type, outpatient specialties and teleconsultation.
 
 use crate::collections::derived::Derived;
 use crate::limits::{SERVICE_CODE_BYTES_MAX, TRUST_HALVES_SECONDS};
@@ -22,8 +22,8 @@ use core::fmt;
 pub struct ServiceCode(Text<SERVICE_CODE_BYTES_MAX>);
 
 impl ServiceCode {
-    /// The code in this text; `None` when it is empty, too long, begins or ends with a hyphen, or
-    /// holds anything but lower-case letters, digits and hyphens.
+    /// Parses a code. Returns `None` if it is empty, is too long, starts or ends with a hyphen, or
+    /// contains anything but lower-case letters, digits and hyphens.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let fits = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
@@ -47,26 +47,26 @@ impl fmt::Display for ServiceCode {
     }
 }
 
-/// What a search is divided by: every service of a class may meet the same needs, but for its
-/// details.
+/// The coarse category by which searches are partitioned. Services of one class meet the same
+/// needs, apart from details.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub enum ServiceClass {
     /// Beds of an area.
     Bed(BedArea),
     /// Consultation in person.
     Outpatient(Specialty),
-    /// Consultation at a distance.
+    /// Remote consultation.
     Teleconsultation(Specialty),
 }
 
-/// What kind of service it is.
+/// The kind of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub enum ServiceKind {
     /// Beds of one type.
     Bed(BedType),
-    /// Consultation in person, by agenda.
+    /// In-person consultation, booked by slot.
     Outpatient(Specialty),
-    /// Consultation at a distance, by agenda.
+    /// Remote consultation, booked by slot.
     Teleconsultation(Specialty),
 }
 
@@ -88,24 +88,25 @@ impl ServiceKind {
     }
 }
 
-/// What a service's record says of it: the part that a catalogue import replaces, and that is
-/// carried whole from there to whoever asks. What comes to it later is [`Added`].
+/// The descriptive part of a service record, which a catalogue import replaces and queries return
+/// whole. New fields must be wrapped in [`Added`].
 ///
 /// [`Added`]: super::Added
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ServiceProfile {
-    /// What it is; it cannot change later.
+    /// The kind of service, which is immutable.
     pub kind: ServiceKind,
 }
 
 impl ServiceProfile {
-    /// A profile that says what kind it is, and nothing else.
+    /// Creates a profile with only a kind.
     #[must_use]
     pub const fn new(kind: ServiceKind) -> Self {
         Self { kind }
     }
 
-    /// What is known once an import has said this: its kind stays, and what the import leaves out.
+    /// Returns the profile after applying an import. The kind and any omitted fields keep their
+    /// values.
     #[must_use]
     pub fn updated(&self, _said: &Self) -> Self {
         Self { kind: self.kind }
@@ -115,51 +116,51 @@ impl ServiceProfile {
 /// A type of bed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct BedType {
-    /// The area it stands in.
+    /// The hospital area.
     pub area: BedArea,
-    /// For whom it is fit.
+    /// The age group that it is suitable for.
     pub age: AgeGroup,
     /// Whether it is in isolation.
     pub isolation: bool,
     /// Whether it has a mechanical ventilator.
     pub ventilator: bool,
-    /// Whether admissions runs it and statistics count it (cama censable). Intensive-care,
-    /// emergency, labour, recovery and newborn beds are not; a system that counts only censable
-    /// beds misses every one of them.
+    /// Whether the bed is managed by admissions and counted in the census (cama censable).
+    /// Intensive-care, emergency, labour, recovery and newborn beds are not, so a system that
+    /// tracks only censable beds misses them.
     pub censable: bool,
 }
 
 impl BedType {
-    /// The usual bed of an area: censable, for whoever comes, without isolation or ventilator.
+    /// Returns the standard bed of an area: censable, for any age, without isolation or ventilator.
     #[must_use]
     pub const fn usual(area: BedArea) -> Self {
         Self { area, age: AgeGroup::Any, isolation: false, ventilator: false, censable: true }
     }
 }
 
-/// The area of a hospital in which a bed stands.
+/// The hospital area of a bed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum BedArea {
-    /// Hospitalización.
+    /// General inpatient ward (hospitalización).
     General = 1,
-    /// Cuidados intensivos (UCI).
+    /// Intensive care (cuidados intensivos, UCI).
     Intensive = 2,
-    /// Cuidados intermedios.
+    /// Intermediate care (cuidados intermedios).
     Intermediate = 3,
-    /// Urgencias.
+    /// Emergency department (urgencias).
     Emergency = 4,
-    /// Labor y toco-cirugía.
+    /// Labour and delivery (labor y toco-cirugía).
     Labour = 5,
-    /// Recuperación.
+    /// Recovery room (recuperación).
     Recovery = 6,
-    /// Cunero.
+    /// Newborn nursery (cunero).
     Newborn = 7,
-    /// Cuidados intensivos neonatales (UCIN).
+    /// Neonatal intensive care (cuidados intensivos neonatales, UCIN).
     NeonatalIntensive = 8,
-    /// Quemados.
+    /// Burn unit (quemados).
     Burns = 9,
-    /// Salud mental.
+    /// Mental health (salud mental).
     Psychiatric = 10,
 }
 
@@ -168,11 +169,11 @@ numbered!(BedArea:
     Burns, Psychiatric,
 );
 
-/// For whom a bed is fit.
+/// The age group that a bed is suitable for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum AgeGroup {
-    /// Whoever comes.
+    /// Any age.
     Any = 0,
     /// Adults.
     Adult = 1,
@@ -182,11 +183,11 @@ pub enum AgeGroup {
 
 numbered!(AgeGroup: Any, Adult, Paediatric);
 
-/// A person's sex as far as a ward is for one only (NOM-024-SSA3-2012's register has these two).
+/// A patient's sex, for single-sex wards. The register of NOM-024-SSA3-2012 has these two values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Sex {
-    /// Not said; of a service, whoever comes.
+    /// Unspecified for a patient; unrestricted for a service.
     #[default]
     Any = 0,
     /// Women.
@@ -197,13 +198,13 @@ pub enum Sex {
 
 numbered!(Sex: Any, Female, Male);
 
-/// Whom a service takes in, beside what it has.
+/// A service's admission rules.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Intake {
-    /// For one sex only.
+    /// The sex to which the service is restricted, if any.
     pub sex: Sex,
-    /// Places kept for the institution's own people: nobody else is given the last ones of a ward,
-    /// but in an emergency or by a court's order.
+    /// Beds reserved for the institution's own affiliates. Other patients get a ward's last beds
+    /// only in an emergency or by judicial order.
     pub reserved: u16,
     /// Whether an offer is accepted as soon as it is made.
     pub accepts: Acceptance,
@@ -213,34 +214,34 @@ pub struct Intake {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Acceptance {
-    /// Somebody there is asked.
+    /// Staff answer each offer.
     #[default]
     Asked = 0,
-    /// Whatever fits is accepted at once.
+    /// Every suitable offer is accepted immediately.
     Automatic = 1,
 }
 
 numbered!(Acceptance: Asked, Automatic);
 
-/// How far a service's word has held: offers it refused, or left unanswered, although its numbers
-/// said that there was room. Every week without another halves the count.
+/// A service's unreliability count: offers that it declined or ignored despite reporting free
+/// capacity. The count halves for each week without a new incident.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Trust {
-    /// How often, at the moment of the last.
+    /// The count at the time of the last incident.
     pub broken: u16,
-    /// When it last happened.
+    /// The time of the last incident.
     pub since: Moment,
 }
 
 impl Trust {
-    /// How often, as far as it still counts at this moment.
+    /// Returns the decayed count at `now`.
     #[must_use]
     pub const fn broken_at(&self, now: Moment) -> u16 {
         let weeks = now.seconds_since(self.since) / TRUST_HALVES_SECONDS;
         if weeks >= 16 { 0 } else { self.broken >> weeks }
     }
 
-    /// It happened once more.
+    /// Records one more incident.
     pub const fn break_at(&mut self, now: Moment) {
         self.broken = self.broken_at(now).saturating_add(1);
         self.since = now;
@@ -256,48 +257,48 @@ pub struct Specialty(pub u16);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum ServiceStatus {
-    /// It does.
+    /// The service accepts new commitments.
     #[default]
     Open = 0,
-    /// It was closed.
+    /// The service is closed.
     Closed = 1,
 }
 
-/// A service as the ledger keeps it.
+/// A service of a facility.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Service {
     /// The facility that offers it.
     pub facility: FacilityId,
-    /// Its name there.
+    /// Its code within the facility.
     pub code: ServiceCode,
-    /// What the catalogue says of it.
+    /// Its catalogue data.
     pub profile: ServiceProfile,
     /// Whether it takes new commitments.
     pub status: ServiceStatus,
-    /// Whom it takes in.
+    /// Its admission rules.
     pub intake: Intake,
-    /// How far its word has held.
+    /// Its unreliability count.
     pub trust: Trust,
-    /// Its beds, when it is a service of beds.
+    /// Its bed state, if it is a bed service.
     pub ward: Option<Ward>,
-    /// Its hours, where it has said them.
+    /// Its schedule, if it has one.
     pub timetable: Added<Arc<Timetable>>,
-    /// Who waits for an appointment, where anybody does.
+    /// Its waiting list, if not empty.
     pub waiting: Added<Arc<WaitingList>>,
-    /// How many came to their appointments, where that was recorded.
+    /// Its attendance statistics, if any were recorded.
     pub attendance: Added<Attendance>,
-    /// Its published agendas that are not over yet, when it is a service by agenda.
+    /// Its published agendas that have not ended, if it is an appointment service.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }
 
 impl Service {
-    /// Who waits for an appointment, in the order in which they came.
+    /// Returns the waiting-list entries, oldest first.
     #[must_use]
     pub fn waiters(&self) -> &[Waiter] {
         self.waiting.0.as_ref().map_or(&[], |list| &list.waiters)
     }
 
-    /// What there is to be had at a glance.
+    /// Returns a compact summary of the service's availability.
     #[must_use]
     pub fn vacancy(&self) -> Vacancy {
         if self.status != ServiceStatus::Open {

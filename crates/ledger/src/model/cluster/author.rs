@@ -1,4 +1,4 @@
-//! Who asks, and in what role.
+//! The caller of a command and their role.
 
 use crate::model::added::Added;
 use crate::model::ids::FacilityId;
@@ -6,16 +6,16 @@ use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
 use core::fmt;
 
-/// Who asks: a number the edge gives to an authenticated caller, and in what role it acts.
+/// An authenticated caller: the ID assigned by the gateway, and the role in which the caller acts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub struct Author {
-    /// The caller's number.
+    /// The caller's numeric ID.
     pub principal: u64,
-    /// The role it acts in.
+    /// The caller's role.
     pub role: Role,
 }
 
-/// As people write them: `desk:17`.
+/// Formats as `role:principal`, such as `desk:17`.
 impl fmt::Display for Author {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.role.as_str(), self.principal)
@@ -23,7 +23,7 @@ impl fmt::Display for Author {
 }
 
 impl Author {
-    /// Whom this text names; `None` for anything else than `desk:17`.
+    /// Parses `role:principal`, such as `desk:17`. Returns `None` for any other input.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (role, principal) = text.split_once(':')?;
@@ -31,30 +31,31 @@ impl Author {
     }
 }
 
-/// What else is known of who asks. What is not said leaves no trace.
+/// Optional details about the caller. Unset fields do not affect the digest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Presence {
-    /// The facility they work at.
+    /// The facility where the caller works.
     pub facility: Added<FacilityId>,
-    /// The person they are, or who is with them: in whose name they ask.
+    /// The person on whose behalf the call is made: the caller, or a patient who is present with
+    /// the caller.
     pub person: Added<PersonId>,
-    /// The person they are, where a citizen asks in the name of another.
+    /// The caller's own person ID, when a citizen acts on behalf of another person.
     pub representative: Added<PersonId>,
 }
 
 impl Presence {
-    /// Nothing is said.
+    /// A context with no field set.
     pub const NONE: Self =
         Self { facility: Added(None), person: Added(None), representative: Added(None) };
 
-    /// Whether nothing is said.
+    /// Whether no field is set.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.facility.0.is_none() && self.person.0.is_none() && self.representative.0.is_none()
     }
 }
 
-/// The roles in which somebody uses the system.
+/// A caller's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 #[repr(u8)]
 pub enum Role {
@@ -64,16 +65,16 @@ pub enum Role {
     Facility = 2,
     /// A citizen, through an app or a counter.
     Citizen = 3,
-    /// Somebody who runs the cluster or the catalogue.
+    /// An administrator of the cluster or the catalogue.
     Operator = 4,
-    /// Somebody who may look and not touch.
+    /// An auditor, with read-only access to care data.
     Auditor = 5,
 }
 
 numbered!(Role: Desk, Facility, Citizen, Operator, Auditor);
 
 impl Role {
-    /// Its word, in lower case.
+    /// Returns the role's name in lower case.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -85,29 +86,29 @@ impl Role {
         }
     }
 
-    /// The role of this word.
+    /// Parses a lower-case role name.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.as_str() == word)
     }
 
-    /// Whether it may look at what is kept of anybody on behalf of no institution: the person
-    /// themself, and those who answer for the register.
+    /// Whether this role reads personal data without acting for an institution: citizens (their own
+    /// data), operators and auditors.
     #[must_use]
     pub const fn looks_in_own_right(self) -> bool {
         matches!(self, Self::Citizen | Self::Operator | Self::Auditor)
     }
 }
 
-/// Several roles at once: for each, the bit of its number.
+/// A set of roles, as a bit mask indexed by role number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Digestible)]
 pub struct Roles(pub u8);
 
 impl Roles {
-    /// Everybody, and whoever does not say who they are.
+    /// All roles, including anonymous callers.
     pub const ANYBODY: Self = Self(u8::MAX);
 
-    /// These, and nobody else.
+    /// Returns the set of exactly these roles.
     #[must_use]
     pub const fn of(roles: &[Role]) -> Self {
         let (mut all, mut next) = (0, 0);
@@ -118,19 +119,19 @@ impl Roles {
         Self(all)
     }
 
-    /// These, and whoever does not say who they are: no role has the number 0.
+    /// Adds anonymous callers to the set. They use bit 0, which no role has.
     #[must_use]
     pub const fn or_nobody(self) -> Self {
         Self(self.0 | 1)
     }
 
-    /// Whether this one is among them.
+    /// Whether the set contains `role`.
     #[must_use]
     pub const fn has(self, role: Role) -> bool {
         self.0 & (1 << role as u8) != 0
     }
 
-    /// Whether this author acts in one of them.
+    /// Whether the set allows this caller; `None` is an anonymous caller.
     #[must_use]
     pub const fn cover(self, author: Option<Author>) -> bool {
         match author {

@@ -48,7 +48,7 @@ features! {
     Base = 1,
     /// A cluster can be restored from a backup.
     Restore = 2,
-    /// A mistyped number or a later request cannot take a patient's place.
+    /// A mistyped ID or a later request cannot take a patient's place.
     PlaceProtection = 2,
     /// Only the patient or their provider may act on the patient's records.
     OwnershipChecks = 3,

@@ -1,25 +1,26 @@
-//! How a command is known again when it is sent twice.
+//! Request IDs, which detect retried commands.
 
 use core::fmt;
 
-/// What makes a command itself, so that a retry has the first one's outcome.
+/// A command's idempotency key. A retry gets the outcome of the first attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum RequestId {
-    /// What the command speaks of identifies it (a report's sequence, a patient who arrives once,
-    /// the passing of time): sent again, it changes nothing more.
+    /// No key: the operation is idempotent by itself (a report has a sequence number, a patient
+    /// arrives only once, a tick only advances time).
     Natural,
-    /// A UUIDv7 (RFC 9562): its first 48 bits are milliseconds, by which it ages.
+    /// A UUIDv7 (RFC 9562). Its first 48 bits are a millisecond timestamp, which determines when it
+    /// expires.
     Unique(u128),
     /// One command of a bulk stream.
     Stream {
-        /// The stream: a UUIDv7, made when it was first opened.
+        /// The stream's ID: a UUIDv7 generated when it was first opened.
         stream: u128,
-        /// The command's number in it, from 1, without gaps on the sender's side.
+        /// The command's sequence number in the stream. The sender counts from 1 without gaps.
         sequence: u64,
     },
 }
 
-/// Milliseconds since 1970 in a UUIDv7.
+/// Returns a UUIDv7's timestamp in milliseconds since 1970.
 #[must_use]
 pub const fn uuid_millis(uuid: u128) -> u64 {
     (uuid >> 80) as u64

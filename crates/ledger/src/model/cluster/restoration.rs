@@ -1,27 +1,27 @@
-//! That a cluster lost its disks and went on from what was left.
+//! The record of a cluster being restored after data loss.
 
 use crate::model::moment::Revision;
 
-/// One time that the cluster was restored as another incarnation. What the former one did after
-/// `last` is not here, although callers may have heard of it. So the numbers it may have given then
-/// are given to nobody else: the new incarnation begins with `first`.
+/// One restoration of the cluster as a new incarnation. Everything after revision `last` was lost,
+/// although clients may have seen it. The new incarnation starts numbering at `first`, so that lost
+/// IDs are never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Restoration {
-    /// The incarnation that began with it.
+    /// The incarnation that this restoration started.
     pub incarnation: u64,
-    /// The last revision that came over.
+    /// The last revision that was recovered.
     pub last: Revision,
-    /// The first number the new incarnation gives: of revisions, bookings, referrals, permissions,
-    /// and of each ward's commitments.
+    /// The first number that the new incarnation assigns to revisions, bookings, referrals, legal
+    /// bases and each ward's commitments.
     pub first: u64,
-    /// The first commitment's number that did not come over.
+    /// The first commitment ID that was not recovered.
     pub commitment: u64,
-    /// The first referral's number that did not come over.
+    /// The first referral ID that was not recovered.
     pub referral: u64,
 }
 
 impl Restoration {
-    /// Whether this revision was lost: it may have been seen, and is not here.
+    /// Whether this revision is in the lost range.
     #[must_use]
     pub const fn lost(&self, revision: Revision) -> bool {
         self.last.0 < revision.0 && revision.0 < self.first

@@ -1,16 +1,16 @@
-//! By what right something is done for a person at another institution than theirs.
+//! Legal bases for serving a person at an institution other than their own.
 
 use crate::model::ids::PolicyVersion;
 use crate::model::numbered::numbered;
 
-/// Why a step across institutions was lawful, as the ledger found it when it decided.
+/// The legal basis of a cross-institution action, as determined when the command was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Basis {
-    /// What kind of right it is.
+    /// The kind of legal basis.
     pub kind: BasisKind,
-    /// The number of the consent, order, consent request or justification it refers to.
+    /// The ID of the consent, judicial order, consent request or justification.
     pub reference: u64,
-    /// The version of the policy under which it sufficed.
+    /// The policy version under which this basis was accepted.
     pub policy: Option<PolicyVersion>,
 }
 
@@ -18,87 +18,88 @@ pub struct Basis {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum BasisKind {
-    /// The person's express, scoped, revocable permission.
+    /// The person's express, scoped, revocable consent.
     Consent = 1,
     /// A duly justified judicial order.
     JudicialOrder = 2,
-    /// Care that cannot wait; a justification is owed afterwards.
+    /// Emergency care, which must be justified afterwards.
     Emergency = 3,
-    /// The person was asked and has not answered: enough to keep a place for a moment where policy
-    /// says so, and for nothing else.
+    /// A pending consent request. It permits only a temporary hold, and only if the policy allows
+    /// that.
     ConsentRequest = 4,
-    /// The right that a booking rested on is gone, and its person said that it stands, or policy
-    /// said so where they said nothing, or they were there already. Refers to the right that is
-    /// gone; 0 where that was their own institution's answer.
+    /// The booking lost its legal basis but was kept: by the patient's decision, by the policy's
+    /// default, or because the patient had already arrived. The reference is the lost basis, or 0
+    /// if that was coverage by the patient's own institution.
     Kept = 5,
 }
 
 numbered!(BasisKind: Consent, JudicialOrder, Emergency, ConsentRequest, Kept);
 
-/// What is done for a person, as far as the law tells one from another.
+/// An action on a person's behalf that the policy can permit separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Deed {
-    /// A place is kept for a moment.
+    /// Holding a place temporarily.
     Hold = 1,
-    /// A place is booked.
+    /// Booking a place.
     Book = 2,
-    /// The person is received.
+    /// Admitting the patient on arrival.
     Receive = 4,
-    /// Something about the person is shown.
+    /// Disclosing personal data.
     Disclose = 8,
 }
 
 numbered!(Deed: Hold, Book, Receive, Disclose);
 
-/// Several deeds at once: their numbers' sum.
+/// A set of actions, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Deeds(pub u8);
 
 impl Deeds {
-    /// Every deed there is.
+    /// All actions.
     pub const ALL: Self = Self(15);
 
-    /// Whether this one is among them.
+    /// Whether the set contains this action.
     #[must_use]
     pub const fn has(self, deed: Deed) -> bool {
         self.0 & deed as u8 != 0
     }
 }
 
-/// What for (LGPDPPSO art. 12: data serve the purpose they were given for).
+/// The purpose of processing (LGPDPPSO art. 12: data may be used only for the purpose for which it
+/// was given).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Purpose {
-    /// To say whether they may be seen here.
+    /// Checking whether the person is eligible for care at a facility.
     Availability = 1,
-    /// To take a bed or an appointment.
+    /// Booking a bed or an appointment.
     Booking = 2,
-    /// To take a teleconsultation.
+    /// Booking a teleconsultation.
     Teleconsultation = 4,
-    /// To read what a referral says of them.
+    /// Reading the person's referral documents.
     ReferralDocuments = 8,
-    /// To prescribe; from 2028.
+    /// Prescribing; from 2028.
     Prescription = 16,
 }
 
 numbered!(Purpose: Availability, Booking, Teleconsultation, ReferralDocuments, Prescription);
 
-/// Several purposes at once: their numbers' sum.
+/// A set of purposes, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Purposes(pub u8);
 
 impl Purposes {
-    /// Every purpose there is.
+    /// All purposes.
     pub const ALL: Self = Self(31);
 
-    /// Whether this one is among them.
+    /// Whether the set contains `purpose`.
     #[must_use]
     pub const fn has(self, purpose: Purpose) -> bool {
         self.0 & purpose as u8 != 0
     }
 
-    /// Whether it names at least one, and none that does not exist.
+    /// Whether the set is non-empty and has no unknown bits.
     #[must_use]
     pub const fn is_sound(self) -> bool {
         self.0 != 0 && self.0 & !Self::ALL.0 == 0
@@ -111,38 +112,38 @@ impl From<Purpose> for Purposes {
     }
 }
 
-/// What is handed out that names everybody.
+/// A kind of bulk export, which contains data about all patients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Extract {
-    /// Part of the journal, as a file that can be checked.
+    /// A journal range, as a verifiable file.
     Journal = 1,
-    /// What happened, as a list.
+    /// A list of past events.
     Events = 2,
-    /// A copy of the whole state, to be kept.
+    /// A backup of the whole state.
     Copy = 3,
-    /// What happens from now on.
+    /// A stream of future events.
     Watch = 4,
 }
 
 numbered!(Extract: Journal, Events, Copy, Watch);
 
 impl Extract {
-    /// Whether it is taken by machines that go on by themselves, which may not say who they are.
+    /// Whether this export is consumed by unattended clients, which may be anonymous.
     #[must_use]
     pub const fn goes_to_machines(self) -> bool {
         matches!(self, Self::Copy | Self::Watch)
     }
 }
 
-/// How urgent care is: the five colours of triage. How soon each must be seen is each
-/// institution's own.
+/// The urgency of care, as one of the five triage colours. Each institution sets its own response
+/// times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Triage {
-    /// Now.
+    /// Needs immediate care.
     Red = 1,
-    /// Within minutes.
+    /// Needs care within minutes.
     Orange = 2,
     /// Urgent.
     Yellow = 3,

@@ -6,7 +6,7 @@ use crate::model::ids::FacilityId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
 
-/// What shows that the person gave a consent.
+/// The kind of evidence that a person gave a consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Evidence {
@@ -44,7 +44,8 @@ impl Attestation {
     }
 }
 
-/// The purposes for which a staff statement suffices. The person's own act suffices for all.
+/// The purposes for which a staff statement suffices. A consent given with the person's own account
+/// or credential suffices for all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EvidenceRules {
     /// Purposes for which one staff member's statement suffices.
@@ -54,7 +55,8 @@ pub struct EvidenceRules {
 }
 
 impl EvidenceRules {
-    /// The rules of a policy that sets none: a lone statement books, and discloses no records.
+    /// The default rules: an uncountersigned staff statement permits booking, but not disclosure of
+    /// records.
     pub const DEFAULT: Self = Self {
         staff_statement: Purposes(Purpose::Booking as u8 | Purpose::Teleconsultation as u8),
         countersigned: Purposes::ALL,

@@ -1,5 +1,5 @@
-//! Policy: which right suffices for what, from when. Data, replicated and versioned, so that a date
-//! or a decree changes what happens without a release.
+//! The policy: which legal basis permits which action, and from when. It is replicated, versioned
+//! data, so a new decree or an effective date needs no software release.
 
 use super::basis::{BasisKind, Deed, Deeds, Purpose, Purposes, Triage};
 use super::evidence::EvidenceRules;
@@ -18,41 +18,41 @@ use alloc::vec::Vec;
 /// One version of the policy.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Policy {
-    /// What it rests on: a decree and its date.
+    /// The legal source: a decree and its date.
     pub source: Text<NAME_BYTES_MAX>,
-    /// Which right suffices for what. Where several would do, the first that does is cited.
+    /// The rules that map legal bases to permitted actions. If several match, the first is cited.
     pub rules: Vec<Rule>,
-    /// The institution that answers for those for whom none does.
+    /// The institution that covers people without any affiliation.
     pub unaffiliated: Option<InstitutionCode>,
-    /// From when a place is taken for a person only; [`Moment::MAX`] for not yet.
+    /// The time from which every hold or booking must name a person; [`Moment::MAX`] if not yet
+    /// required.
     pub person_required: Moment,
-    /// The least urgent level of triage that is an emergency.
+    /// The least urgent triage level that counts as an emergency.
     pub emergency: Triage,
-    /// How long a place is kept while its person is asked, in seconds.
+    /// Seconds for which a place is held while the patient's consent is requested.
     pub answer_seconds: u32,
-    /// How long a person has to say what becomes of a booking whose permission they withdrew, in
-    /// seconds.
+    /// Seconds that a patient has to keep or release a booking after revoking its consent.
     pub decide_seconds: u32,
-    /// What becomes of it when they say nothing.
+    /// The default disposition if the patient does not decide in time.
     pub undecided: Disposal,
-    /// Within how long an emergency must be justified, in seconds.
+    /// Seconds within which an emergency must be justified.
     pub justify_seconds: u32,
-    /// Who may enter and countersign judicial orders.
+    /// The roles that may enter and countersign judicial orders.
     pub order_roles: Roles,
-    /// How long a credential is good, in days.
+    /// Validity period of a credential, in days.
     pub credential_days: u16,
-    /// Who may enrol from when.
+    /// The enrolment opening times by year of birth.
     pub cohorts: Vec<Cohort>,
-    /// What a way and a wait are worth.
+    /// The weights used to rank places.
     pub routing: Routing,
-    /// How long each part of a referral may take. Shared, so that a command that puts no policy is
-    /// no larger for it.
+    /// The time limits of the referral stages. Behind a pointer, so that they do not increase the
+    /// size of every command.
     pub referral: Arc<ReferralTimes>,
-    /// How long the journal is kept.
+    /// The journal's retention period.
     pub journal_days: JournalDays,
-    /// How long a bed is kept for a patient who is overdue, in seconds; then the booking ends as
-    /// one whose patient did not come. Who became overdue while nothing was said of it has as long
-    /// from when it is. Where nothing is said, until somebody says that they did not come.
+    /// Seconds for which an overdue patient's bed stays booked before it ends as a no-show. For
+    /// bookings already overdue when this is set, the period starts then. If unset, the bed stays
+    /// booked until a no-show is reported.
     pub overdue_seconds: Added<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
     pub evidence: Added<EvidenceRules>,
@@ -81,12 +81,12 @@ pub struct Feeders {
     pub all: Vec<Author>,
 }
 
-/// For how many days the journal keeps what happened, counted by the log's moments; 0 is for ever.
+/// The journal's retention period in days, measured by log timestamps; 0 means forever.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct JournalDays(pub u16);
 
 impl JournalDays {
-    /// The moment before which nothing needs to be kept; none while all is.
+    /// Returns the time before which entries may be pruned, or `None` if retention is unlimited.
     #[must_use]
     pub fn kept_from(self, now: Moment) -> Option<Moment> {
         let kept = u64::from(self.0) * 86_400_000_000;
@@ -95,8 +95,8 @@ impl JournalDays {
 }
 
 impl crate::Digestible for JournalDays {
-    /// A policy that says nothing of it has the stamp that it had before there was such a number:
-    /// what is in force on some disk must not change by reading it.
+    /// An unset value adds nothing to the digest, so that policies stored without this field keep
+    /// their hash.
     fn feed(&self, digester: &mut crate::Digester) {
         if self.0 != 0 {
             self.0.feed(digester);
@@ -104,42 +104,42 @@ impl crate::Digestible for JournalDays {
     }
 }
 
-/// That a kind of right suffices for some deeds and purposes, from one moment to another.
+/// A rule that a kind of legal basis permits certain actions and purposes during a period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Rule {
-    /// The kind of right.
+    /// The kind of legal basis.
     pub basis: BasisKind,
-    /// What may be done by it.
+    /// The permitted actions.
     pub deeds: Deeds,
-    /// What for.
+    /// The permitted purposes.
     pub purposes: Purposes,
-    /// Since when.
+    /// Start of validity (inclusive).
     pub from: Moment,
-    /// The moment at which it no longer holds; [`Moment::MAX`] for no end known.
+    /// End of validity (exclusive); [`Moment::MAX`] if there is no end date.
     pub until: Moment,
 }
 
 impl Rule {
-    /// Whether it is about this deed and purpose, whenever that is.
+    /// Whether the rule covers this action and purpose, ignoring the validity period.
     #[must_use]
     pub const fn is_about(&self, deed: Deed, purpose: Purpose) -> bool {
         self.deeds.has(deed) && self.purposes.has(purpose)
     }
 
-    /// Whether it holds now.
+    /// Whether `now` is within the validity period.
     #[must_use]
     pub fn holds_at(&self, now: Moment) -> bool {
         self.from <= now && now < self.until
     }
 }
 
-/// Those born in some years may enrol from a moment on.
+/// A range of birth years and the time at which its enrolment opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Cohort {
     /// The first year of birth.
     pub born_from: u16,
     /// The last year of birth.
     pub born_through: u16,
-    /// Since when.
+    /// The time at which enrolment opens.
     pub opens: Moment,
 }

@@ -1,4 +1,4 @@
-//! What somebody permits, what a court orders, and what is asked of them.
+//! Consents, judicial orders, consent requests and emergency justifications.
 
 use super::basis::{Purpose, Purposes};
 use super::evidence::{Attestation, ConsentDispute};
@@ -12,43 +12,43 @@ use crate::model::people::person::PersonId;
 use crate::model::text::Text;
 use alloc::vec::Vec;
 
-/// What a permission or an order covers.
+/// The scope of a consent or judicial order.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Scope {
-    /// What for.
+    /// The permitted purposes.
     pub purposes: Purposes,
-    /// Where; empty for every institution.
+    /// The permitted institutions; empty means all.
     pub institutions: Vec<InstitutionCode>,
-    /// Since when.
+    /// Start of validity (inclusive).
     pub from: Moment,
-    /// The moment at which it no longer holds.
+    /// End of validity (exclusive).
     pub until: Moment,
 }
 
 impl Scope {
-    /// Whether it covers this purpose at this institution, whenever that is.
+    /// Whether the scope covers this purpose at this institution, ignoring the validity period.
     #[must_use]
     pub fn covers(&self, institution: InstitutionCode, purpose: Purpose) -> bool {
         let here = self.institutions.is_empty() || self.institutions.contains(&institution);
         here && self.purposes.has(purpose)
     }
 
-    /// Whether it holds now.
+    /// Whether `now` is within the validity period.
     #[must_use]
     pub fn holds_at(&self, now: Moment) -> bool {
         self.from <= now && now < self.until
     }
 }
 
-/// How somebody gave or withdrew a permission.
+/// The channel through which a consent was given or revoked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Channel {
-    /// With their own credential in an app.
+    /// In an app, with the person's own credential.
     App = 1,
-    /// At a counter, before somebody.
+    /// At a counter, in front of a staff member.
     Counter = 2,
-    /// At a kiosk with their card.
+    /// At a kiosk, with the person's card.
     Kiosk = 3,
     /// By telephone.
     Telephone = 4,
@@ -59,28 +59,27 @@ pub enum Channel {
 numbered!(Channel: App, Counter, Kiosk, Telephone, Paper);
 
 impl Channel {
-    /// Whether somebody must have been there: what is not done with the person's own credential is
-    /// vouched for by a witness.
+    /// Whether a witness is required, because the person does not use their own credential.
     #[must_use]
     pub const fn needs_witness(self) -> bool {
         matches!(self, Self::Counter | Self::Telephone | Self::Paper)
     }
 }
 
-/// A person's express, scoped, revocable permission.
+/// A person's express, scoped, revocable consent.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Consent {
-    /// Whose.
+    /// The person who gave the consent.
     pub person: PersonId,
-    /// What it covers.
+    /// The purposes, institutions and period that it covers.
     pub scope: Scope,
-    /// How it was given.
+    /// The channel through which it was given.
     pub channel: Channel,
-    /// Who was there: the number of a caller of the edge, never a name.
+    /// The witness's caller ID, never a name.
     pub witness: Option<u64>,
-    /// When it was given.
+    /// The time at which it was given.
     pub granted: Moment,
-    /// When it was withdrawn; [`Moment::ZERO`] while it stands.
+    /// The time at which it was revoked; [`Moment::ZERO`] if it was not.
     pub revoked: Moment,
     /// Its evidence. Absent if the caller was not authenticated or the feature level was lower;
     /// such a consent suffices for every purpose in its scope.
@@ -108,7 +107,8 @@ impl Consent {
         self.dispute.0.is_some_and(|dispute| dispute.closed.is_none())
     }
 
-    /// Since when it holds: not before it was given, whatever it says.
+    /// Returns the time at which it takes effect: the start of its scope, but not before it was
+    /// given.
     #[must_use]
     pub fn since(&self) -> Moment {
         self.scope.from.max(self.granted)
@@ -118,85 +118,87 @@ impl Consent {
 /// A duly justified judicial order. It counts once a second officer has countersigned it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Order {
-    /// About whom.
+    /// The person whom the order concerns.
     pub person: PersonId,
-    /// What it covers.
+    /// The purposes, institutions and period that it covers.
     pub scope: Scope,
-    /// The court.
+    /// The issuing court.
     pub issuer: Text<REFERENCE_BYTES_MAX>,
-    /// The court's number of the case; it must not hold a name.
+    /// The court's case number. It must not contain a name.
     pub case: Text<REFERENCE_BYTES_MAX>,
-    /// Who entered it.
+    /// The officer who entered the order.
     pub entered: Author,
-    /// Who else vouches for it.
+    /// The second officer, who countersigned it.
     pub countersigned: Option<Author>,
-    /// When it was ended before its time; [`Moment::ZERO`] while it stands.
+    /// The time at which it was ended early; [`Moment::ZERO`] if it was not.
     pub ended: Moment,
 }
 
 impl Order {
-    /// Takes away what leads to the person by way of the court.
+    /// Clears the court and case number, which could identify the person.
     pub fn redact(&mut self) {
         (self.issuer, self.case) = (Text::default(), Text::default());
     }
 }
 
-/// A question to a person: whether places that are kept for them may be theirs.
+/// A request for a person's consent to book the places that are held for them.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ConsentRequest {
-    /// Who is asked.
+    /// The person whose consent is requested.
     pub person: PersonId,
-    /// What for.
+    /// The requested purposes.
     pub purposes: Purposes,
-    /// Where.
+    /// The institutions that the consent would cover.
     pub institutions: Vec<InstitutionCode>,
-    /// The moment of the last visit it is about, or the last at which a bed may wait for its
-    /// patient; a permission must last longer.
+    /// The time of the last visit concerned, or the latest arrival time for a bed. The consent must
+    /// be valid beyond it.
     pub through: Moment,
-    /// Until when an answer counts.
+    /// The deadline for an answer.
     pub deadline: Moment,
 }
 
-/// What becomes of bookings whose permission is withdrawn.
+/// How to handle the bookings that depend on a revoked consent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Disposal {
-    /// They stand.
+    /// Keep the bookings.
     Keep = 1,
-    /// They are given up.
+    /// Release the bookings.
     Release = 2,
 }
 
 numbered!(Disposal: Keep, Release);
 
-/// That a place was given in an emergency across institutions, and why must still be said.
+/// A pending obligation to justify an emergency cross-institution booking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Justification {
-    /// For whom.
+    /// The patient.
     pub person: PersonId,
     /// The first of the commitments granted together.
     pub commitment: crate::model::ids::CommitmentId,
-    /// Who took it.
+    /// The caller who declared the emergency.
     pub author: Author,
-    /// Until when it must be said.
+    /// The deadline for the justification.
     pub due: Moment,
-    /// Whether that has passed.
+    /// Whether the deadline has passed.
     pub overdue: bool,
 }
 
-/// Why an emergency left no time to ask. Coded, so that no free text about a patient is kept.
+/// The reason why an emergency left no time to obtain consent. It is a code, so that no free text
+/// about a patient is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum JustificationReason {
     /// Life, an organ or a function was in danger (NOM-027-SSA3-2013).
     LifeInDanger = 1,
-    /// The person could not say what they want.
+    /// The patient was unable to give consent.
     UnableToConsent = 2,
     /// No place of their own institution was near enough.
     NoneNearer = 3,
-    /// Their own institution's nearest place was full or could not do it.
+    /// The nearest facility of the patient's own institution was full or could not provide the
+    /// care.
     OwnInstitutionFull = 4,
-    /// Declared an emergency by mistake: there was none, and nothing rests on it any more.
+    /// The emergency was declared by mistake, and no commitment depends on it any more.
     DeclaredInError = 5,
 }
 

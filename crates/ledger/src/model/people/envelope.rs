@@ -1,4 +1,4 @@
-//! What identifies a patient, sealed for one facility. The ledger cannot open it.
+//! Patient identity data, encrypted for one facility. The ledger cannot decrypt it.
 
 use crate::limits::ENVELOPE_BYTES_MAX;
 use crate::model::catalogue::clues::Clues;
@@ -7,40 +7,40 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// Sealed bytes: ciphertext and wrapped key, of which only the facility can make sense.
+/// Ciphertext and its wrapped key, which only the receiving facility can decrypt.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Sealed(Arc<[u8]>);
 
 impl Sealed {
-    /// Sealed bytes; `None` when there are none or more than [`ENVELOPE_BYTES_MAX`].
+    /// Wraps the bytes. Returns `None` if they are empty or longer than [`ENVELOPE_BYTES_MAX`].
     #[must_use]
     pub fn new(bytes: &[u8]) -> Option<Self> {
         (1..=ENVELOPE_BYTES_MAX).contains(&bytes.len()).then(|| Self(bytes.into()))
     }
 
-    /// The bytes.
+    /// Returns the encrypted bytes.
     #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.0
     }
 }
 
-/// An envelope attached to a booking. It lives as long as its booking is remembered, outside the
-/// journal, which keeps its hash alone: so it can be shredded.
+/// An envelope attached to a booking and retained as long as the booking is. The journal stores
+/// only its hash, so the contents can be destroyed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Envelope {
     /// SHA-256 of the sealed bytes.
     pub hash: [u8; 32],
-    /// The bytes.
+    /// The encrypted contents.
     pub sealed: Sealed,
-    /// When it was attached.
+    /// The time at which it was attached.
     pub attached: Moment,
-    /// How often it was released.
+    /// The number of times it was released to a reader.
     pub releases: u32,
 }
 
-/// A public key's short name, to be read out over the telephone: the first eight bytes of SHA-256
-/// of facility and key.
+/// A short identifier of a public key that can be read out by phone: the first eight bytes of the
+/// SHA-256 of facility and key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Fingerprint(pub [u8; 8]);
 
@@ -57,21 +57,21 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// A key to which envelopes for a facility are sealed, as the facility published it.
+/// A public key that a facility published for encrypting its envelopes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EnvelopeKey {
-    /// The code that the key names, which is bound into what is sealed to it. The facility may have
-    /// another one by now.
+    /// The facility code in the key, which is cryptographically bound to each envelope. The
+    /// facility's current code may differ.
     pub clues: Clues,
     /// The public key (X25519).
     pub public: [u8; 32],
-    /// Its short name.
+    /// The key's fingerprint.
     pub fingerprint: Fingerprint,
-    /// Since when it is the one to seal to.
+    /// The time at which it became the facility's current key.
     pub since: Moment,
 }
 
-/// The keys that a facility published, the newest last: what is new is sealed to that one.
+/// A facility's published keys, oldest first. New envelopes use the last one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct EnvelopeKeys {
     /// At most [`ENVELOPE_KEYS_PER_FACILITY_MAX`](crate::limits::ENVELOPE_KEYS_PER_FACILITY_MAX).

@@ -1,5 +1,5 @@
-//! People. Identity never enters here: a person is a random number, and what links it to anybody
-//! is a keyed token made at the edge, which can be taken away.
+//! Pseudonymous person records. A person is a random ID, linked to a real identity only by
+//! removable keyed tokens that the gateway computes.
 
 use super::representation::{Representation, Representatives};
 use crate::model::added::Added;
@@ -11,72 +11,72 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};
 
-/// A person: a random 128-bit number, never zero. What links it to anybody is kept apart and is
-/// erasable.
+/// A random, non-zero 128-bit person ID. Its links to a real identity are stored separately and can
+/// be erased.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub struct PersonId(pub NonZeroU128);
 
 impl PersonId {
-    /// The number under which it is filed.
+    /// Returns the ID as a map key.
     #[must_use]
     pub const fn key(self) -> u128 {
         self.0.get()
     }
 }
 
-/// What leads from an identifier (a CURP, a wristband) to a person: HMAC-SHA-256 of it, cut to 128
-/// bits, under a key that only the edge has.
+/// A token that maps an identifier (a CURP, a wristband) to a person: its HMAC-SHA-256, truncated
+/// to 128 bits, under a key that only the gateway holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Link {
-    /// Which of the edge's keys made it: keys are rotated.
+    /// The version of the gateway key that produced the token. Keys are rotated.
     pub version: NonZeroU8,
     /// The token.
     pub token: [u8; 16],
 }
 
-/// How a person stands in the register.
+/// A person's registration status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Standing {
-    /// Known by a national identifier.
+    /// Identified by a national identifier.
     Registered = 1,
-    /// Known for the time being: a newborn.
+    /// Temporary record of a newborn.
     Newborn = 2,
-    /// Known for the time being: a foreigner without CURP.
+    /// Temporary record of a foreigner without a CURP.
     Foreigner = 3,
-    /// Known for the time being: nobody could say who it is.
+    /// Temporary record of an unidentified patient.
     Unidentified = 4,
-    /// Found to be the same as another, to whom everything about it now leads.
+    /// A duplicate that was merged into another person, to whom all references resolve.
     Merged = 5,
-    /// Nothing leads here any more.
+    /// Erased: no identifier resolves to this record.
     Erased = 6,
 }
 
 numbered!(Standing: Registered, Newborn, Foreigner, Unidentified, Merged, Erased);
 
 impl Standing {
-    /// Whether it is known for the time being only.
+    /// Whether this is a temporary registration.
     #[must_use]
     pub const fn is_temporary(self) -> bool {
         matches!(self, Self::Newborn | Self::Foreigner | Self::Unidentified)
     }
 }
 
-/// That an institution answers for a person's care, from one day to another.
+/// A person's coverage by an institution for a range of dates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Affiliation {
-    /// Which institution.
+    /// The covering institution.
     pub institution: InstitutionCode,
-    /// Whether it answers for them now.
+    /// Whether the coverage is active or suspended.
     pub coverage: Coverage,
-    /// Its first day.
+    /// The first day of coverage.
     pub from: Day,
-    /// The day on which it no longer holds; [`Day::MAX`] for no end known.
+    /// The first day without coverage; [`Day::MAX`] if there is no end date.
     pub until: Day,
 }
 
 impl Affiliation {
-    /// Whether it holds on this day.
+    /// Whether the person is covered on this day.
     #[must_use]
     pub fn holds_on(&self, day: Day) -> bool {
         let open = self.until == Day::MAX || day < self.until;
@@ -84,83 +84,83 @@ impl Affiliation {
     }
 }
 
-/// Whether an institution answers for somebody.
+/// The status of an affiliation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Coverage {
-    /// It does.
+    /// The institution covers the person.
     Active = 1,
-    /// Not for now (contributions are owed, a post is vacant).
+    /// Coverage is suspended (for example, for unpaid contributions or a vacant post).
     Suspended = 2,
 }
 
 numbered!(Coverage: Active, Suspended);
 
-/// The credential somebody holds: the newest one, all before it are void.
+/// A person's current credential. All earlier ones are invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Credential {
-    /// Its number among the person's: a renewal or a replacement is the next one.
+    /// Its sequence number for this person, incremented on each renewal or replacement.
     pub generation: u16,
-    /// Its first day without validity.
+    /// The first day on which it is expired.
     pub until: Day,
-    /// Whether it is good.
+    /// Whether it is active, suspended or revoked.
     pub status: CredentialStatus,
 }
 
-/// Whether a credential is good.
+/// The status of a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum CredentialStatus {
-    /// It is.
+    /// Valid.
     Active = 1,
-    /// Not for now.
+    /// Temporarily invalid.
     Suspended = 2,
-    /// No more.
+    /// Permanently invalid.
     Revoked = 3,
 }
 
 numbered!(CredentialStatus: Active, Suspended, Revoked);
 
-/// A person as the ledger keeps it: 40 bytes for nearly everybody, since there are 120 million.
+/// A person's record. It usually takes only 40 bytes, because there are 120 million.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Person {
-    /// How they stand in the register.
+    /// The registration status.
     pub standing: Standing,
-    /// What leads to them; the newest where there are several.
+    /// The newest identifier token.
     pub link: Option<Link>,
-    /// The institution that answers for them; one of them where there are several.
+    /// One of the person's affiliations; any others are in `rare`.
     pub affiliation: Option<Affiliation>,
     /// Their credential.
     pub credential: Option<Credential>,
-    /// What few people have, kept apart so that the many stay small.
+    /// Rarely used fields, stored separately to keep the common case small.
     pub rare: Option<Arc<RarePerson>>,
 }
 
-/// What few people have.
+/// The rarely used fields of a person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct RarePerson {
     /// Further affiliations.
     pub affiliations: Vec<Affiliation>,
     /// Further links, made by older keys or of temporary identifiers.
     pub links: Vec<Link>,
-    /// Whom they were found to be the same as.
+    /// The person into whom this duplicate was merged.
     pub merged_into: Option<PersonId>,
-    /// Those who were found to be the same as they.
+    /// The duplicates that were merged into this person.
     pub merged_from: Vec<PersonId>,
-    /// When it was recorded that they have died.
+    /// The time at which the death was recorded.
     pub died: Added<Moment>,
-    /// Who acts for them.
+    /// The people who may act on this person's behalf.
     pub representatives: Added<Representatives>,
 }
 
 impl Person {
-    /// Somebody of whom nothing more is known.
+    /// Creates a record with only a registration status.
     #[must_use]
     pub const fn new(standing: Standing) -> Self {
         Self { standing, link: None, affiliation: None, credential: None, rare: None }
     }
 
-    /// Everything that leads to them.
+    /// Returns all identifier tokens of the person.
     pub fn links(&self) -> impl Iterator<Item = &Link> {
         self.link.iter().chain(self.rare.iter().flat_map(|rare| &rare.links))
     }
@@ -171,13 +171,13 @@ impl Person {
         self.affiliation.iter().chain(further)
     }
 
-    /// Whom they were found to be the same as.
+    /// Returns the person into whom this duplicate was merged.
     #[must_use]
     pub fn merged_into(&self) -> Option<PersonId> {
         self.rare.as_ref().and_then(|rare| rare.merged_into)
     }
 
-    /// Those who were found to be the same as they.
+    /// Returns the duplicates that were merged into this person.
     #[must_use]
     pub fn merged_from(&self) -> &[PersonId] {
         self.rare.as_ref().map_or(&[], |rare| &rare.merged_from)
@@ -189,39 +189,39 @@ impl Person {
         self.rare.as_ref().is_some_and(|rare| rare.died.0.is_some())
     }
 
-    /// Records when they died, or that they live.
+    /// Sets or clears the death record.
     pub fn put_death(&mut self, died: Option<Moment>) {
         self.rare_mut().died = Added(died);
         self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
     }
 
-    /// Who was recorded to act for them under this number, whether or not that still holds.
+    /// Returns the representatives stored under this ID, including those that are no longer valid.
     #[must_use]
     pub fn representatives(&self) -> &[Representation] {
         let known = self.rare.as_ref().and_then(|rare| rare.representatives.0.as_ref());
         known.map_or(&[], |known| &known.all)
     }
 
-    /// Replaces them.
+    /// Replaces the representatives.
     pub(crate) fn put_representatives(&mut self, all: Vec<Representation>) {
         self.rare_mut().representatives =
             Added((!all.is_empty()).then_some(Representatives { all }));
         self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
     }
 
-    /// What few people have, to be changed.
+    /// Returns the rarely used fields for modification, creating them if needed.
     pub fn rare_mut(&mut self) -> &mut RarePerson {
         Arc::make_mut(self.rare.get_or_insert_default())
     }
 
-    /// One more way to them, which becomes the first.
+    /// Adds an identifier token as the newest one.
     pub fn add_link(&mut self, link: Link) {
         if let Some(before) = self.link.replace(link) {
             self.rare_mut().links.insert(0, before);
         }
     }
 
-    /// One way to them less.
+    /// Removes an identifier token.
     pub fn remove_link(&mut self, link: &Link) {
         if self.link.as_ref() == Some(link) {
             let further = self.rare.as_ref().is_some_and(|rare| !rare.links.is_empty());
@@ -229,11 +229,11 @@ impl Person {
         } else if self.rare.is_some() {
             self.rare_mut().links.retain(|known| known != link);
         }
-        // The many stay small, also after their identifiers went from one key to another.
+        // Free the extras when empty, so that records shrink again after a key rotation.
         self.rare = self.rare.take().filter(|rare| **rare != RarePerson::default());
     }
 
-    /// What an institution says of them, in the place of what it said before.
+    /// Adds an affiliation, replacing any existing one with the same institution.
     pub fn put_affiliation(&mut self, affiliation: Affiliation) {
         let same = |known: &Affiliation| known.institution == affiliation.institution;
         match &mut self.affiliation {

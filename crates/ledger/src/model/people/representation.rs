@@ -1,23 +1,23 @@
-//! Who acts for whom.
+//! People who act on behalf of others.
 
 use crate::model::numbered::numbered;
 use crate::model::{Day, PersonId};
 use alloc::vec::Vec;
 
-/// That one person acts for another, as staff recorded it on seeing the proof.
+/// A person's authority to act for another, recorded by staff who saw the supporting documents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Representation {
-    /// For whom.
+    /// The represented person.
     pub person: PersonId,
-    /// Who.
+    /// The person who acts on their behalf.
     pub representative: PersonId,
-    /// As what.
+    /// The relationship between them.
     pub kind: RepresentationKind,
-    /// The first day on which it no longer holds.
+    /// The first day on which it is no longer valid.
     pub until: Day,
 }
 
-/// As what somebody acts for another.
+/// The relationship of a representative to the represented person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum RepresentationKind {
@@ -25,13 +25,13 @@ pub enum RepresentationKind {
     Parent = 1,
     /// Appointed by a court.
     Guardian = 2,
-    /// Chosen by an adult, who goes on giving and withdrawing permission themself.
+    /// Chosen by an adult, who still gives and revokes consent personally.
     Helper = 3,
 }
 
 numbered!(RepresentationKind: Parent, Guardian, Helper);
 
-/// Those who act for one person.
+/// The representatives of one person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Representatives {
     /// In the order in which they were recorded.

@@ -1,4 +1,4 @@
-//! Why a place was offered and not another: what was known when it was decided.
+//! The audit record of a routing decision: the inputs that explain why a place was offered.
 
 use crate::limits::{DECISION_EXCLUDED_MAX, DECISION_ROWS_MAX};
 use crate::model::added::Added;
@@ -6,65 +6,65 @@ use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
 use alloc::vec::Vec;
 
-/// What a ranking saw and made of it, in whole numbers and without identity, so that years later
-/// the same costs can be computed again from it. The ledger carries it and does not judge it.
+/// The inputs and results of a ranking, as integers and without patient identity, so that the costs
+/// can be recomputed years later. The ledger stores it without verifying the ranking.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Decision {
     /// The revision of the view that was ranked.
     pub revision: Revision,
-    /// The moment at which.
+    /// The time of the ranking.
     pub moment: Moment,
     /// The version of the policy whose weights were used.
     pub policy: Option<PolicyVersion>,
-    /// Whether only the way counted.
+    /// Whether candidates were ranked by travel time only.
     pub emergency: bool,
     /// The candidates, best first.
     pub rows: Vec<Row>,
-    /// How many services were left out, by reason, in the order of the reasons' numbers.
+    /// The number of excluded services per reason, sorted by reason code.
     pub excluded: Vec<Excluded>,
-    /// The way within which was searched, in seconds of road; none for the whole nation.
+    /// The search radius in seconds of road travel; unset for the whole country.
     pub within_seconds: Added<u32>,
 }
 
-/// One candidate, and the parts of its cost.
+/// One ranked candidate and the components of its cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Row {
-    /// Which service.
+    /// The candidate service.
     pub service: ServiceId,
-    /// The straight line there, in metres.
+    /// Straight-line distance in metres.
     pub metres: u32,
-    /// The way there, in seconds.
+    /// Travel time in seconds.
     pub way_seconds: u32,
-    /// The wait until the place, in seconds.
+    /// Wait until the place is available, in seconds.
     pub wait_seconds: u32,
-    /// How full it is, in thousandths; isolation that nobody asked for counts as full.
+    /// Occupancy in thousandths. An isolation bed counts as full if isolation was not requested.
     pub load_permille: u16,
-    /// Seconds since it was last heard of.
+    /// Seconds since the service last reported.
     pub heard_seconds: u32,
-    /// How often its word was broken, as far as it still counted.
+    /// The service's unreliability count at the time, after decay.
     pub broken: u16,
-    /// Beds it claims beyond what is registered, or has promised beyond what it has, and patients
-    /// of whom its last report says other than what was said of their arrival.
+    /// Discrepancy count: beds reported beyond those registered, beds committed beyond capacity,
+    /// and patients whose recorded arrival contradicts the last report.
     pub divergence: u32,
     /// Whether it is at another institution than the person's.
     pub crossing: bool,
-    /// Whether the person is known there already.
+    /// Whether the patient is already known at the facility.
     pub known: bool,
-    /// What it all came to, in seconds of way.
+    /// Total cost, in equivalent seconds of travel.
     pub cost: u32,
 }
 
-/// How many services were left out for a reason.
+/// The number of services excluded for one reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Excluded {
-    /// The reason, by the router's number.
+    /// The router's code for the exclusion reason.
     pub reason: u16,
-    /// How many.
+    /// The number of services.
     pub count: u32,
 }
 
 impl Decision {
-    /// Whether it is within its bounds, and says of each reason once how often.
+    /// Whether the record is within its size limits and lists each exclusion reason once, in order.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         self.rows.len() <= DECISION_ROWS_MAX

@@ -1,4 +1,4 @@
-//! Offers: a place put to those who have it, to be answered by a deadline.
+//! Offers: requests to a facility to accept a referred patient, with a deadline for the answer.
 
 use crate::model::added::Added;
 use crate::model::commitment::Place;
@@ -10,40 +10,41 @@ use crate::model::numbered::numbered;
 /// A place that is offered for a referral.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Offer {
-    /// Its number among the referral's, from 1.
+    /// Its sequence number within the referral, from 1.
     pub number: u32,
-    /// The service that is asked.
+    /// The service that must answer.
     pub service: ServiceId,
-    /// The place.
+    /// The proposed bed or slot.
     pub place: Place,
-    /// Whether the place is kept meanwhile.
+    /// Whether the place is reserved while the offer is open.
     pub kind: OfferKind,
-    /// Until when an answer counts.
+    /// The deadline for an answer.
     pub deadline: Moment,
     /// How long a bed waits for the patient once booked, in seconds; 0 for the default.
     pub arrival_seconds: u32,
-    /// What was answered.
+    /// The offer's outcome so far.
     pub answer: OfferAnswer,
-    /// By what right its place could be taken when it was offered, where that crosses institutions.
-    /// Without a number where there is none yet: its person is asked, or a justification owed, once
-    /// an invitation is accepted. Accepting asks again.
+    /// The legal basis at the time of a cross-institution offer. It has no reference yet if the
+    /// consent request or justification is created only when an invitation is accepted. The basis
+    /// is checked again on acceptance.
     pub basis: Added<Basis>,
 }
 
-/// Whether an offered place is kept until there is an answer.
+/// Whether an offered place is reserved until the facility answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum OfferKind {
-    /// It is kept: nobody else gets it meanwhile.
+    /// The place is held, so no other patient can take it.
     Held(CommitmentId) = 1,
-    /// It is not: several are asked at once, and the first to accept gives its place.
+    /// The place is not held. Several facilities are invited at once, and the first to accept gets
+    /// the patient.
     Invited = 2,
-    /// It is booked: in an emergency a facility is told, not asked.
+    /// The place is already booked. In an emergency the facility is only notified.
     Notified(CommitmentId) = 3,
 }
 
 impl OfferKind {
-    /// The same for a place that is kept by another commitment from now on.
+    /// Returns the same kind of offer, backed by another commitment.
     #[must_use]
     pub const fn kept_by(self, commitment: CommitmentId) -> Self {
         match self {
@@ -54,58 +55,58 @@ impl OfferKind {
     }
 }
 
-/// What became of an offer.
+/// The outcome of an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum OfferAnswer {
-    /// Nothing yet.
+    /// Not answered yet.
     Open = 1,
-    /// The facility accepts, and nothing is booked yet: the person has been asked for their
-    /// permission and has not answered, or the place could not be had.
+    /// The facility accepted, but nothing is booked yet: the patient's consent is pending, or the
+    /// place was unavailable.
     Agreed = 2,
     /// It was accepted, and the place is booked.
     Accepted = 3,
-    /// It was refused.
+    /// The facility declined.
     Refused(RefusalReason) = 4,
-    /// Nobody answered in time.
+    /// The facility did not answer in time.
     Unanswered = 5,
     /// Another facility accepted first.
     Lost = 6,
-    /// It is void: the place was given back, or is no longer asked for.
+    /// The offer is obsolete: the place was released or is no longer needed.
     Ended = 7,
-    /// The person did not permit it: they said no, or nothing as long as the place was kept. They
-    /// are not asked about its institution again in this search.
+    /// The patient declined consent, or did not answer while the place was held. They are not asked
+    /// about this institution again in this search.
     Declined = 8,
 }
 
 impl OfferAnswer {
-    /// Whether something may still come of it.
+    /// Whether the offer can still lead to a booking.
     #[must_use]
     pub const fn is_open(self) -> bool {
         matches!(self, Self::Open | Self::Agreed)
     }
 }
 
-/// Why a facility refuses an offer. Coded, so that no free text about a patient is kept and that
-/// refusals can be counted.
+/// A facility's reason for declining an offer. It is a code, so that it can be counted and no free
+/// text about a patient is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum RefusalReason {
-    /// There is no bed after all.
+    /// No bed is actually free.
     NoBed = 1,
-    /// There is nobody to look after the patient.
+    /// No staff is available to care for the patient.
     NoStaff = 2,
-    /// The specialist who is needed is not there.
+    /// The required specialist is unavailable.
     NoSpecialist = 3,
-    /// What is needed is broken or missing.
+    /// The required equipment is broken or missing.
     NoEquipment = 4,
-    /// No isolation, or a neighbour in isolation.
+    /// Isolation is unavailable, or a neighbouring patient is in isolation.
     Isolation = 5,
     /// The patient needs a higher level of care.
     NeedsHigherLevel = 6,
-    /// The patient is not among those the service takes in.
+    /// The patient does not meet the service's admission criteria.
     DoesNotMeetCriteria = 7,
-    /// Something else.
+    /// Another reason.
     Other = 8,
 }
 
@@ -115,8 +116,8 @@ numbered!(RefusalReason:
 );
 
 impl RefusalReason {
-    /// Whether it contradicts a ward that said *free*. A ward that finds the patient in need of
-    /// other care than its own never said that it had that.
+    /// Whether this reason contradicts the ward's report of free beds. Reasons about the patient's
+    /// suitability do not.
     #[must_use]
     pub const fn contradicts(self) -> bool {
         !matches!(self, Self::NeedsHigherLevel | Self::DoesNotMeetCriteria)

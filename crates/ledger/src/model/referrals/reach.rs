@@ -1,25 +1,25 @@
-//! How far a place is searched for. Data, and a part of the policy.
+//! The search radius settings of the policy.
 
 use super::times::ByTriage;
 use crate::limits::{POLICY_SECONDS_MAX, REACH_GROWTH_MAX, REACH_SECONDS_MAX};
 use crate::model::consent::basis::Triage;
 
-/// The way within which a place is searched for first, and how the search goes farther. Who is in
-/// an emergency is searched for in the whole nation from the start, whatever it says.
+/// The initial search radius and how it widens over time. Emergency searches always cover the whole
+/// country.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Reach {
-    /// The way within which a search begins, by level, in seconds of road; 0 for the whole nation.
+    /// The initial radius per triage level, in seconds of road travel; 0 for the whole country.
     pub way: ByTriage,
-    /// How long a search stays within a way before it goes farther, by level, in seconds; 0 for no
-    /// longer than it takes to find that nobody there has a place.
+    /// Seconds after which the radius widens, per triage level. With 0, it widens as soon as no
+    /// place is found.
     pub stay: ByTriage,
-    /// How many times as long each way is as the one before it. One that would be longer than
-    /// [`REACH_SECONDS_MAX`] is the whole nation.
+    /// The factor by which the radius grows at each step. A radius above [`REACH_SECONDS_MAX`]
+    /// becomes the whole country.
     pub growth: u8,
 }
 
 impl Reach {
-    /// The way within which is searched after so many seconds, in seconds; 0 for the whole nation.
+    /// Returns the radius in travel seconds after searching for `seconds`; 0 for the whole country.
     #[must_use]
     pub fn after(&self, triage: Triage, seconds: u64) -> u32 {
         let widenings = seconds.checked_div(self.stay.of(triage)).unwrap_or(0);
@@ -33,14 +33,14 @@ impl Reach {
         way
     }
 
-    /// The way that follows on one, in seconds; 0 for the whole nation.
+    /// Returns the next larger radius in travel seconds; 0 for the whole country.
     #[must_use]
     pub fn wider(&self, way: u32) -> u32 {
         let wider = way.saturating_mul(self.growth.into());
         if wider > REACH_SECONDS_MAX { 0 } else { wider }
     }
 
-    /// Whether every search comes to the whole nation.
+    /// Whether the settings are in range, so that every search eventually covers the whole country.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         (2..=REACH_GROWTH_MAX).contains(&self.growth)

@@ -1,31 +1,31 @@
-//! Referrals: a need that is followed from the request until the patient is back (NOM-046-SSA2's
-//! *referencia y contrarreferencia*).
+//! Referrals, which track a patient's need from the request until their return (*referencia y
+//! contrarreferencia* in NOM-046-SSA2).
 //!
-//! Every stage has an owner, a clock, and something that happens when it runs out. Nobody is in
-//! limbo: what has no place yet goes on being searched for, in the sight of a worklist.
+//! Every stage has an owner, a timer and a timeout action. A referral without a place stays in the
+//! search and appears on a worklist.
 //!
-//! | stage | owner | clock | when it runs out |
+//! | stage | owner | timer | on timeout |
 //! |---|---|---|---|
-//! | requested | sending desk | time to triage, or of a level suggested | escalated; given up |
-//! | searching | worker; once escalated, | the triage's time | escalated, searched on; given up |
+//! | requested | sending desk | triage limit, or the suggested level's | escalated; expired |
+//! | searching | worker; once escalated, | the triage level's limit | escalated, search continues; expired |
 //! | | sending desk | | |
-//! | offered | those asked | an offer's deadline | unanswered; the last one: searching |
-//! | | | and the triage's time | escalated |
-//! | accepted, transport arranged, departed | sending desk | arrival | escalated; a no-show |
-//! | arrived | receiving facility | 12 hours (NOM-027-SSA3, 5.6) | escalated, and again |
-//! | admitted | receiving facility | time to give up | escalated, and again |
-//! | return owed | receiving facility | time to return | escalated; closed as unreturned |
-//! | returned | origin | the visit's time | escalated; a no-show, unreturned |
-//! | closed | nobody | a day | forgotten: the journal has it |
+//! | offered | offered facilities | the offer's deadline | unanswered; after the last one, searching |
+//! | | | and the triage level's limit | escalated |
+//! | accepted, transport arranged, departed | sending desk | arrival deadline | escalated; no-show |
+//! | arrived | receiving facility | 12 hours (NOM-027-SSA3, 5.6) | escalated repeatedly |
+//! | admitted | receiving facility | expiry limit | escalated repeatedly |
+//! | return owed | receiving facility | return limit | escalated; closed as unreturned |
+//! | returned | origin | time of the visit | escalated; no-show, unreturned |
+//! | closed | none | one day | evicted; remains in the journal |
 //!
-//! Whoever does not come is not sent for again, and the referral is closed; but a bed that still
-//! waits for them is taken back by whoever says so, and another is searched for. Of a visit that
-//! nobody reported on the return is owed at once, and escalated.
+//! A no-show closes the referral. However, if a caller takes back a bed that is still waiting for
+//! the patient, the search resumes. If a visit's outcome is never reported, the return is owed and
+//! escalated at once.
 //!
-//! What follows a semicolon happens as long after the escalation as the policy says, or when a
-//! slot that is searched for should have begun. Who lies in a bed is never given up: whoever must
-//! act is reminded until they do. [`Referral::clock`] is the third column, `Step::referral_due` the
-//! last.
+//! The action after a semicolon happens the policy's expiry time after the escalation, or when the
+//! requested slot window has passed. A referral whose patient occupies a bed never expires: its
+//! owner is reminded until they act. [`Referral::clock`] implements the third column and
+//! `Step::referral_due` the last.
 
 use super::decision::Decision;
 use super::offer::{Offer, OfferAnswer, OfferKind};
@@ -43,73 +43,71 @@ use crate::model::people::person::PersonId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A referral as the ledger keeps it.
+/// A referral of a patient to another facility.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Referral {
-    /// The facility that refers; none when a citizen asks for themself, and there is nothing to
-    /// return to.
+    /// The referring facility. `None` for a citizen's self-referral, which has no return stage.
     pub origin: Option<FacilityId>,
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// What is needed.
+    /// The care that the patient needs.
     pub need: Need,
-    /// How urgent somebody says it is.
+    /// The triage level assigned by a person.
     pub triage: Option<Triage>,
-    /// How urgent a rule set says it is.
+    /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
-    /// Who asked.
+    /// The caller who requested the referral.
     pub author: Author,
-    /// When.
+    /// The time of the request.
     pub requested: Moment,
-    /// Grows with every change of offers and of urgency: what was proposed for an earlier round is
-    /// refused, so that whoever proposes may repeat itself after any crash.
+    /// Incremented on every change of offers or urgency. Proposals for an earlier round are
+    /// rejected, so a worker can safely repeat them after a crash.
     pub round: u32,
-    /// Where it stands.
+    /// The current stage.
     pub stage: Stage,
-    /// When this search began, or the stage after it.
+    /// The time at which the current search, or the current later stage, began.
     pub since: Moment,
-    /// When something happens by itself.
+    /// The time of the next automatic transition.
     pub deadline: Moment,
-    /// Until when the patient should be there: the booking's arrival deadline, or when a slot
-    /// begins; [`Moment::ZERO`] where there is no booking.
+    /// The time by which the patient should arrive: the bed's arrival deadline or the slot's start.
+    /// [`Moment::ZERO`] without a booking.
     pub expected: Moment,
-    /// When those who bring the patient say that they will be there; [`Moment::ZERO`] before they
-    /// do.
+    /// The estimated arrival time announced by the transport; [`Moment::ZERO`] if none.
     pub announced: Moment,
-    /// When its clock last ran out; none while it runs.
+    /// The time of the last escalation; `None` while the stage's timer is running.
     pub escalated: Option<Moment>,
-    /// The hold or booking it lives from.
+    /// The hold or booking that it depends on.
     pub commitment: Option<CommitmentId>,
-    /// Its offers: all that are open, and the newest of those that are over.
+    /// All open offers and the most recent finished ones.
     pub offers: Vec<Offer>,
     /// The number of the newest offer.
     pub last_offer: u32,
-    /// Services that refused or did not answer: not offered again until the search is widened.
+    /// Services that declined or did not answer. They get no new offer until the search is widened.
     pub passed: Vec<ServiceId>,
-    /// Why the last offers were made, or none could be.
+    /// The routing decision behind the latest offers, or behind finding none.
     pub decision: Option<Arc<Decision>>,
-    /// Where the person is known already, if it was said.
+    /// The facility where the patient is already known, if specified.
     pub known_at: Added<FacilityId>,
-    /// Who said how urgent it is, where it was not said when it was asked for.
+    /// The caller who assigned the triage level, if that happened after the request.
     pub triaged_by: Added<Author>,
 }
 
-/// What a rule set makes of the answers to its questions. It may raise a human's level, never
-/// lower it.
+/// The triage level that a rule set derives from a questionnaire. It can raise the urgency assigned
+/// by a person, but never lower it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Suggestion {
-    /// The level.
+    /// The suggested level.
     pub triage: Triage,
     /// The rule set's version.
     pub rules: u32,
-    /// The rules that spoke: for each, the bit of its number.
+    /// The rules that matched, as a bit mask indexed by rule number.
     pub reasons: u64,
 }
 
-/// The times that hold for one referral.
+/// The time limits that apply to one referral.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Clocks {
-    /// Within how long a patient of each level is to have a place.
+    /// Seconds within which a place must be found, per triage level.
     pub within: ByTriage,
     pub triage_seconds: u64,
     pub return_seconds: u64,
@@ -117,34 +115,34 @@ pub(crate) struct Clocks {
 }
 
 impl Referral {
-    /// The level in force: the more urgent of a human's and a rule set's; none before a human has
-    /// said one.
+    /// Returns the more urgent of the assigned and the suggested level, or `None` until a person
+    /// has assigned one.
     #[must_use]
     pub fn urgency(&self) -> Option<Triage> {
         let suggested = self.suggested.map(|suggestion| suggestion.triage);
         self.triage.map(|triage| suggested.map_or(triage, |suggested| triage.min(suggested)))
     }
 
-    /// Where the person is known already: who refers somebody knows them.
+    /// Returns the facility where the patient is already known. Defaults to the referring facility.
     #[must_use]
     pub fn known_at(&self) -> Option<FacilityId> {
         self.known_at.0.or(self.origin)
     }
 
-    /// Whose word it is that it is as urgent as it is.
+    /// Returns the caller responsible for the triage level.
     #[must_use]
     pub fn triaged_by(&self) -> Author {
         self.triaged_by.0.unwrap_or(self.author)
     }
 
-    /// Its turn in the queue.
+    /// Returns its priority in the queue.
     #[must_use]
     pub fn turn(&self) -> Turn {
         Turn::of(self.urgency().unwrap_or(Triage::Blue), self.requested)
     }
 
-    /// How much it presses when its clock has run out: as much as its patient's state, until they
-    /// are taken in. Whoever was not triaged in time may be in danger, or not.
+    /// Returns the priority of an escalation: the patient's urgency until admission, then the
+    /// lowest. An untriaged patient may be in danger and counts as at least yellow.
     #[must_use]
     pub fn pressing(&self) -> Triage {
         if self.stage >= Stage::Admitted {
@@ -154,7 +152,7 @@ impl Referral {
         self.urgency().unwrap_or(suggested)
     }
 
-    /// An offer.
+    /// Returns the offer with this number.
     #[must_use]
     pub fn offer(&self, number: u32) -> Option<&Offer> {
         self.offers.iter().find(|offer| offer.number == number)
@@ -165,29 +163,29 @@ impl Referral {
         self.offers.iter().filter(|offer| offer.answer.is_open())
     }
 
-    /// The open offer whose place is kept by this hold.
+    /// Returns the open offer that is backed by this hold.
     #[must_use]
     pub fn offer_of(&self, hold: CommitmentId) -> Option<&Offer> {
         self.open_offers().find(|offer| offer.kind == OfferKind::Held(hold))
     }
 
-    /// Whether its place was taken in an emergency: its facility was told, not asked.
+    /// Whether its place was booked in an emergency, so that the facility was only notified.
     #[must_use]
     pub fn was_told(&self) -> bool {
         let told = |offer: &Offer| matches!(offer.kind, OfferKind::Notified(_));
         self.offers.iter().any(|offer| offer.answer == OfferAnswer::Accepted && told(offer))
     }
 
-    /// When something happens by itself: an offer's deadline passes; the stage's clock runs out;
-    /// or, once it has, the referral is given up, or whoever must act reminded.
+    /// Returns the time of the next automatic transition: an offer's deadline, the stage's timeout
+    /// or, after an escalation, the expiry or next reminder.
     pub(crate) fn clock(&self, clocks: &Clocks) -> Moment {
         let answer = self.open_offers().map(|offer| offer.deadline).min();
         let own = match (self.stage, self.escalated) {
             (Stage::Closed(_), _) | (_, None) => self.runs_out(clocks),
-            // While there are offers, they are waited for.
+            // Open offers are always allowed to finish.
             (Stage::Offered, Some(_)) => Moment::MAX,
             (Stage::Requested | Stage::Searching, Some(last)) => {
-                // No slot is found any more that should have begun by now.
+                // The search cannot succeed after the requested slot window.
                 last.plus_seconds(clocks.expire_seconds).min(self.need.kind.latest())
             }
             (_, Some(last)) => last.plus_seconds(clocks.expire_seconds),
@@ -195,7 +193,7 @@ impl Referral {
         answer.map_or(own, |answer| answer.min(own))
     }
 
-    /// When the stage's clock runs out.
+    /// Returns the time at which the stage times out.
     fn runs_out(&self, clocks: &Clocks) -> Moment {
         match self.stage {
             Stage::Requested => {

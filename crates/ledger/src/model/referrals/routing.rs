@@ -1,17 +1,16 @@
-//! What a way and a wait are worth: the weights by which places are ranked. Data, and a part of
-//! the policy, so that every decision cites the version it was made with.
+//! The weights used to rank places. They are part of the policy, so every routing decision cites
+//! the version that it used.
 
 use crate::limits::{PERMILLE_MAX, SPEED_KMH_MAX, STATES, WEIGHT_SECONDS_MAX};
 use alloc::vec::Vec;
 
-/// The weights of a ranking. A candidate's cost is a number of seconds: those of the way, and what
-/// everything else is worth in seconds of way. All arithmetic is on whole numbers, so that it is
-/// the same on every machine.
+/// The ranking weights. A candidate's cost is its travel time plus penalties, all expressed in
+/// seconds of travel. Only integer arithmetic is used, so every machine gets the same result.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Routing {
-    /// How much longer a road is than the straight line, in thousandths.
+    /// The ratio of road distance to straight-line distance, in thousandths.
     pub detour_permille: u16,
-    /// The same for facilities of some states, by INEGI's code, 1 to 32, in order: mountains.
+    /// Overrides of that ratio for mountainous states, sorted by INEGI code (1 to 32).
     pub detours: Vec<Detour>,
     /// Speed on the first 10 km of road, in km/h.
     pub town_kmh: u16,
@@ -19,44 +18,42 @@ pub struct Routing {
     pub country_kmh: u16,
     /// Speed beyond, in km/h.
     pub highway_kmh: u16,
-    /// How much longer a way takes between eight in the evening and six in the morning by the sun,
-    /// in thousandths.
+    /// The travel time multiplier between 20:00 and 06:00 solar time, in thousandths.
     pub night_permille: u16,
-    /// What a second until a slot begins is worth, in thousandths of a second of way.
+    /// The penalty per second of waiting for a slot, in thousandths of a second.
     pub wait_permille: u16,
-    /// What a full ward is worth; one that is half full half of it.
+    /// The penalty for a full ward, scaled linearly by occupancy.
     pub load_seconds: u32,
-    /// What a second since the ward was last heard of is worth, in thousandths.
+    /// The penalty per second since the ward last reported, in thousandths of a second.
     pub age_permille: u16,
-    /// What it is worth that a ward refused, or did not answer, although it had said *free*; each
-    /// time, until it is forgotten.
+    /// The penalty for each offer that a ward declined or ignored despite reporting free beds,
+    /// until the count decays.
     pub refusal_seconds: u32,
-    /// What each bed is worth that a ward claims beyond what is registered, or has promised beyond
-    /// what it has, and each patient of whom its last report says other than what was said of their
-    /// arrival.
+    /// The penalty per discrepancy: each bed reported beyond those registered or committed beyond
+    /// capacity, and each patient whose recorded arrival contradicts the last report.
     pub divergence_seconds: u32,
-    /// What it is worth that a place is at another institution than the person's.
+    /// The penalty for a place at an institution other than the patient's.
     pub crossing_seconds: u32,
-    /// What it is worth that a place is not where the person is already known.
+    /// The penalty for a facility other than the one where the patient is already known.
     pub newcomer_seconds: u32,
 }
 
-/// How much longer roads are than the straight line in a state.
+/// The ratio of road distance to straight-line distance in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Detour {
     /// INEGI's code of the state, 1 to 32.
     pub state: u8,
-    /// How much longer, in thousandths.
+    /// The ratio, in thousandths.
     pub permille: u16,
 }
 
 impl Routing {
-    /// The weights that hold while there is no policy.
+    /// Returns the default weights, used without a policy.
     #[must_use]
     pub fn usual() -> Self {
         Self {
             detour_permille: 1_350,
-            // Chiapas, Guerrero and Oaxaca: sierra.
+            // Chiapas, Guerrero and Oaxaca are mountainous.
             detours: [7, 12, 20].map(|state| Detour { state, permille: 1_700 }).into(),
             town_kmh: 30,
             country_kmh: 60,
@@ -72,9 +69,9 @@ impl Routing {
         }
     }
 
-    /// Whether the numbers can be reckoned with: no road is shorter than the straight line, nobody
-    /// stands still, drives at night faster than by day, or faster in a town than on a highway, and
-    /// nothing outweighs a day.
+    /// Whether the weights are plausible: roads are no shorter than the straight line, speeds are
+    /// positive and do not decrease from town to highway, night travel is no faster, and no penalty
+    /// exceeds a day.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         let permilles = [self.detour_permille, self.night_permille];
@@ -98,7 +95,7 @@ impl Routing {
             && weights.iter().all(|seconds| *seconds <= WEIGHT_SECONDS_MAX)
     }
 
-    /// How much longer a road is than the straight line in this state, in thousandths.
+    /// Returns the ratio of road distance to straight-line distance in this state, in thousandths.
     #[must_use]
     pub fn detour(&self, state: u8) -> u16 {
         let found = self.detours.binary_search_by_key(&state, |detour| detour.state);

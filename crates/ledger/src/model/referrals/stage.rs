@@ -1,44 +1,44 @@
-//! Where a referral stands, and how it ends.
+//! The stages of a referral and the reasons for closing it.
 
 use crate::model::commitment::Status;
 use crate::model::numbered::numbered;
 
-/// Where a referral stands.
+/// The stage of a referral.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum Stage {
-    /// It waits for its triage.
+    /// Waiting for triage.
     Requested = 1,
-    /// A place is searched for; it is in the queue.
+    /// In the queue while a place is searched for.
     Searching = 2,
-    /// Facilities have been asked.
+    /// Offers to facilities are awaiting an answer.
     Offered = 3,
     /// A place is booked.
     Accepted = 4,
-    /// The patient's way there is arranged.
+    /// Transport has been arranged.
     TransportArranged = 5,
     /// The patient is on the way.
     Departed = 6,
-    /// The patient is there.
+    /// The patient has arrived.
     Arrived = 7,
-    /// The patient was taken in.
+    /// The patient has been admitted.
     Admitted = 8,
-    /// The patient was discharged, and is to be returned to the origin.
+    /// The patient was discharged and must be referred back to the origin.
     ReturnOwed = 9,
     /// A visit at the origin is booked.
     Returned = 10,
-    /// It is over.
+    /// The referral is closed.
     Closed(CloseReason) = 11,
 }
 
 impl Stage {
-    /// Whether it is not over.
+    /// Whether the referral is not closed.
     #[must_use]
     pub const fn is_open(self) -> bool {
         !matches!(self, Self::Closed(_))
     }
 
-    /// Its number, whatever is said beside it.
+    /// Returns the stage's number, ignoring the close reason.
     #[must_use]
     pub const fn number(self) -> u8 {
         match self {
@@ -56,14 +56,14 @@ impl Stage {
         }
     }
 
-    /// Whether a place is booked and its patient not there yet.
+    /// Whether a place is booked and the patient has not arrived yet.
     #[must_use]
     pub const fn is_on_the_way(self) -> bool {
         matches!(self, Self::Accepted | Self::TransportArranged | Self::Departed)
     }
 
-    /// How the commitment stands from which a referral lives at this stage; none where it has none.
-    /// One that is offered need not be held.
+    /// Returns the status that the referral's commitment has at this stage, or `None` if it has no
+    /// commitment. An offered referral may have no hold.
     #[must_use]
     pub const fn commitment(self) -> Option<Status> {
         match self {
@@ -81,11 +81,11 @@ impl Stage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum CloseReason {
-    /// The patient was returned to the origin, or it was said why not.
+    /// The patient was referred back to the origin, or a reason for not doing so was recorded.
     Returned = 1,
-    /// The patient was discharged, and there was nothing to return to.
+    /// The patient was discharged, and the referral has no origin.
     Discharged = 2,
-    /// It is no longer asked for.
+    /// The request was withdrawn.
     Withdrawn = 3,
     /// The patient died.
     Died = 4,
@@ -93,9 +93,9 @@ pub enum CloseReason {
     Improved = 5,
     /// The patient went elsewhere.
     TakenElsewhere = 6,
-    /// Nothing came of it in time.
+    /// The referral timed out.
     Expired = 7,
-    /// A return was owed and nobody saw to it.
+    /// The required return was never arranged.
     Unreturned = 8,
     /// The patient did not come.
     NoShow = 9,
@@ -109,17 +109,17 @@ numbered!(CloseReason:
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 #[repr(u8)]
 pub enum ReturnReason {
-    /// Nothing is left to be looked after.
+    /// No follow-up care is needed.
     NotNeeded = 1,
-    /// The receiving facility goes on looking after them.
+    /// The receiving facility continues the care.
     FollowedHere = 2,
-    /// They do not want to.
+    /// The patient declined.
     Declined = 3,
-    /// The origin cannot look after them.
+    /// The origin cannot provide the care.
     OriginUnable = 4,
-    /// They died.
+    /// The patient died.
     Died = 5,
-    /// Something else.
+    /// Another reason.
     Other = 6,
 }
 

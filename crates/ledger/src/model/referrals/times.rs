@@ -1,4 +1,4 @@
-//! How long each part of a referral may take. Data, and a part of the policy.
+//! The policy's time limits for the stages of a referral.
 
 use super::reach::Reach;
 use crate::limits::{
@@ -16,29 +16,29 @@ use alloc::vec::Vec;
 pub struct ByTriage(pub [u32; 5]);
 
 impl ByTriage {
-    /// The seconds of a level.
+    /// Returns the seconds for a triage level.
     #[must_use]
     pub const fn of(&self, triage: Triage) -> u64 {
         self.0[triage as usize - 1] as u64
     }
 }
 
-/// Within how long patients of each level are to have a place at one institution.
+/// One institution's own time limits for finding a place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct InstitutionTimes {
-    /// Which.
+    /// The institution.
     pub institution: InstitutionCode,
-    /// Its times.
+    /// Seconds within which a place must be found, per triage level.
     pub within: ByTriage,
 }
 
-/// How long each part of a referral may take.
+/// The time limits for the stages of a referral.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReferralTimes {
-    /// Within how long a patient of each level is to have a place, in seconds since it was asked
-    /// for; then the region's worklist has it.
+    /// Seconds from the request within which a place must be found, per triage level. After that
+    /// the referral is escalated to the region's worklist.
     pub within: ByTriage,
-    /// Where an institution has other times: those of the origin count. In the order of the codes.
+    /// Overrides per institution, sorted by code. The referring facility's institution applies.
     pub institutions: Vec<InstitutionTimes>,
     /// How long a facility has to answer an offer, by level, in seconds.
     pub answer: ByTriage,
@@ -46,34 +46,34 @@ pub struct ReferralTimes {
     pub invitations: u8,
     /// How long a request may wait for its triage, in seconds.
     pub triage_seconds: u32,
-    /// Within how long after a discharge the return is to be seen to, in seconds.
+    /// Seconds after a discharge within which the return must be arranged.
     pub return_seconds: u32,
-    /// How long after its clock ran out an open referral is given up, or whoever must act is
-    /// reminded, in seconds.
+    /// Seconds after an escalation until an open referral expires or its owner is reminded again.
     pub expire_seconds: u32,
-    /// How far a place is searched for; the whole nation from the start where nothing is said.
+    /// The search radius settings. If unset, searches cover the whole country from the start.
     pub reach: Added<Reach>,
-    /// When somebody in danger is sent to a ward that is full; never where nothing is said.
+    /// The rule for sending emergency patients to a full ward. If unset, that never happens.
     pub overcapacity: Added<Overcapacity>,
 }
 
-/// Nobody in danger is refused, nor driven past able hospitals for hours: where the way to a free
-/// bed is so much longer, the nearest able ward is told of its patient although it is full.
+/// The rule that keeps emergency patients from being turned away or driven past capable hospitals.
+/// If a free bed is much farther away, the nearest capable ward is assigned the patient even though
+/// it is full.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Overcapacity {
-    /// How much longer the way to a free bed may be than that to the nearest ward that is full, in
+    /// The maximum extra travel time to a free bed, compared with the nearest full ward, in
     /// seconds; at most a day.
     pub way_seconds: u32,
-    /// How many patients who were sent beyond its beds a ward has at once at most, those for whom
-    /// it declared overcapacity itself included: then it is the next one's turn.
+    /// The maximum number of overcapacity patients per ward, including those that the ward declared
+    /// itself. Beyond it, the next ward is used.
     pub beds: u32,
-    /// What is written as the reason wherever a place is granted beyond the room there is.
+    /// The reason recorded for each place granted over capacity.
     pub reason: Text<REASON_BYTES_MAX>,
 }
 
 impl ReferralTimes {
-    /// The times that hold while there is no policy: IMSS's five, 0, 10, 30, 120 and 180 minutes
-    /// after a triage within 5 minutes.
+    /// Returns the defaults used without a policy. They follow IMSS: triage within 5 minutes, then
+    /// 0, 10, 30, 120 and 180 minutes for the five levels.
     #[must_use]
     pub const fn usual() -> Self {
         Self {
@@ -89,7 +89,7 @@ impl ReferralTimes {
         }
     }
 
-    /// Within how long patients sent by this institution are to have a place.
+    /// Returns the time limits for finding a place for patients referred by this institution.
     #[must_use]
     pub fn within(&self, institution: Option<InstitutionCode>) -> ByTriage {
         let own = institution.and_then(|code| {
@@ -99,8 +99,8 @@ impl ReferralTimes {
         own.unwrap_or(self.within)
     }
 
-    /// Whether the times can be kept: nobody less in need is to have a place sooner, an answer
-    /// takes as long as a place may be kept, and everything has an end.
+    /// Whether the limits are consistent: less urgent levels never have shorter limits, answer
+    /// times are valid hold durations, and all values are in range.
     #[must_use]
     pub fn is_sound(&self) -> bool {
         let own = self.institutions.iter().map(|times| times.within);
@@ -122,8 +122,7 @@ impl ReferralTimes {
     }
 }
 
-/// By how much each level of triage lets more urgent ones go before, in seconds: a day, a week and
-/// two weeks for yellow, green and blue; red and orange go before these in any case. The last is
-/// the bound of starvation among those who can wait: none of them waits while another is served who
-/// asked more than two weeks later.
+/// The queue delay per triage level, in seconds: a day for yellow, a week for green and two weeks
+/// for blue. Red and orange always go first. The largest delay bounds starvation: a non-emergency
+/// request is never overtaken by another one made more than two weeks later.
 pub const QUEUE_HEAD_START: ByTriage = ByTriage([0, 0, 86_400, 7 * 86_400, 14 * 86_400]);

@@ -1,28 +1,28 @@
-//! Whose turn it is.
+//! The order in which referrals are served.
 
 use crate::model::consent::basis::Triage;
 use crate::model::moment::Moment;
 use crate::model::referrals::times::QUEUE_HEAD_START;
 
-/// A turn in a queue: whoever has the lesser one goes first. Red goes before orange, and orange
-/// before all others, however long those have waited. Among these the more urgent ones have a head
-/// start, and no more: so nobody who can wait is overtaken by somebody else who can and asked more
-/// than [`QUEUE_HEAD_START`]'s last later.
+/// A priority in the queue; lower values go first. Red always precedes orange, and orange precedes
+/// all other levels, regardless of waiting time. Among the other levels, more urgent ones only get
+/// a head start. A non-emergency request is therefore never overtaken by another one made more than
+/// the largest [`QUEUE_HEAD_START`] later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct Turn {
-    /// Red, orange, or yellow for all who can wait.
+    /// The priority class: red, orange, or yellow for all levels that can wait.
     pub before: Triage,
-    /// When it was asked for, and later by what the more urgent ones are given.
+    /// The request time plus the delay for its triage level.
     pub at: Moment,
 }
 
 impl Turn {
-    /// The first turn there can be.
+    /// The highest possible priority.
     pub const FIRST: Self = Self { before: Triage::Red, at: Moment::ZERO };
-    /// The last.
+    /// The lowest possible priority.
     pub const LAST: Self = Self { before: Triage::Blue, at: Moment::MAX };
 
-    /// The turn of somebody who asked then, and is as urgent as this.
+    /// Returns the priority of a request with this triage level and request time.
     #[must_use]
     pub fn of(triage: Triage, asked: Moment) -> Self {
         let at = asked.plus_seconds(QUEUE_HEAD_START.of(triage));

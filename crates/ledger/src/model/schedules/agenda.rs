@@ -1,5 +1,5 @@
-//! Published slots, held compactly: an agenda is a pattern, and only what differs from it is kept
-//! slot by slot.
+//! Compact storage of published slots. An agenda is a regular grid, and only exceptions are stored
+//! per slot.
 
 use super::quota::Sessions;
 use super::staffing::Staffing;
@@ -14,33 +14,33 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
 
-/// The pattern of a block of slots: `rows` days of `columns` slots each.
+/// The time grid of a block of slots: `rows` rows (such as days) of `columns` slots each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct AgendaShape {
-    /// When the first slot of the first row begins.
+    /// Start time of the first slot.
     pub start: Moment,
-    /// Seconds from the beginning of one slot of a row to that of the next.
+    /// Seconds between the starts of consecutive slots in a row.
     pub step_seconds: u32,
-    /// Seconds each slot lasts; at most a step.
+    /// Duration of each slot in seconds; at most `step_seconds`.
     pub length_seconds: u32,
-    /// Slots in a row.
+    /// Number of slots per row.
     pub columns: u16,
-    /// Seconds from the beginning of one row to that of the next.
+    /// Seconds between the starts of consecutive rows.
     pub row_seconds: u32,
-    /// Rows.
+    /// Number of rows.
     pub rows: u16,
-    /// People each slot has room for.
+    /// Number of patients per slot.
     pub capacity: u8,
 }
 
 impl AgendaShape {
-    /// How many slots there are.
+    /// Returns the total number of slots.
     #[must_use]
     pub const fn slots(&self) -> u32 {
         self.columns as u32 * self.rows as u32
     }
 
-    /// When the slot with this index begins.
+    /// Returns the start time of a slot.
     #[must_use]
     pub fn slot_start(&self, index: u16) -> Moment {
         let columns = self.columns.max(1);
@@ -49,20 +49,20 @@ impl AgendaShape {
             .plus_seconds(row * u64::from(self.row_seconds) + column * u64::from(self.step_seconds))
     }
 
-    /// When the slot with this index ends.
+    /// Returns the end time of a slot.
     #[must_use]
     pub fn slot_end(&self, index: u16) -> Moment {
         self.slot_start(index).plus_seconds(u64::from(self.length_seconds))
     }
 
-    /// When the last slot ends.
+    /// Returns the end time of the last slot.
     #[must_use]
     pub fn end(&self) -> Moment {
         let last = self.slots().saturating_sub(1);
         self.slot_end(u16::try_from(last).unwrap_or(u16::MAX))
     }
 
-    /// Whether a slot of one falls together with a slot of the other.
+    /// Whether any slot of this grid overlaps a slot of `other`.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         if self.end() <= other.start || other.end() <= self.start {
@@ -73,7 +73,7 @@ impl AgendaShape {
             let first = row.saturating_mul(self.columns);
             let slots = first..first + self.columns;
             let last = slots.end.saturating_sub(1);
-            // Slots are looked at one by one only where the row as a whole meets something.
+            // Check individual slots only if the row as a whole overlaps.
             other.meets(self.slot_start(first), self.slot_end(last))
                 && (without_gaps
                     || slots
@@ -82,7 +82,7 @@ impl AgendaShape {
         })
     }
 
-    /// Whether a slot falls together with this span of time, its end not included.
+    /// Whether any slot overlaps the half-open interval `from..to`.
     pub(crate) fn meets(&self, from: Moment, to: Moment) -> bool {
         let next = self.first_from(from);
         let before = next.checked_sub(1).and_then(|index| u16::try_from(index).ok());
@@ -92,13 +92,14 @@ impl AgendaShape {
         reaches_in || begins_within
     }
 
-    /// How many slots begin from one moment on and before another.
+    /// Returns the number of slots that start in `from..before`.
     #[must_use]
     pub fn between(&self, from: Moment, before: Moment) -> u32 {
         self.first_from(before).saturating_sub(self.first_from(from))
     }
 
-    /// The index of the first slot that begins at or after this moment; `slots()` when none does.
+    /// Returns the index of the first slot that starts at or after `moment`, or `slots()` if there
+    /// is none.
     #[must_use]
     pub fn first_from(&self, moment: Moment) -> u32 {
         if moment <= self.start {
@@ -106,7 +107,7 @@ impl AgendaShape {
         }
         let since = moment.micros() - self.start.micros();
         let step_micros = u64::from(self.step_seconds) * 1_000_000;
-        // A single row has no next one, however long it is said to be.
+        // With a single row, `row_seconds` is ignored.
         let (row, within) = match u64::from(self.row_seconds) * 1_000_000 {
             row_micros if self.rows > 1 && row_micros > 0 => {
                 (since / row_micros, since % row_micros)
@@ -122,82 +123,85 @@ impl AgendaShape {
     }
 }
 
-/// A block of slots as the ledger keeps it.
+/// A published block of appointment slots.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Agenda {
-    /// The service it belongs to, which takes part as long as its agenda is here.
+    /// The service that owns the agenda. It stays open as long as the agenda exists.
     pub service: ServiceId,
-    /// That service's facility.
+    /// The service's facility.
     pub facility: FacilityId,
-    /// When its slots are.
+    /// The time grid of the slots.
     pub shape: AgendaShape,
-    /// Slots that take no new commitments (a doctor on leave, a room being painted).
+    /// Slots that accept no new commitments (for example, because the doctor is on leave).
     pub blocked: BTreeSet<u16>,
-    /// Those of them that the hours of its service no longer have.
+    /// The blocked slots that were removed from the service's schedule.
     pub dropped: Added<Arc<Dropped>>,
-    /// Dropped slots that were closed by hand: their time is closed when the hours have it again.
+    /// Dropped slots that had been blocked manually. Their time stays blocked if the schedule
+    /// includes it again.
     pub closed: Added<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
     pub sessions: Added<Arc<Sessions>>,
-    /// The slot of each visit that has taken place.
+    /// The slot index of each completed visit.
     pub served: Added<Arc<SlotList>>,
-    /// Said of a *weekly* agenda, which hours made: how many of its rows are forgotten. Such a one
-    /// has a row for each week, gains rows as the horizon moves, and forgets them one by one.
+    /// Number of rows already evicted; set only for a *weekly* agenda. A weekly agenda is generated
+    /// from a schedule, has one row per week, gains rows as the booking horizon advances, and
+    /// evicts past rows one at a time.
     pub weeks_over: Added<u16>,
     /// The practitioners of its slots.
     pub staffing: Added<Arc<Staffing>>,
-    /// Who has its slots.
+    /// The commitments in each slot.
     pub taken: Derived<Taken>,
 }
 
-/// Slots that the hours of a service no longer have. Only a change of the hours opens them again.
+/// Slots that were removed from a service's schedule. Only a schedule change reopens them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Dropped {
-    /// Which.
+    /// The slot indexes.
     pub slots: BTreeSet<u16>,
 }
 
-/// Some slots of an agenda.
+/// A list of slots of one agenda.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct SlotList {
-    /// Which, in order.
+    /// The slot indexes, sorted.
     pub slots: Vec<u16>,
 }
 
 impl Agenda {
-    /// The dropped slots that were closed by hand.
+    /// Returns the dropped slots that had been blocked manually.
     #[must_use]
     pub fn closed(&self) -> &[u16] {
         self.closed.0.as_ref().map_or(&[], |list| &list.slots)
     }
 
-    /// Whether the hours of its service no longer have a slot.
+    /// Whether the slot was removed from the service's schedule.
     #[must_use]
     pub fn is_dropped(&self, index: u16) -> bool {
         self.dropped.0.as_ref().is_some_and(|dropped| dropped.slots.contains(&index))
     }
 
-    /// Whether it has a row for each week.
+    /// Whether the agenda has one row per week.
     #[must_use]
     pub const fn is_weekly(&self) -> bool {
         self.weeks_over.0.is_some()
     }
 
-    /// Its slots that are not forgotten.
+    /// Returns the range of slots that have not been evicted.
     #[must_use]
     pub fn slots(&self) -> Range<u16> {
         let rows = |count: u16| count.saturating_mul(self.shape.columns);
         rows(self.weeks_over.0.unwrap_or(0))..rows(self.shape.rows)
     }
 
-    /// Those of them that begin from one moment on and before another.
+    /// Returns the retained slots that start in `from..before`.
     #[must_use]
     pub fn between(&self, from: Moment, before: Moment) -> Range<u16> {
         let index = |moment| u16::try_from(self.shape.first_from(moment)).unwrap_or(u16::MAX);
         index(from).max(self.slots().start)..index(before)
     }
 
-    /// The slots that are forgotten next, and when: its first row's if it is weekly, else all.
+    /// Returns the next slots to evict and their eviction time: the first row of a weekly agenda,
+    /// otherwise all slots.
     #[must_use]
     pub fn next_forgotten(&self) -> (Range<u16>, Moment) {
         let Range { start, end } = self.slots();
@@ -206,20 +210,21 @@ impl Agenda {
         (start..end, over.plus_seconds(UNREPORTED_AFTER_SECONDS))
     }
 
-    /// Whether nobody is told of a slot: the hours no longer have it, and nobody else has.
+    /// Whether a slot is omitted from listings: it was dropped from a weekly agenda and has no
+    /// commitments.
     #[must_use]
     pub fn is_hidden(&self, index: u16) -> bool {
         self.is_weekly() && self.is_dropped(index) && self.taken.at(index) == 0
     }
 
-    /// Places left in a slot, not asking when it begins; zero for a blocked or unknown slot, and
-    /// while its practitioner is busy.
+    /// Returns the free places in a slot, regardless of its start time. Returns zero if the slot is
+    /// blocked or unknown, or its practitioner is busy.
     #[must_use]
     pub fn available(&self, index: u16) -> u8 {
         if self.is_busy(index) { 0 } else { self.untaken(index) }
     }
 
-    /// The same, whether or not its practitioner is busy.
+    /// Like `available`, but ignores whether the practitioner is busy.
     pub(crate) fn untaken(&self, index: u16) -> u8 {
         if self.blocked.contains(&index) || !self.slots().contains(&index) {
             return 0;
@@ -227,15 +232,15 @@ impl Agenda {
         self.capacity(index).saturating_sub(self.taken.at(index))
     }
 
-    /// Slots with room that begin from one moment on and before another, in order, and how many
-    /// places each has left.
+    /// Returns the index, start time and free places of each available slot that starts in
+    /// `from..before`, in time order.
     pub fn open(
         &self,
         from: Moment,
         before: Moment,
     ) -> impl Iterator<Item = (u16, Moment, u8)> + use<'_> {
         let slots = self.between(from, before);
-        // Who is booked lies elsewhere in memory, and most agendas have no slot on a given day.
+        // Avoid a cache miss on the booking counts: most agendas have no slot on a given day.
         let counts = if slots.is_empty() { &[] } else { self.taken.counts_from(slots.start) };
         let mut counts = counts.iter().peekable();
         slots.filter_map(move |index| {
@@ -246,13 +251,13 @@ impl Agenda {
         })
     }
 
-    /// Whether there is such a slot.
+    /// Whether the slot exists and has not been evicted.
     #[must_use]
     pub fn has(&self, slot: SlotId) -> bool {
         self.slots().contains(&slot.index)
     }
 
-    /// Lets go of what it knows of slots that it no longer has.
+    /// Removes the per-slot data of slots that the agenda no longer contains.
     pub(crate) fn trim(&mut self) {
         let slots = self.slots();
         self.blocked.retain(|slot| slots.contains(slot));
@@ -305,7 +310,7 @@ mod tests {
         check(1_000_000 + 19 * 86_400 + row, 1, 1, false);
         check(1_000_000 + 10 * 86_400 + 600, 1, 1, true);
         check(1_000_000 + 30 * 86_400, 18, 20, false);
-        // Between two slots there are five minutes in which nobody is expected.
+        // There is a five-minute gap between consecutive slots.
         let between = AgendaShape {
             start: Moment::from_seconds(1_000_000 + 900),
             length_seconds: 300,

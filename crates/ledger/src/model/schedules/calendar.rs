@@ -1,27 +1,27 @@
-//! Calendars that telephones subscribe to.
+//! Calendar feeds that phones can subscribe to.
 
 use crate::model::{Author, PersonId, ServiceId};
 
-/// Whose appointments a calendar shows.
+/// The owner of the appointments in a calendar feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Digestible)]
 pub enum CalendarOwner {
-    /// Those at a service.
+    /// A service's appointments.
     AtService {
-        /// Which.
+        /// The service.
         service: ServiceId,
     },
-    /// Those of a person.
+    /// A person's appointments.
     OfPerson {
-        /// Who.
+        /// The person.
         person: PersonId,
     },
 }
 
-/// A calendar that can be read at a secret address.
+/// A calendar feed that is served at a secret URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Digestible)]
 pub struct Calendar {
-    /// SHA-256 of the secret: neither a copy of the state nor the journal gives the address away.
+    /// SHA-256 of the secret, so that neither a backup nor the journal reveals the URL.
     pub hash: [u8; 32],
-    /// Who was given the address, and in whose name it is read.
+    /// The caller who received the URL. The feed is read on their behalf.
     pub author: Author,
 }

@@ -1,23 +1,23 @@
-//! Slots one by one and row by row, as hours are compared with agendas.
+//! Conversion between agenda grids, rows and single slots, for comparing schedules with agendas.
 
 use crate::limits::SLOTS_PER_AGENDA_MAX;
 use crate::model::{AgendaShape, Moment};
 use alloc::vec::Vec;
 use core::ops::Range;
 
-/// One slot that belongs to no agenda yet.
+/// A slot that is not part of an agenda yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Opening {
-    /// When it begins.
+    /// The start time.
     pub start: Moment,
-    /// When it ends.
+    /// The end time.
     pub end: Moment,
-    /// People it has room for.
+    /// Number of patients that it can take.
     pub capacity: u8,
 }
 
 impl AgendaShape {
-    /// One of its slots.
+    /// Returns the slot with this index.
     #[must_use]
     pub fn opening(&self, index: u16) -> Opening {
         let start = self.slot_start(index);
@@ -25,33 +25,34 @@ impl AgendaShape {
         Opening { start, end, capacity: self.capacity }
     }
 
-    /// Its slots, in order.
+    /// Returns all slots, in time order.
     pub fn openings(self) -> impl Iterator<Item = Opening> {
         (0..u16::try_from(self.slots()).unwrap_or(u16::MAX)).map(move |index| self.opening(index))
     }
 
-    /// Slots of one of its rows, as a row of their own; none where there are none.
+    /// Returns a range of slots within one row as a single-row grid, or `None` if the range is
+    /// empty.
     #[must_use]
     pub fn part(&self, slots: Range<u16>) -> Option<Self> {
         let (start, columns) = (self.slot_start(slots.start), slots.end.checked_sub(slots.start)?);
         (columns > 0).then_some(Self { start, columns, row_seconds: 0, rows: 1, ..*self })
     }
 
-    /// Each of its rows.
+    /// Returns each row as a single-row grid.
     pub fn each_row(self) -> impl Iterator<Item = Self> {
         let first = move |row: u16| row.saturating_mul(self.columns);
         (0..self.rows).filter_map(move |row| self.part(first(row)..first(row + 1)))
     }
 
-    /// The slots of a single row that begin from one moment on and before another.
+    /// Returns the part of a single-row grid whose slots start in `from..before`.
     #[must_use]
     pub fn within(&self, from: Moment, before: Moment) -> Option<Self> {
         let index = |moment| u16::try_from(self.first_from(moment)).unwrap_or(u16::MAX);
         self.part(index(from)..index(before))
     }
 
-    /// Slots that follow each other, as agendas: one for each row of equal slots that are equally
-    /// far apart.
+    /// Groups consecutive slots into single-row grids, one for each run of identical, evenly spaced
+    /// slots.
     pub fn of(openings: impl IntoIterator<Item = Opening>) -> Vec<Self> {
         let seconds = |to: Moment, from| u32::try_from(to.seconds_since(from)).unwrap_or(u32::MAX);
         let mut shapes: Vec<Self> = Vec::new();

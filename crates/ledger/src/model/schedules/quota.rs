@@ -1,4 +1,4 @@
-//! For whom the slots of a session are kept, and who may book them.
+//! Slot quotas: which slots of a session are reserved for which kind of booking.
 
 use crate::limits::{
     COUNTER_LATE_SECONDS_MAX, COUNTER_OPENS_SECONDS, SESSION_PAUSE_SECONDS, WEEK_SECONDS,
@@ -6,23 +6,23 @@ use crate::limits::{
 use crate::model::{Added, Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
 
-/// For whom a slot is kept.
+/// The kind of booking for which a slot is reserved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quota {
-    /// Those who come to the counter when it opens.
+    /// Walk-in patients, once the counter opens.
     WalkIn = 1,
-    /// Those for whom staff book, and referrals.
+    /// Bookings made by staff, and referrals.
     Desk = 2,
-    /// Those who book for themselves.
+    /// Patients who book for themselves.
     App = 3,
-    /// New patients: no series goes on there.
+    /// New patients. Later visits of a series cannot use these slots.
     FirstVisit = 4,
-    /// Those whom the facility itself calls back, and series.
+    /// Follow-up visits booked by the facility itself, and series.
     FollowUp = 5,
 }
 
-/// How many slots of a session are kept for each [`Quota`]. They lie in this order from its
-/// beginning on, and the rest are anybody's.
+/// The number of a session's slots reserved for each [`Quota`]. They are assigned in this order
+/// from the start of the session; the remaining slots are unrestricted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Quotas {
     /// For [`Quota::WalkIn`].
@@ -54,34 +54,34 @@ impl Quotas {
     }
 }
 
-/// A shift on one day.
+/// One occurrence of a shift.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Session {
-    /// When its first slot begins.
+    /// The start time of its first slot.
     pub from: Moment,
-    /// When it is over.
+    /// Its end time.
     pub until: Moment,
-    /// Seconds from the beginning of one slot to that of the next.
+    /// Seconds between the starts of consecutive slots.
     pub step_seconds: u32,
-    /// For whom its slots are kept.
+    /// Its slot quotas.
     pub quotas: Quotas,
-    /// What only the sessions of a weekly agenda say.
+    /// Recurrence data, set only in a weekly agenda.
     pub weekly: Added<Weekly>,
     /// In a command: the practitioner to whose slots it applies. Agendas do not store it.
     pub practitioner: Added<u32>,
 }
 
-/// What a weekly agenda keeps of a session: its weeks open one by one.
+/// A session's recurrence in a weekly agenda, whose weeks are opened one at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Weekly {
-    /// In how many of the following weeks it is held again.
+    /// The number of following weeks in which the session repeats.
     pub repeats: u16,
-    /// Its own extra places for every hundred.
+    /// The session's overbooking percentage.
     pub overbooking: u8,
 }
 
 impl Session {
-    /// The single one that is held so many weeks later.
+    /// Returns the single occurrence `weeks` weeks later.
     fn after(&self, weeks: u64) -> Self {
         let later = |moment: Moment| moment.plus_seconds(weeks * u64::from(WEEK_SECONDS));
         let weekly = Added(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
@@ -92,12 +92,12 @@ impl Session {
         self.weekly.0.map_or(0, |weekly| weekly.repeats.into())
     }
 
-    /// Each time that it is held.
+    /// Returns each occurrence.
     pub fn each(self) -> impl Iterator<Item = Self> {
         (0..=self.last_week()).map(move |weeks| self.after(weeks))
     }
 
-    /// Single sessions in the order of time, with those that follow week after week as one.
+    /// Merges time-ordered single sessions that recur in consecutive weeks into repeating sessions.
     pub(crate) fn repeating(all: impl Iterator<Item = Self>) -> Vec<Self> {
         let mut list: Vec<Self> = Vec::new();
         for next in all {
@@ -115,25 +115,26 @@ impl Session {
 /// Sessions that have quotas or are overbooked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Sessions {
-    /// In the order of time; in a command, by practitioner first.
+    /// The sessions, sorted by time; in a command, by practitioner and then time.
     pub list: Vec<Session>,
-    /// Extra places for every hundred of theirs; in a weekly agenda, the most that one has.
+    /// The overbooking percentage; in a weekly agenda, the maximum over all sessions.
     pub overbooking: u8,
 }
 
-/// Who books, as far as quotas ask. The default is a desk elsewhere, which a referral is too.
+/// The properties of a booking request that quotas depend on. The default is a desk of another
+/// facility, which also applies to referrals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Booker {
-    /// Whether they are not staff.
+    /// Whether the caller is a member of the public rather than staff.
     pub is_public: bool,
-    /// The facility at whose counter they work.
+    /// The facility at whose counter the caller works.
     pub counter: Option<FacilityId>,
-    /// Whether the visit is known to follow another.
+    /// Whether the visit is known to be a follow-up.
     pub follows: bool,
 }
 
 impl Agenda {
-    /// The session of a slot, and how many seconds into it the slot begins.
+    /// Returns a slot's session and the slot's offset into it, in seconds.
     pub(crate) fn session(&self, index: u16) -> Option<(Session, u64)> {
         let list = &self.sessions.0.as_ref()?.list;
         let start = self.shape.slot_start(index);
@@ -143,15 +144,15 @@ impl Agenda {
         (start < found.until).then(|| (found, start.seconds_since(found.from)))
     }
 
-    /// For whom a slot is kept; none where it is anybody's.
+    /// Returns the slot's quota, or `None` if it is unrestricted.
     #[must_use]
     pub fn quota(&self, index: u16) -> Option<Quota> {
         let (session, seconds) = self.session(index)?;
         session.quotas.at(seconds.checked_div(session.step_seconds.into())?)
     }
 
-    /// When its first slot with room begins between two moments, walk-in tickets apart: they stay
-    /// free until their day, however full a clinic is.
+    /// Returns the start of the first available slot in `from..before`. Walk-in slots are ignored,
+    /// because they stay free until their day however busy the clinic is.
     #[must_use]
     pub fn first_open(&self, from: Moment, before: Moment) -> Option<Moment> {
         let mut open = self.open(from, before);
@@ -159,7 +160,7 @@ impl Agenda {
             .map(|(_, start, _)| start)
     }
 
-    /// People a slot has room for, with its share of the overbooking, which is spread evenly.
+    /// Returns a slot's capacity, including its share of the overbooking, which is spread evenly.
     #[must_use]
     #[inline]
     pub fn capacity(&self, index: u16) -> u8 {
@@ -177,8 +178,8 @@ impl Agenda {
         u8::try_from((position + 1) * share / 100 - position * share / 100).ok()
     }
 
-    /// Whether the quota of a slot admits somebody. Once the counter has opened, it gives out
-    /// whatever is left of its session.
+    /// Whether the slot's quota admits this booker. Once the counter has opened, its staff may book
+    /// any remaining slot of the session.
     #[must_use]
     pub fn is_for(&self, index: u16, booker: Booker, now: Moment) -> bool {
         let Some(quota) = self.quota(index) else { return true };
@@ -194,8 +195,8 @@ impl Agenda {
         admits || (here && self.session(index).is_some_and(|(session, _)| session.from <= soon))
     }
 
-    /// From when on somebody can book a slot no longer: when it begins, or at the counter when its
-    /// session ends. Where no session is known, that is its row of slots.
+    /// Returns the time at which booking closes for a slot: its start or, at the counter, the end
+    /// of its session. If no session is recorded, the slot's row counts as the session.
     #[must_use]
     pub fn closes(&self, index: u16, booker: Booker) -> Moment {
         let shape = &self.shape;
@@ -211,21 +212,21 @@ impl Agenda {
         end.min(shape.slot_end(index).plus_seconds(COUNTER_LATE_SECONDS_MAX))
     }
 
-    /// Places left in a slot at this moment. Once it has begun, those who were seen have used
-    /// theirs up.
+    /// Returns the places left in a slot at `now`. Once the slot has started, completed visits
+    /// still count as used.
     #[must_use]
     pub fn left(&self, index: u16, now: Moment) -> u8 {
         if self.is_busy(index) { 0 } else { self.unused(index, now) }
     }
 
-    /// The same, whether or not its practitioner is busy.
+    /// Like `left`, but ignores whether the practitioner is busy.
     pub(crate) fn unused(&self, index: u16, now: Moment) -> u8 {
         let served = self.served.0.as_ref().filter(|_| self.shape.slot_start(index) <= now);
         let used = served.map_or(0, |all| all.slots.iter().filter(|one| **one == index).count());
         self.untaken(index).saturating_sub(u8::try_from(used).unwrap_or(u8::MAX))
     }
 
-    /// Those of them that its quota leaves to somebody.
+    /// Returns the places left in a slot, or zero if its quota excludes this booker.
     #[must_use]
     pub fn left_for(&self, index: u16, booker: Booker, now: Moment) -> u8 {
         if self.is_for(index, booker, now) { self.left(index, now) } else { 0 }

@@ -1,31 +1,32 @@
-//! A clinic's hours by its own clock, and how far they have become slots.
+//! A clinic's schedule in local time, and how far ahead it has been expanded into slots.
 //!
-//! The ledger keeps local times and never converts one. Commands bring the moments, so nodes agree
-//! whatever zone data their programs carry. A [`Day`] here is a date on the clinic's own calendar.
+//! The ledger stores local times but never converts them. Commands carry the converted timestamps,
+//! so nodes agree even if their time zone data differs. A [`Day`] here is a date in the clinic's
+//! local time.
 
 use crate::limits::{EXCEPTIONS_PER_SCHEDULE_MAX, SHIFTS_MAX, ZONE_BYTES_MAX};
 use crate::model::{Added, Contact, Day, Moment, Quotas, Revision, Text};
 use alloc::vec::Vec;
 
-/// Hours that repeat.
+/// A recurring block of working hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Shift {
-    /// The days on which it begins: a bit for each, Monday the lowest.
+    /// The weekdays on which it starts, as a bit mask with Monday as the lowest bit.
     pub weekdays: u8,
     /// The minute of the day at which its first slot begins.
     pub from_minute: u16,
-    /// The minute at which it is over; the next day's, unless it is later than the first.
+    /// The minute of the day at which it ends; on the next day unless it is after `from_minute`.
     pub until_minute: u16,
-    /// Minutes that a slot lasts.
+    /// Duration of a slot in minutes.
     pub slot_minutes: u16,
     /// Minutes between two slots.
     pub buffer_minutes: u16,
-    /// People a slot has room for.
+    /// Number of patients per slot.
     pub capacity: u8,
-    /// It is held in one of so many weeks, counted from its first day.
+    /// The recurrence interval in weeks, counted from its first day.
     pub every_weeks: u8,
-    /// Which of a month's Mondays, Tuesdays and so on: a bit for the first to the fourth, and one
-    /// for the last. 0 for all.
+    /// The occurrences of the weekday within a month, as a bit mask: first to fourth, then last. 0
+    /// means all.
     pub month_weeks: u8,
     /// Its first day.
     pub first: Day,
@@ -33,48 +34,48 @@ pub struct Shift {
     pub last: Day,
     /// Whether it is held on official holidays too.
     pub on_holidays: bool,
-    /// For whom its slots are kept.
+    /// Its slot quotas.
     pub quotas: Added<Quotas>,
-    /// Who holds it, by their number on the facility's staff.
+    /// The staff number of the practitioner who works it.
     pub practitioner: Added<u32>,
 }
 
-/// Days without slots, or the same hours of each of them.
+/// A range of days that is closed, entirely or for the same hours of each day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Closure {
     /// The first day.
     pub first: Day,
     /// The last day.
     pub last: Day,
-    /// From this minute of each day on.
+    /// The minute of each day at which the closure starts.
     pub from_minute: u16,
-    /// Until this minute; the next day's, unless it is later than the first.
+    /// The minute at which it ends; on the next day unless it is after `from_minute`.
     pub until_minute: u16,
-    /// Who is absent: only their shifts lose slots.
+    /// The absent practitioner. If set, only their shifts lose slots.
     pub practitioner: Added<u32>,
 }
 
-/// What a clinic says of the hours of a service.
+/// A service's schedule, as specified by the clinic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Schedule {
-    /// Its usual hours.
+    /// The regular shifts.
     pub shifts: Vec<Shift>,
     /// Extra sessions. They replace usual slots at the same time.
     pub extras: Vec<Shift>,
-    /// When there are no slots of either.
+    /// The closures, which apply to both regular shifts and extra sessions.
     pub closures: Vec<Closure>,
     /// How many days ahead slots can be booked.
     pub horizon_days: u16,
-    /// The minute of the day at which one more day opens.
+    /// The minute of the day at which one more day opens for booking.
     pub release_minute: u16,
-    /// Extra places for every hundred that it accepts at most, where patients do not come.
+    /// The maximum overbooking percentage that the clinic accepts to offset no-shows.
     pub overbooking: Added<u8>,
-    /// How its teleconsultations are reached.
+    /// The contact details for its teleconsultations.
     pub contact: Added<Contact>,
 }
 
 impl Schedule {
-    /// Whether it is small enough to be kept.
+    /// Whether it is within the size limits.
     #[must_use]
     pub const fn is_bounded(&self) -> bool {
         self.shifts.len() <= SHIFTS_MAX
@@ -82,23 +83,23 @@ impl Schedule {
     }
 }
 
-/// What a clinic's clock was taken to show when slots were made.
+/// A UTC offset that was used to generate slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Offset {
-    /// For slots from this moment on.
+    /// The time from which it applies.
     pub from: Moment,
     /// Seconds ahead of UTC.
     pub seconds: i32,
 }
 
-/// How far hours have become slots.
+/// How far ahead a schedule has been expanded into slots.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Horizon {
-    /// Slots that begin before this moment are open.
+    /// Slots that start before this time are open for booking.
     pub until: Moment,
-    /// When more are opened.
+    /// The time at which the horizon next advances.
     pub next: Moment,
-    /// What clocks were taken to show, in the order of time.
+    /// The UTC offsets used, sorted by time.
     pub offsets: Vec<Offset>,
 }
 
@@ -109,7 +110,7 @@ impl Horizon {
         known.or(self.offsets.first()).map_or(0, |offset| offset.seconds)
     }
 
-    /// The seconds ahead of UTC by which a slot at this moment was made.
+    /// Returns the UTC offset in seconds that was used to generate a slot starting at this time.
     #[must_use]
     pub fn offset_at(&self, start: Moment) -> Option<i32> {
         let known = self.offsets.iter().rfind(|offset| offset.from <= start);
@@ -117,16 +118,16 @@ impl Horizon {
     }
 }
 
-/// The hours of a service as the ledger keeps them.
+/// A service's stored schedule and the state of its slot generation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct Timetable {
-    /// What the clinic said.
+    /// The schedule, as specified by the clinic.
     pub schedule: Schedule,
-    /// The zone by which all its slots were last computed.
+    /// The time zone in which all its slots were last computed.
     pub zone: Text<ZONE_BYTES_MAX>,
-    /// The version of the zone data by which they were.
+    /// The version of the time zone database that was used.
     pub zone_data: Text<ZONE_BYTES_MAX>,
-    /// How far slots are open.
+    /// How far ahead slots are open for booking.
     pub horizon: Horizon,
     /// The revision of its last change.
     pub version: Revision,

@@ -1,18 +1,18 @@
-//! Who has the slots of an agenda. A slot that nobody has costs nothing.
+//! The occupancy of an agenda's slots. Empty slots use no memory.
 
 use crate::model::CommitmentId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The live commitments of an agenda, and how many of them each slot has.
+/// The live commitments of an agenda, and their count per slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Taken(Option<Arc<Lists>>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Lists {
-    /// In the order in which they were granted, each with its slot.
+    /// Each commitment and its slot index, in grant order.
     live: Vec<(CommitmentId, u16)>,
-    /// The slots that have any, in order, and how many.
+    /// The index and commitment count of each occupied slot, sorted by index.
     counts: Vec<(u16, u8)>,
 }
 
@@ -23,12 +23,12 @@ impl Taken {
         self.0.as_ref().map_or(&[], |lists| &lists.live)
     }
 
-    /// The same without their slots.
+    /// Returns the IDs of the live commitments, in grant order.
     pub fn ids(&self) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.live().iter().map(|(id, _)| *id)
     }
 
-    /// The slots from this one on that have commitments, in order, and how many.
+    /// Returns the index and commitment count of each occupied slot from `index` on, in order.
     #[must_use]
     pub fn counts_from(&self, index: u16) -> &[(u16, u8)] {
         let counts = self.0.as_ref().map_or(&[][..], |lists| &lists.counts);
@@ -42,7 +42,7 @@ impl Taken {
         next.filter(|(slot, _)| *slot == index).map_or(0, |(_, count)| *count)
     }
 
-    /// Counts one more; says whether its slot could count so many.
+    /// Adds a commitment. Returns `false` if the slot's counter is at its maximum.
     pub(crate) fn add(&mut self, id: CommitmentId, index: u16) -> bool {
         let Lists { live, counts } = Arc::make_mut(self.0.get_or_insert_default());
         match counts.binary_search_by_key(&index, |(slot, _)| *slot) {
@@ -50,13 +50,13 @@ impl Taken {
             Ok(at) => counts[at].1 += 1,
             Err(at) => counts.insert(at, (index, 1)),
         }
-        // Only a correction brings back one that is not the newest.
+        // Only a correction re-adds a commitment that is not the newest.
         let later = live.iter().rev().take_while(|(other, _)| *other > id).count();
         live.insert(live.len() - later, (id, index));
         true
     }
 
-    /// Counts one less; says whether it was there.
+    /// Removes a commitment. Returns whether it was present.
     pub(crate) fn remove(&mut self, id: CommitmentId, index: u16) -> bool {
         let Some(Lists { live, counts }) = self.0.as_mut().map(Arc::make_mut) else { return false };
         let slot = counts.binary_search_by_key(&index, |(slot, _)| *slot);

@@ -1,4 +1,4 @@
-//! Who waits for an appointment at a service.
+//! Waiting lists for appointments.
 
 use crate::limits::{WAITER_NOTICE_SECONDS, WAITER_OFFERS_MAX};
 use crate::model::{Author, CommitmentId, Moment, PersonId, Place};
@@ -7,37 +7,37 @@ use alloc::vec::Vec;
 /// The waiting list of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Digestible)]
 pub struct WaitingList {
-    /// In the order in which they came.
+    /// The entries, oldest first.
     pub waiters: Vec<Waiter>,
 }
 
-/// Somebody on a waiting list.
+/// A patient's entry on a waiting list.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Waiter {
-    /// Who, by the number that they had when they came.
+    /// The patient, by the ID that they had when they joined.
     pub person: PersonId,
-    /// Who entered them. What is held for them is held in this name.
+    /// The caller who added the entry. Holds for it are made in this caller's name.
     pub author: Author,
-    /// When.
+    /// The time at which the patient joined.
     pub since: Moment,
-    /// They want a slot that begins from this moment on.
+    /// The earliest acceptable slot start (inclusive).
     pub earliest: Moment,
-    /// And before this one.
+    /// The latest acceptable slot start (exclusive).
     pub latest: Moment,
     /// The places that were offered to them.
     pub offered: Vec<Place>,
-    /// The hold of the last of these. It may be over.
+    /// The hold for the latest offer. It may have ended.
     pub hold: Option<CommitmentId>,
 }
 
 impl Waiter {
-    /// When a slot that is offered now begins at the earliest.
+    /// Returns the earliest start of a slot that can be offered at `now`.
     #[must_use]
     pub fn wants_from(&self, now: Moment) -> Moment {
         self.earliest.max(now.plus_seconds(WAITER_NOTICE_SECONDS))
     }
 
-    /// Whether their time or their offers are used up.
+    /// Whether the entry's time window has passed or it has used all its offers.
     #[must_use]
     pub fn is_spent(&self, now: Moment) -> bool {
         self.latest <= self.wants_from(now) || self.offered.len() >= WAITER_OFFERS_MAX

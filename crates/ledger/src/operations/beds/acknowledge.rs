@@ -1,4 +1,4 @@
-//! A ward says that an ended commitment's bed is free again.
+//! Acknowledge that an ended commitment's bed is free again.
 
 use crate::events::Happening;
 use crate::model::ServiceId;
@@ -6,21 +6,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The ward's last report counted this commitment's bed as taken; the commitment has ended since,
-/// and the ward has set the bed free. Once a newer report is in, it says so itself, and an
-/// acknowledgement adds nothing.
+/// Frees the bed of a commitment that the ward's last report counted as taken and that has ended
+/// since. A newer report makes the acknowledgement unnecessary.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Acknowledge {
-    /// Of which service.
+    /// The bed service.
     pub service: ServiceId,
-    /// The incarnation of the cluster whose commitment it was.
+    /// The cluster incarnation in which the commitment was granted.
     pub incarnation: u64,
-    /// The commitment's number among the service's.
+    /// The commitment's number in the ward.
     pub number: u64,
 }
 
 impl Acknowledge {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::WrongKind`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::WrongKind`],
     /// [`Refusal::OtherIncarnation`], [`Refusal::NothingToReturn`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = u64::from(self.service.0);
@@ -31,8 +30,8 @@ impl Acknowledge {
         if self.incarnation != step.state.incarnation {
             return Err(Refusal::OtherIncarnation { incarnation: step.state.incarnation });
         }
-        // A place comes back once, and only beside the report that counted it as taken: a newer
-        // one speaks for itself, and cleared what awaited return.
+        // A bed is returned only once, and only against the report that counted it as taken. A
+        // newer report clears `awaiting_return`.
         let Some(sequence) = ward.statement.as_ref().map(|statement| statement.sequence) else {
             return Err(Refusal::NothingToReturn);
         };

@@ -8,17 +8,17 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// An operator vouches for a number of beds: reports may claim up to it, and are believed.
+/// Sets a service's confirmed number of beds. Reports are trusted up to that number.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ConfirmCapacity {
-    /// Of which service.
+    /// The bed service.
     pub service: ServiceId,
-    /// How many.
+    /// The number of beds.
     pub beds: u32,
 }
 
 impl ConfirmCapacity {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
     /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = step.state.open_service(self.service)?;

@@ -1,4 +1,4 @@
-//! Somebody has counted the beds of a ward.
+//! Record a manual bed count.
 
 use super::report::{Report, judge_counted};
 use crate::limits::EXCEPTIONS_MAX;
@@ -8,25 +8,25 @@ use crate::refusal::Refusal;
 use crate::state::{State, Step};
 use alloc::vec::Vec;
 
-/// A count by somebody who knows neither the numbers of reports nor those of commitments: a person,
-/// or a program without a stream. Whoever had arrived by then lies in a bed that was counted as
-/// taken; whoever is still to come was not thought of.
+/// A bed count without report or commitment numbers, made by a person or by a client without a
+/// stream. It is assumed to include the patients who had arrived by then, and none who were still
+/// expected.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CountBeds {
-    /// Of which service.
+    /// The bed service.
     pub service: ServiceId,
-    /// The beds on both axes; none where all is as it was last said.
+    /// The bed counts; `None` if unchanged since the last report.
     pub beds: Option<BedCount>,
-    /// Places that are free and usable; 0 where all is as it was.
+    /// Beds that are free and usable; 0 if the counts are unchanged.
     pub available: u32,
-    /// When they were counted; none for now.
+    /// The time of the count; `None` for now.
     pub counted: Option<Moment>,
 }
 
 impl CountBeds {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
     /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::CountedOutside`], then
-    /// [`Refusal::NeverReported`] where all is as it was, or [`Refusal::Inconsistent`].
+    /// [`Refusal::NeverReported`] for an unchanged count, or [`Refusal::Inconsistent`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = step.state.open_service(self.service)?;
         let ward = service.ward.as_ref().ok_or(Refusal::WrongKind)?;
@@ -45,7 +45,7 @@ impl CountBeds {
         let said = ward.statement.as_ref();
         let report = Report {
             service: self.service,
-            // Whoever numbers reports goes on with the number after their last.
+            // Keep the sequence number, so that a reporting client can continue with its next one.
             sequence: said.map_or(0, |said| said.sequence),
             incarnation: step.state.incarnation,
             beds,
@@ -72,8 +72,8 @@ impl CountBeds {
     }
 }
 
-/// Which commitments a count of this moment has in it: up to a number, except some. Where there are
-/// too many exceptions, later ones are taken not to be in it, which offers fewer beds.
+/// Returns the commitments that a count at this time includes, as a watermark and its exceptions.
+/// If there are too many exceptions, later commitments are left out, which offers fewer beds.
 fn who_was_there(state: &State, ward: &Ward, counted: Moment) -> (u64, Vec<u64>) {
     let (mut through, mut within, mut others) = (0, 0, Vec::new());
     for (number, id) in ward.live.iter() {

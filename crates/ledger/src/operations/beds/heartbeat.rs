@@ -1,4 +1,4 @@
-//! A facility says that what it last said still stands.
+//! Confirm that a facility's last reports are still accurate.
 
 use crate::model::FacilityId;
 use crate::outcome::Done;
@@ -6,18 +6,18 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Somebody at the facility looked, and its last reports still hold: all its wards are fresh that
-/// have reported since they were last closed.
+/// Records that a facility checked its last reports and they are still accurate. It refreshes every
+/// ward that has a valid report.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Heartbeat {
-    /// Which facility.
+    /// The facility.
     pub facility: FacilityId,
-    /// The incarnation of the cluster it speaks to.
+    /// The cluster incarnation that the sender expects.
     pub incarnation: u64,
 }
 
 impl Heartbeat {
-    /// Refusals, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
     /// [`Refusal::OtherIncarnation`], [`Refusal::NeverReported`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let facility = step.state.open_facility(self.facility)?;

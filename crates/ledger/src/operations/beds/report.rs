@@ -1,4 +1,4 @@
-//! A ward's statement of its beds.
+//! Report a ward's beds.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -13,32 +13,33 @@ use crate::refusal::Refusal;
 use crate::state::{State, Step};
 use alloc::vec::Vec;
 
-/// What a ward says of its beds, and which of cupo's commitments it had in mind when it counted.
+/// A ward's bed counts, and the commitments that those counts include.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Report {
-    /// Of which service.
+    /// The bed service.
     pub service: ServiceId,
-    /// The report's number, at most [`REPORT_SEQUENCE_MAX`]: the next one has a greater one.
+    /// The report's sequence number, which must increase. At most [`REPORT_SEQUENCE_MAX`].
     pub sequence: u64,
-    /// The incarnation of the cluster whose commitments it speaks of.
+    /// The cluster incarnation that its commitment numbers refer to.
     pub incarnation: u64,
-    /// The beds on both axes.
+    /// The bed counts.
     pub beds: BedCount,
-    /// Places that are free and usable, as the ward sees them.
+    /// Beds that the ward considers both free and usable.
     pub available: u32,
-    /// It accounts for every commitment of the service numbered up to this …
+    /// The report includes every commitment of the service up to this number, except for
+    /// `exceptions`.
     pub accounted_through: u64,
-    /// … except these.
+    /// Commitment numbers up to `accounted_through` that the report does not include.
     pub exceptions: Vec<u64>,
-    /// When the beds were counted. Where it is said the report is as old as that; otherwise a
-    /// repeated number is not news.
+    /// The time of the count, which determines the report's age. If unset, a report with unchanged
+    /// figures does not count as fresh.
     pub counted: Added<Moment>,
 }
 
 impl Report {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
     /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OtherIncarnation`],
-    /// [`Refusal::OutOfBounds`]; then an older report is answered [`Done::Stale`]; then
+    /// [`Refusal::OutOfBounds`]; then an older report returns [`Done::Stale`]; then
     /// [`Refusal::Inconsistent`], [`Refusal::WatermarkWentBack`], [`Refusal::WatermarkAhead`],
     /// [`Refusal::CountedOutside`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -61,7 +62,7 @@ impl Report {
         Ok(self.believe(step, beds))
     }
 
-    /// Writes a report of so many beds that contradicts nothing.
+    /// Stores a validated report with a total of `beds` beds.
     pub(crate) fn believe(&self, step: &mut Step<'_>, beds: u32) -> Done {
         let service = step.state.services.get(u64::from(self.service.0));
         let Some((facility, ward)) = service.and_then(|s| Some((s.facility, s.ward.as_ref()?)))
@@ -83,7 +84,7 @@ impl Report {
         }
     }
 
-    /// The number of beds, when the report does not contradict itself.
+    /// Checks that the report is self-consistent, and returns its total number of beds.
     pub(crate) fn judge_numbers(&self) -> Result<u32, Refusal> {
         let total = self.beds.physical_total();
         let bound = if let Some(bound) = self.beds.contradiction(self.available) {
@@ -109,7 +110,7 @@ impl Report {
         Ok(())
     }
 
-    /// The report replaces all the ward said before, acknowledgements included.
+    /// Replaces the ward's previous report and acknowledgements.
     fn write(&self, step: &mut Step<'_>, facility: FacilityId, claims: bool) -> Done {
         let (moment, is_kept) = (step.moment, step.state.level.supports(Feature::BedCounts));
         let State { services, commitments, .. } = &mut *step.state;
@@ -117,8 +118,8 @@ impl Report {
             let Some(ward) = &mut service.ward else { unreachable!("its kind was checked") };
             let before = (ward.available(), ward.overcommitted());
             let statement = self.statement();
-            // A repeated number is not news, unless it was counted again: 45 % of hospitals' daily
-            // reports repeat the day before.
+            // Unchanged figures are fresh only if they were recounted: 45 % of hospitals' daily
+            // reports repeat the previous day's.
             let repeats = ward.word().is_some_and(|last| last.says_the_same(&statement));
             let unsaid = if repeats { ward.last_counted() } else { moment };
             let counted = self.counted.0.map_or(unsaid, |counted| counted.min(moment));
@@ -158,7 +159,7 @@ impl Report {
         }
     }
 
-    /// A jump is kept and shown, and nothing is granted on it.
+    /// Records a report of more beds than are registered, for operators to review.
     fn write_claim(&self, step: &mut Step<'_>, facility: FacilityId, beds: u32, registered: u32) {
         let (service, at) = (self.service, step.moment);
         let new = step.state.services.update(u64::from(service.0), |service| {
@@ -187,7 +188,7 @@ impl Report {
 }
 
 impl BedCount {
-    /// What is wrong with a count of which so many are free *and* usable.
+    /// Returns the check that these counts fail, given the number of free and usable beds.
     #[must_use]
     pub fn contradiction(&self, available: u32) -> Option<Bound> {
         let total = self.physical_total();
@@ -203,8 +204,8 @@ impl BedCount {
     }
 }
 
-/// Whether beds can have been counted at this moment: not after the present one, and not before
-/// they were counted last, but for a difference of clocks.
+/// Checks that a count's time is neither in the future nor before the previous count, allowing for
+/// clock skew.
 pub(crate) fn judge_counted(ward: &Ward, counted: Moment, now: Moment) -> Result<(), Refusal> {
     let last = ward.last_counted();
     let is_ahead = counted > now.plus_seconds(COUNTED_SKEW_SECONDS);

@@ -1,4 +1,4 @@
-//! The patient has arrived.
+//! Record a patient's arrival.
 
 use crate::events::Happening;
 use crate::model::{Added, CommitmentId, Deed, Feature, Moment, Place, Status};
@@ -6,18 +6,17 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The patient is at the facility.
+/// Records that the patient has arrived at the facility.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Arrive {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl Arrive {
-    /// Refusals: those of a [booking](Step::booking), in its order, [`Refusal::TooEarly`], then
-    /// what the law has against it: what permitted the booking may have run out. Somebody arrives
-    /// once: a facility that was cut off before the answer came says it again, and is told that it
-    /// is done.
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::TooEarly`], then a
+    /// legal denial if the booking's basis has expired. Idempotent, so a retry after a lost
+    /// response succeeds.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.booking(self.commitment)?;
         if booking.status == Status::Arrived {
@@ -28,7 +27,7 @@ impl Arrive {
 
         step.rebase(self.commitment, basis);
         if matches!(booking.place, Place::Bed(_)) {
-            // Nobody knows when a patient will leave: nothing falls due for one who is there.
+            // The length of stay is unknown, so an occupied bed has no deadline.
             step.state.set_deadline(self.commitment, Moment::MAX);
         }
         let (is_kept, moment) = (step.state.level.supports(Feature::BedCounts), step.moment);

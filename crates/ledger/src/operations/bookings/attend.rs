@@ -1,18 +1,19 @@
-//! Say that a patient will come.
+//! Confirm attendance at an appointment.
 
 use crate::model::{Commitment, CommitmentId, Place, Status};
 use crate::state::Step;
 use crate::{Done, Refusal, Scheduled};
 
-/// A patient will come to their appointment. Who will not, cancels it; silence changes nothing.
+/// Records that a patient will attend. A patient who will not attend cancels instead; not
+/// confirming has no effect.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Attend {
-    /// Which.
+    /// The appointment.
     pub commitment: CommitmentId,
 }
 
 impl Attend {
-    /// Said again, it is done. Refusals: those of an [upcoming](Step::upcoming) appointment.
+    /// Idempotent. Rejections: those of an [upcoming](Step::upcoming) appointment.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.upcoming(self.commitment)?;
 
@@ -24,9 +25,10 @@ impl Attend {
 }
 
 impl Step<'_> {
-    /// An appointment ahead. Refusals: those of a [booking](Step::booking), in its order, then
-    /// [`Refusal::WrongKind`] for a bed, [`Refusal::AlreadyArrived`], [`Refusal::SlotBegun`], and
-    /// [`Refusal::Blocked`], so that nobody sets out for a closed door.
+    /// Returns an appointment that has not started. Rejections, in order: those of a
+    /// [booking](Step::booking), [`Refusal::WrongKind`] for a bed, [`Refusal::AlreadyArrived`],
+    /// [`Refusal::SlotBegun`], and [`Refusal::Blocked`], so that a patient does not travel to a
+    /// closed slot.
     pub(crate) fn upcoming(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
         let booking = self.booking(id)?;
         let Place::Slot(slot) = booking.place else { return Err(Refusal::WrongKind) };

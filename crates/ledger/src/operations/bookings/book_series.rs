@@ -13,28 +13,29 @@ use alloc::vec::Vec;
 /// cancelled alone or with the following ones.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct BookSeries {
-    /// At which service.
+    /// The service.
     pub service: ServiceId,
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// When the visits begin.
+    /// The start time of each visit.
     pub starts: Vec<Moment>,
-    /// Whether those are left out that have no room. Otherwise it is all or none.
+    /// Whether to skip unavailable visits. Otherwise all are booked or none.
     pub best_effort: bool,
     /// The preferred practitioner, where several have a slot at the time of a visit.
     pub practitioner: Added<u32>,
 }
 
 impl BookSeries {
-    /// Refusals, in order: those of a [clinic](State::clinic), [`Refusal::OutOfBounds`]; then, for
-    /// the first visit that has one, [`Refusal::SeriesBroken`] where it has no room or the person
-    /// is booked then, or what else a [`Hold`] meets.
+    /// Rejections, in order: those of a [clinic](State::clinic), [`Refusal::OutOfBounds`]; then,
+    /// for the first failing visit, [`Refusal::SeriesBroken`] if it has no free slot or conflicts
+    /// with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.state.clinic(self.service)?;
         if !(1..=SERIES_VISITS_MAX).contains(&self.starts.len()) {
             return Err(Refusal::OutOfBounds { bound: Bound::Visits });
         }
-        // Each visit is judged beside those before it, so they are taken back after a refusal.
+        // Each visit is checked against the earlier ones, so they are written first and rolled back
+        // on rejection.
         step.atomically(|step| self.book(step))
     }
 
@@ -73,7 +74,7 @@ impl BookSeries {
     }
 }
 
-/// Whether a visit was refused because of its time, which another time could fix.
+/// Whether a visit was rejected because of its time, which another time could fix.
 pub(crate) const fn is_unavailable(refusal: &Refusal) -> bool {
     matches!(
         refusal,
@@ -88,8 +89,7 @@ pub(crate) const fn is_unavailable(refusal: &Refusal) -> bool {
     )
 }
 
-/// The slots of a service that begin at this moment and have room, the preferred practitioner's
-/// first.
+/// Returns a service's free slots that start at `start`, the preferred practitioner's first.
 pub(crate) fn free_at(
     state: &State,
     service: &Service,

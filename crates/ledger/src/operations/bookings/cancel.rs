@@ -5,16 +5,16 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Cancels a booking before its patient has arrived, and those granted with it.
+/// Cancels a booking and the rest of its group, before the patient has arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Cancel {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl Cancel {
-    /// Refusals: those of a [booking](Step::booking), in its order, then
-    /// [`Refusal::AlreadyArrived`], of it or of one granted with it.
+    /// Rejections, in order: those of a [booking](Step::booking), then [`Refusal::AlreadyArrived`]
+    /// for any member of its group.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.booking(self.commitment)?;
         let arrived = booking
@@ -25,7 +25,7 @@ impl Cancel {
         }
 
         for one in booking.joined(self.commitment) {
-            // One of them may have ended already: a patient who did not come to the first visit.
+            // A member may have ended already, for example if the patient missed the first visit.
             if let Ok(&Commitment { place, status, .. }) = step.state.known(one)
                 && status.is_live()
             {

@@ -13,7 +13,7 @@ pub struct CancelSeries {
 }
 
 impl CancelSeries {
-    /// Refusals: those of the [rest of a series](Step::rest_of_series).
+    /// Rejections: those of the [rest of a series](Step::rest_of_series).
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let visits = step.rest_of_series(self.commitment)?;
         let places = visits.iter().map(|id| Ok(step.state.known(*id)?.place));

@@ -7,19 +7,19 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Turns a hold, and those granted with it, into bookings.
+/// Turns a hold and the rest of its group into bookings.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Confirm {
-    /// Which.
+    /// The hold.
     pub commitment: CommitmentId,
-    /// The fencing number it was granted with.
+    /// The hold's fencing token.
     pub fencing: Revision,
 }
 
 impl Confirm {
-    /// Refusals: those of a [hold](Step::hold), in its order, then [`Refusal::PersonMissing`], and
-    /// what the law has against it: what permitted the hold may be gone, or not suffice for more;
-    /// [`Refusal::OutOfBounds`] when too many rest already on what permits it instead.
+    /// Rejections, in order: those of a [hold](Step::hold), [`Refusal::PersonMissing`], a legal
+    /// denial if the hold's basis is gone or does not permit booking, and [`Refusal::OutOfBounds`]
+    /// if the new basis has too many dependents.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let hold = step.hold(self.commitment, self.fencing)?;
         let mut bases = [None; LEGS_MAX];
@@ -39,7 +39,7 @@ impl Confirm {
 }
 
 impl Step<'_> {
-    /// A hold that may is a booking from now on.
+    /// Turns a validated hold into a booking.
     pub(crate) fn book(&mut self, id: CommitmentId) {
         let Ok(held) = self.state.known(id) else {
             unreachable!("what was granted together is remembered together")

@@ -1,4 +1,4 @@
-//! Take back a status that was entered by mistake.
+//! Undo a booking status that was entered by mistake.
 
 use crate::events::Happening;
 use crate::limits::REASON_BYTES_MAX;
@@ -11,33 +11,32 @@ use alloc::vec::Vec;
 
 const CANCELLED: Status = Status::Ended(Ending::Cancelled);
 
-/// A booking stands again as before its patient was said to be there, to be gone, or not to have
-/// come. What followed from that is undone with it: its referral lives from it again, and what
-/// else was sought for its patient is searched for again. Holds that were given back stay so.
+/// Restores a booking to its status before a mistaken arrival, discharge or no-show. The side
+/// effects are undone too: its referral is reattached, and the patient's other referrals resume
+/// searching. Released holds are not restored.
 ///
-/// Undoing a cancellation also restores the bookings that it cancelled with this one: all that were
-/// granted together, and those following visits of a series whose places are still free.
+/// Undoing a cancellation also restores the bookings that were cancelled with it: its whole group,
+/// and those following visits of a series whose places are still free.
 ///
-/// An arrival can be taken back as long as the booking stands, an end for as long as it is
-/// [remembered](crate::limits::CORRECTION_SECONDS).
+/// An arrival can be undone while the booking is live, and an ending while the booking is
+/// [retained](crate::limits::CORRECTION_SECONDS).
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Correct {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
-    /// What was a mistake: that it ended so, or none for the arrival.
+    /// The ending to undo, or `None` to undo the arrival.
     pub ended: Option<Ending>,
-    /// Why.
+    /// The reason for the correction.
     pub reason: Text<REASON_BYTES_MAX>,
 }
 
 impl Correct {
-    /// Refusals, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
-    /// [`Refusal::NotYours`]; where it does not stand so [`Refusal::NotRecorded`],
-    /// [`Refusal::NotBooked`], [`Refusal::NotArrived`], [`Refusal::AlreadyArrived`] or how it
-    /// ended; then [`Refusal::GivenAway`] or what else its place is refused for,
-    /// [`Refusal::WrongStage`] where its referral has gone on since, and what the law has against a
-    /// booking. For a cancellation, [`Refusal::PersonDied`] and [`Refusal::HasAnother`] come
-    /// before the place.
+    /// Rejections, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
+    /// [`Refusal::NotYours`]; if the booking has a different status, [`Refusal::NotRecorded`],
+    /// [`Refusal::NotBooked`], [`Refusal::NotArrived`], [`Refusal::AlreadyArrived`] or the
+    /// rejection for its ending; then [`Refusal::GivenAway`] or another rejection of its place,
+    /// [`Refusal::WrongStage`] if its referral has progressed, and a legal denial. For a
+    /// cancellation, [`Refusal::PersonDied`] and [`Refusal::HasAnother`] come before the place.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.owned(self.commitment)?;
         if (self.ended, booking.status) != (Some(Ending::Cancelled), CANCELLED) {
@@ -56,7 +55,7 @@ impl Correct {
             group.into_iter().try_for_each(|id| of(id).restore(step).map(drop))
         })?;
         for id in following {
-            // A refusal changes nothing: that visit stays cancelled.
+            // If this visit cannot be restored, it stays cancelled.
             of(id).restore(step).ok();
         }
         Ok(Done::Plain)
@@ -83,7 +82,7 @@ impl Correct {
         step.stage_again(self.commitment, &booking, before)?;
         let basis = match before {
             Status::Booked => step.still_permitted(self.commitment, Deed::Book)?,
-            // Who is there stays, whatever permitted it.
+            // An arrived patient stays, even without a valid basis.
             _ => step
                 .still_permitted(self.commitment, Deed::Receive)
                 .unwrap_or_else(|_| booking.basis().map(|basis| step.kept(Some(basis)))),

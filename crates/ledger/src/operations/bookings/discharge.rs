@@ -1,20 +1,20 @@
-//! The patient has left the bed.
+//! Discharge a patient.
 
 use crate::model::{CommitmentId, Place};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The patient has left the bed.
+/// Records that the patient has left the bed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Discharge {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl Discharge {
-    /// Refusals: those of a [booking](Step::booking), in its order, then
-    /// [`Refusal::WrongKind`], [`Refusal::NotArrived`]. Said again, it is done.
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::WrongKind`],
+    /// [`Refusal::NotArrived`]. Idempotent.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.fulfil(self.commitment, |place| matches!(place, Place::Bed(_)))
     }

@@ -1,4 +1,4 @@
-//! Let two patients change places: beds, or appointments.
+//! Exchange the beds or appointments of two patients.
 
 use crate::limits::LEGS_MAX;
 use crate::model::{
@@ -8,25 +8,25 @@ use crate::outcome::{Done, Granted};
 use crate::refusal::Refusal;
 use crate::state::{Step, Wish};
 
-/// Two patients lie in each other's beds from now on, both or neither. Their wards may be full: no
-/// bed is free in between, and none of them has to count anew. Each keeps their booking.
+/// Atomically swaps the beds of two admitted patients. It works in full wards, because no bed is
+/// free in between, and needs no new report. Each patient keeps their booking.
 ///
-/// Two appointments at one service are each moved to the other's slot, and get new numbers as after
-/// any move.
+/// Two appointments at one service are each moved to the other's slot, and get new IDs as after any
+/// move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Exchange {
-    /// One.
+    /// The first booking.
     pub one: CommitmentId,
-    /// The other.
+    /// The second booking.
     pub other: CommitmentId,
 }
 
 impl Exchange {
-    /// Refusals, for the one and then for the other: those of a [booking](Step::booking) in its
-    /// order, [`Refusal::WrongKind`] for a bed and a slot, [`Refusal::NotArrived`]; then
-    /// [`Refusal::SameWard`]; and for each what the law has against a booking where they go,
-    /// [`Refusal::PersonDied`], [`Refusal::RoleMissing`] for a crossing of institutions by nobody
-    /// in particular, and [`Refusal::OutOfBounds`] for too many on one right.
+    /// Rejections, for each booking in turn: those of a [booking](Step::booking),
+    /// [`Refusal::WrongKind`] for a bed and a slot, [`Refusal::NotArrived`]. Then
+    /// [`Refusal::SameWard`]. Then for each: a legal denial at the new place,
+    /// [`Refusal::PersonDied`], [`Refusal::RoleMissing`] for an anonymous cross-institution move,
+    /// and [`Refusal::OutOfBounds`] for too many dependents of one basis.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if step.state.level.supports(Feature::Quotas)
             && matches!(step.booking(self.one)?.place, Place::Slot(_))
@@ -53,8 +53,8 @@ impl Exchange {
         Ok(Done::Plain)
     }
 
-    /// Refusals: those of an [appointment that can move](Step::movable) for each,
-    /// [`Refusal::NotExchangeable`], then for each those of the law and [`Refusal::SlotTwice`].
+    /// Rejections: those of an [appointment that can move](Step::movable) for each,
+    /// [`Refusal::NotExchangeable`], then for each a legal denial and [`Refusal::SlotTwice`].
     fn appointments(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (one, other) = (step.movable(self.one)?, step.movable(self.other)?);
         let [(here, _, start), (there, _, other_start)] =
@@ -75,7 +75,7 @@ impl Exchange {
         };
         let moves = [moving(self.one, &one, &other)?, moving(self.other, &other, &one)?];
 
-        // Both leave first, so that no event shows a slot with more than it had.
+        // End both first, so that no event shows a slot with more patients than before.
         for id in [self.one, self.other] {
             step.attach(id, None);
             step.end(id, Ending::Transferred);
@@ -97,13 +97,14 @@ impl Exchange {
 }
 
 impl Step<'_> {
-    /// An [upcoming](Step::upcoming) appointment, unless [`Refusal::GrantedTogether`].
+    /// Returns an [upcoming](Step::upcoming) appointment, or [`Refusal::GrantedTogether`] if it is
+    /// part of a group.
     fn movable(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
         let booking = self.upcoming(id)?;
         if booking.joint.count > 1 { Err(Refusal::GrantedTogether) } else { Ok(booking) }
     }
 
-    /// A booking whose patient lies in a bed, and in which ward.
+    /// Returns the booking and service of a patient who occupies a bed.
     fn lying(&self, id: CommitmentId) -> Result<(Commitment, ServiceId), Refusal> {
         let booking = self.booking(id)?;
         match (booking.place, booking.status) {
@@ -113,8 +114,8 @@ impl Step<'_> {
         }
     }
 
-    /// By what right a patient may go on to this place. What they permitted for the one where they
-    /// are says nothing of another; an emergency goes on.
+    /// Returns the legal basis for moving a patient to this place. A consent is checked again for
+    /// the new place; an emergency carries over.
     pub(crate) fn right_elsewhere(
         &self,
         booking: &Commitment,

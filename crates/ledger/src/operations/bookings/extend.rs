@@ -1,4 +1,4 @@
-//! Keep a hold longer.
+//! Extend a hold.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -8,21 +8,21 @@ use crate::outcome::{Done, Granted};
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Keeps a hold, and those granted with it, this long from now; they get a new fencing number.
+/// Extends a hold and the rest of its group. They get a new fencing token.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Extend {
-    /// Which.
+    /// The hold.
     pub commitment: CommitmentId,
-    /// The fencing number it was granted with.
+    /// The hold's current fencing token.
     pub fencing: Revision,
-    /// Seconds from the log's moment.
+    /// The new duration in seconds, counted from the log's current time.
     pub seconds: u32,
 }
 
 impl Extend {
-    /// Refusals: [`Refusal::OutOfBounds`], then those of a [hold](Step::hold), in its order, then
-    /// [`Refusal::OutOfBounds`] again when it would be kept longer in all than a hold may be, then
-    /// what the law has against it: a place that waits for its person's answer waits no longer.
+    /// Rejections, in order: [`Refusal::OutOfBounds`], those of a [hold](Step::hold),
+    /// [`Refusal::OutOfBounds`] again if the total duration would exceed the maximum, then a legal
+    /// denial: a hold that awaits consent cannot be extended.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if !(HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX).contains(&self.seconds) {
             return Err(Refusal::OutOfBounds { bound: Bound::HoldSeconds });

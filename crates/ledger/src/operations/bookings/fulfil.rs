@@ -1,28 +1,27 @@
-//! The visit has taken place.
+//! Complete a visit.
 
 use crate::model::{CommitmentId, Ending, Place, Status};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The visit in a slot has taken place.
+/// Records that an appointment has taken place.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Fulfil {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl Fulfil {
-    /// Refusals: those of a [booking](Step::booking), in its order, then
-    /// [`Refusal::WrongKind`], [`Refusal::TooEarly`], [`Refusal::NotArrived`]. Said again, it is
-    /// done.
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::WrongKind`],
+    /// [`Refusal::TooEarly`], [`Refusal::NotArrived`]. Idempotent.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.fulfil(self.commitment, |place| matches!(place, Place::Slot(_)))
     }
 }
 
 impl Step<'_> {
-    /// A patient who was there is gone, from a place that fits.
+    /// Ends an arrived patient's booking as fulfilled, if its place matches `fits`.
     pub(crate) fn fulfil(
         &mut self,
         id: CommitmentId,

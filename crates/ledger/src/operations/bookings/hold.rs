@@ -1,4 +1,4 @@
-//! Take places: the first candidate of each leg that has room, all legs or none.
+//! Hold or book places atomically: the first available candidate of each item.
 
 use crate::bound::Bound;
 use crate::limits::REASON_BYTES_MAX;
@@ -16,58 +16,61 @@ use crate::state::{Booked, Comer, Kept, Patient, State, Step, Wish};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Takes one place per leg, all in one commit or none: for each leg the first of its candidates
-/// that has room now. A stale picture can make a worse choice, never an oversale. Room to which
-/// others were invited who go before is theirs until their ward has answered.
+/// Atomically takes one place per item, choosing the first candidate that has free capacity now. A
+/// stale view can therefore cause a worse choice, but never overbooking. Capacity stays reserved
+/// for higher-priority invitations until their ward answers.
 ///
-/// Of each kind of service one hold is granted to a person at a time, which keeps one bed: several
-/// beds of a kind would keep them from others while somebody decides. Slots may be held together (a
-/// teleconsultation's two units, a course of visits). A booking at once is never refused for it. Of
-/// one slot nobody has two places, held or booked. Who is booked in a bed is given another of its
-/// kind, and who has a visit another at its time, only where it is said that both are wanted.
-/// The same applies to a visit beyond the [daily limit](crate::limits::DAILY_VISITS_MAX).
+/// A person can have one hold per service class at a time, and it can contain only one bed of that
+/// class, so that undecided patients do not block others. Several slots may be held together (a
+/// teleconsultation's two units, a course of visits). A hold never blocks a direct booking.
+///
+/// A person cannot have two places in one slot. A second bed of the same kind, an overlapping
+/// visit, or a visit beyond the [daily limit](crate::limits::DAILY_VISITS_MAX) must be requested
+/// explicitly.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Hold {
-    /// The places wanted together (a teleconsultation has two: consulting and consulted unit).
+    /// The places to take together. A teleconsultation has two: the consulting and the consulted
+    /// unit.
     pub legs: Vec<Leg>,
-    /// How long they are kept, or booked at once.
+    /// Whether to hold the places, and for how long, or book them directly.
     pub terms: Terms,
     /// How long a booked bed waits for its patient, in seconds; 0 for the default.
     pub arrival_seconds: u32,
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// How urgent it is, where that may make it an emergency.
+    /// The triage level, which may make it an emergency.
     pub triage: Option<Triage>,
-    /// Whether the person is asked where nothing permits it, and the place is kept meanwhile.
+    /// Whether to request the patient's consent, and hold the place meanwhile, if there is no other
+    /// legal basis.
     pub asks: bool,
-    /// Whether it is wanted although the person is booked where they cannot be at both.
+    /// Whether to allow a conflict with the patient's existing bookings.
     pub another: Added<bool>,
-    /// Why it may be granted beyond the room there is: declared overcapacity.
+    /// The reason for allowing the grant over capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
 }
 
-/// One place wanted, by candidates in order of preference.
+/// One requested place, given as a list of alternatives.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Leg {
-    /// Where it might be, best first.
+    /// The candidate places, best first.
     pub candidates: Vec<Place>,
 }
 
-/// How long places are kept.
+/// Whether places are held or booked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum Terms {
     /// A hold, for this many seconds.
     Hold {
-        /// Seconds from the log's moment; 0 for as long as the person is asked, or else for the
-        /// usual time.
+        /// Seconds from the log's current time. 0 means until the consent request expires or,
+        /// without one, the default duration.
         seconds: u32,
     },
-    /// A booking at once.
+    /// A direct booking.
     Book,
 }
 
-/// When a hold ends that is granted now, for so many seconds: never after `asked`, by when an
-/// answer is due that it waits for.
+/// Returns the deadline of a hold granted now. It is never after `asked`, the deadline of a pending
+/// consent request.
 fn held_until(now: Moment, seconds: u32, asked: Option<Moment>) -> Moment {
     let seconds = match (seconds, asked) {
         (0, Some(_)) => HOLD_SECONDS_MAX,
@@ -78,7 +81,7 @@ fn held_until(now: Moment, seconds: u32, asked: Option<Moment>) -> Moment {
 }
 
 impl Hold {
-    /// The first of these places that has room, with nothing else said.
+    /// Creates a request for the first available candidate, with all options at their defaults.
     #[must_use]
     pub fn plain(candidates: Vec<Place>, terms: Terms, person: Option<PersonId>) -> Self {
         Self {
@@ -93,16 +96,18 @@ impl Hold {
         }
     }
 
-    /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::ReasonMissing`],
+    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::ReasonMissing`],
     /// [`Refusal::TooManyCommitments`], [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`], [`Refusal::PersonDied`]; then, when no candidate of a leg does,
-    /// the gravest thing said of its candidates: what the law has against one that has room, else
-    /// [`Refusal::HoldsAnother`], [`Refusal::SlotTwice`], [`Refusal::HasAnother`] or
-    /// [`Refusal::TooManyVisits`], else [`Refusal::Taken`], [`Refusal::Reserved`] or
-    /// [`Refusal::PractitionerBusy`] if any was merely full, else
-    /// [`Refusal::StaleFacility`], [`Refusal::Blocked`], or what its first candidate was refused
-    /// for; then [`Refusal::RoleMissing`] for a crossing of institutions by nobody in particular,
-    /// and [`Refusal::OutOfBounds`] for too many on one right.
+    /// [`Refusal::PersonErased`], [`Refusal::PersonDied`].
+    ///
+    /// If every candidate of an item fails, the most actionable of their rejections is returned: a
+    /// legal denial at a place with capacity; else [`Refusal::HoldsAnother`],
+    /// [`Refusal::SlotTwice`], [`Refusal::HasAnother`] or [`Refusal::TooManyVisits`]; else
+    /// [`Refusal::Taken`], [`Refusal::Reserved`] or [`Refusal::PractitionerBusy`]; else
+    /// [`Refusal::StaleFacility`], [`Refusal::Blocked`], or the first candidate's rejection.
+    ///
+    /// Last come [`Refusal::RoleMissing`] for an anonymous cross-institution request, and
+    /// [`Refusal::OutOfBounds`] for too many dependents of one basis.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let granted = self.grant(step, None)?;
         if self.terms == Terms::Book {
@@ -112,7 +117,7 @@ impl Hold {
         Ok(Done::Granted(granted))
     }
 
-    /// The same for a referral, which the commitments name.
+    /// Grants the places and links them to `referral`, if any.
     pub(crate) fn grant(
         &self,
         step: &mut Step<'_>,
@@ -122,7 +127,7 @@ impl Hold {
         self.grant_as(booker, step, referral)
     }
 
-    /// The same out of the quotas that admit this booker.
+    /// Like `grant`, but uses the quotas of this booker.
     pub(crate) fn grant_as(
         &self,
         booker: Booker,
@@ -181,8 +186,8 @@ impl Hold {
         Err(Refusal::OutOfBounds { bound })
     }
 
-    /// For each leg the first candidate that has room beside what the legs before it take, and
-    /// that the law permits.
+    /// Chooses each item's first candidate that has a legal basis and has capacity after the
+    /// earlier items.
     fn choose(
         &self,
         booker: Booker,
@@ -196,17 +201,17 @@ impl Hold {
             Terms::Hold { .. } => Deed::Hold,
             Terms::Book => Deed::Book,
         };
-        // An emergency is somebody's word: who says so must be known.
+        // Only an identified caller can declare an emergency.
         let triage = self.triage.filter(|_| step.author.is_some());
         let turn = Turn::of(triage.unwrap_or(Triage::Blue), step.moment);
         let comer = step.comer(referral, self.person, turn);
-        // A referral sees to it itself that nobody has two places, and so that nobody waits for
-        // what a desk merely holds.
+        // Referrals have their own rule against duplicate places, and must not be blocked by a
+        // desk's hold.
         let only = referral.is_none() && matches!(self.terms, Terms::Hold { .. });
         let holder = self.person.filter(|_| only);
         let mut kept = holder.map_or_else(Vec::new, |one| step.state.kept_for(one, step.moment));
-        // So it sees to this too: who lies in one hospital may be referred to another.
-        // Nobody in danger is refused.
+        // Referrals also skip the conflict check, since an admitted patient may be referred
+        // elsewhere. So does red triage.
         let wanted = self.another.0 == Some(true) || self.triage == Some(Triage::Red);
         let minded = self.person.filter(|_| referral.is_none() && !wanted);
         let mut booked = minded.map_or_else(Vec::new, |one| step.state.booked_for(one));
@@ -237,7 +242,8 @@ impl Hold {
             if holder.is_some() && index + 1 < self.legs.len() {
                 kept.extend(step.state.kept_bed(leg.candidates[usize::from(choice)]));
             }
-            // Visits at one time may belong together, as a teleconsultation's two units do.
+            // Only beds conflict within a command. Simultaneous visits may belong together, as in a
+            // teleconsultation.
             let taken = leg.candidates[usize::from(choice)];
             if minds && matches!(taken, Place::Bed(_)) {
                 booked.push((taken, None));
@@ -247,9 +253,9 @@ impl Hold {
         Ok(Chosen { person, choices, bases })
     }
 
-    /// Sees to what a crossing of institutions brings with it: the person is asked once for all
-    /// legs, and who declared an emergency owes one justification. Gives the deadline of an answer
-    /// that is waited for.
+    /// Handles the side effects of cross-institution care: one consent request for all items, and
+    /// one justification for an emergency. Returns the consent request's deadline, if one was
+    /// created.
     fn cross(
         &self,
         step: &mut Step<'_>,
@@ -259,7 +265,8 @@ impl Hold {
         choices: &[u8; LEGS_MAX],
         bases: &mut [Option<Basis>; LEGS_MAX],
     ) -> Result<Option<Moment>, Refusal> {
-        // Who crosses on somebody's right answers for it: the person can see who it was.
+        // Cross-institution care needs an identified caller, so that the patient can see who
+        // requested it.
         if bases.iter().any(Option::is_some) && step.author.is_none() {
             return Err(Refusal::RoleMissing);
         }
@@ -285,7 +292,7 @@ impl Hold {
         Ok(asked.map(|(_, deadline)| deadline))
     }
 
-    /// What the person is asked about.
+    /// Returns the actions for which the patient's consent must be requested.
     fn asked_of(
         &self,
         step: &Step<'_>,
@@ -338,46 +345,46 @@ impl Hold {
     }
 }
 
-/// What a hold takes: for whom, under the number under which everything about them is filed now;
-/// and for each leg which candidate, and by what right.
+/// The selection for a hold: the patient's current ID, and each item's chosen candidate and legal
+/// basis.
 struct Chosen {
     person: Option<PersonId>,
     choices: [u8; LEGS_MAX],
     bases: [Option<Basis>; LEGS_MAX],
 }
 
-/// Rights that were found without a number yet have this one.
+/// Sets the reference of all bases of this kind, once their record has an ID.
 fn number(bases: &mut [Option<Basis>; LEGS_MAX], kind: BasisKind, reference: u64) {
     for basis in bases.iter_mut().flatten().filter(|basis| basis.kind == kind) {
         basis.reference = reference;
     }
 }
 
-/// Looks for a place that has room and that the law permits.
+/// A search for a place that has capacity and a legal basis.
 pub(crate) struct Search<'a, W, T> {
     pub state: &'a State,
     pub now: Moment,
     pub booker: Booker,
-    /// Whether room is asked for at all.
+    /// Whether to skip the capacity check.
     pub beyond: bool,
     pub person: Option<PersonId>,
     pub patient: Option<Patient<'a>>,
-    /// Whom others go before who were invited; none for who waits for nobody.
+    /// The requester's queue priority, compared with pending invitations. `None` skips that check.
     pub comer: Option<Comer>,
-    /// What is kept already, and not to be kept twice.
+    /// The service classes that the patient already holds.
     pub kept: &'a [Kept],
-    /// Where the person is booked, and is given nothing that is in its way.
+    /// The patient's bookings, which a new place must not conflict with.
     pub booked: &'a [Booked],
     /// The booking that moves: it does not make its own practitioner busy.
     pub leaving: Option<CommitmentId>,
-    /// What is to be done at a place.
+    /// Builds the access request for a place.
     pub wish: W,
-    /// What the same command takes of a place already.
+    /// Returns how much of a place the same command already takes.
     pub taken: T,
 }
 
 impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W, T> {
-    /// The first of these places, and the right to it.
+    /// Returns the index and legal basis of the first acceptable candidate.
     pub fn first(&self, candidates: &[Place]) -> Result<(u8, Option<Basis>), Refusal> {
         let mut why: Option<Refusal> = None;
         for (at, place) in candidates.iter().enumerate() {
@@ -396,7 +403,8 @@ impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W
 
     fn judge(&self, place: Place) -> Result<Option<Basis>, Refusal> {
         let basis = self.permit(place)?;
-        // Last, so that whoever may not know of a person learns nothing of their holds.
+        // Check conflicts last, so that an unauthorised caller learns nothing about the patient's
+        // holds.
         self.state.no_second(place, self.kept)?;
         self.state.no_second_visit(place, self.person, (self.taken)(&place) > 0, self.now)?;
         self.state.no_clash(place, self.booked)?;
@@ -426,8 +434,8 @@ impl<W: Fn(Place) -> Result<Wish, Refusal>, T: Fn(&Place) -> usize> Search<'_, W
     }
 }
 
-/// Which of several reasons the asker can do most with: somebody can be asked, a hold can be given
-/// back, and a place that is full now may be free soon.
+/// Ranks rejections by how actionable they are: consent can be requested, a hold can be released,
+/// and a full place may be free soon.
 const fn weight(refusal: &Refusal) -> u8 {
     match refusal {
         _ if refusal.denial().is_some() => 5,

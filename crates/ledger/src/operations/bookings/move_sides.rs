@@ -8,11 +8,12 @@ use crate::state::Step;
 use alloc::vec::Vec;
 
 impl Step<'_> {
-    /// Moves one side to the first of these slots at which all others can follow: see
-    /// [`State::followed`](crate::state::State::followed). All get new numbers, in their order.
+    /// Moves one participant to the first of these slots at which all others can follow: see
+    /// [`State::followed`](crate::state::State::followed). All get new IDs, in their original
+    /// order.
     ///
-    /// Refusals, of the first candidate: those of following; then for each side those of a
-    /// [`Transfer`](super::Transfer)'s place.
+    /// Rejections are those of the first candidate: from planning the move, then for each
+    /// participant those of a [`Transfer`](super::Transfer)'s place.
     pub(crate) fn move_sides(
         &mut self,
         id: CommitmentId,
@@ -22,7 +23,7 @@ impl Step<'_> {
         let best = tried.next().unwrap_or(Err(Refusal::Taken));
         let (choice, sides) = best.or_else(|why: Refusal| tried.flatten().next().ok_or(why))?;
 
-        // All leave first: a side may keep its slot.
+        // End all bookings first, because a participant may keep its slot.
         sides.iter().for_each(|(id, ..)| self.end(*id, Ending::Transferred));
         let (first, legs) = (CommitmentId(self.state.next_commitment), sides.len() as u8);
         for (id, _, new) in &sides {
@@ -36,7 +37,7 @@ impl Step<'_> {
         Ok(Done::Granted(Granted { first, fencing: self.revision, legs, choices }))
     }
 
-    /// Each side, where it is, and the booking that would replace it.
+    /// Returns each participant, its current place, and the booking that would replace it.
     fn successors(
         &self,
         id: CommitmentId,

@@ -1,20 +1,20 @@
-//! The patient did not come.
+//! Record a no-show.
 
 use crate::model::{CommitmentId, Ending, Status};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The patient of a booking did not come.
+/// Records that the patient of a booking did not come.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct NoShow {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl NoShow {
-    /// Refusals: those of a [booking](Step::booking), in its order, then
-    /// [`Refusal::AlreadyArrived`], [`Refusal::SlotNotBegun`]. Said again, it is done.
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::AlreadyArrived`],
+    /// [`Refusal::SlotNotBegun`]. Idempotent.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if step.ended_so(self.commitment, Ending::NoShow).is_some() {
             return Ok(Done::Plain);

@@ -1,23 +1,24 @@
-//! Remember that a facility's lists were read.
+//! Audit a read of a facility's lists.
 
 use crate::model::{FacilityId, Moment};
 use crate::state::Step;
 use crate::{Done, Happening, Refusal, Shown};
 
-/// The bookings or events of a facility were read: one event, however many people they name.
+/// Records that a facility's bookings or events were read. It is one event, however many patients
+/// they name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct ReadList {
-    /// Whose.
+    /// The facility.
     pub facility: FacilityId,
-    /// When.
+    /// The time of the read.
     pub at: Moment,
 }
 
 impl ReadList {
-    /// Refuses nothing: it has happened.
+    /// Never rejects, because the read has already happened.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let Self { facility, at } = *self;
-        // As an event of the facility it would have all its screens read their lists again.
+        // Emit it without a facility, or all of the facility's screens would reload their lists.
         step.happened(None, Happening::Shown(Shown::ListRead { facility, at }));
         Ok(Done::Plain)
     }

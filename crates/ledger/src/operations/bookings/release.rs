@@ -1,4 +1,4 @@
-//! Give a hold back.
+//! Release a hold.
 
 use crate::model::Ending;
 use crate::model::{CommitmentId, Revision};
@@ -6,17 +6,17 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Gives a hold back, and those granted with it.
+/// Releases a hold and the rest of its group.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Release {
-    /// Which.
+    /// The hold.
     pub commitment: CommitmentId,
-    /// The fencing number it was granted with.
+    /// The hold's fencing token.
     pub fencing: Revision,
 }
 
 impl Release {
-    /// Refusals: those of a [hold](Step::hold), in its order.
+    /// Rejections: those of a [hold](Step::hold).
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let hold = step.hold(self.commitment, self.fencing)?;
 

@@ -1,23 +1,23 @@
-//! Hold a teleconsultation in another way.
+//! Change a teleconsultation's modality.
 
 use crate::model::{CommitmentId, Deed, Modality};
 use crate::state::Step;
 use crate::{Done, Refusal, Scheduled};
 
-/// A teleconsultation falls back to the telephone or to a visit in person, or returns to video.
-/// All its sides keep their places.
+/// Switches a teleconsultation between video, telephone and an in-person visit. All participants
+/// keep their slots.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct SetModality {
-    /// The booking of any of its sides.
+    /// The booking of any participant.
     pub commitment: CommitmentId,
-    /// How it is held from now on.
+    /// The new modality.
     pub modality: Modality,
 }
 
 impl SetModality {
-    /// Refusals: those of a [booking](Step::booking), in its order, [`Refusal::NotRemote`],
-    /// [`Refusal::AlreadyEnded`] for the specialist, then what the law has against it: who
-    /// permitted a teleconsultation has not permitted a visit by that.
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::NotRemote`],
+    /// [`Refusal::AlreadyEnded`] for the specialist, then a legal denial: consent to a
+    /// teleconsultation does not cover an in-person visit.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.booking(self.commitment)?;
         let commitment = step.state.specialist(self.commitment).ok_or(Refusal::NotRemote)?;
@@ -37,8 +37,8 @@ impl SetModality {
 }
 
 impl Step<'_> {
-    /// A teleconsultation that moves within its service is held as before; in person only on the
-    /// same legal basis, since another may not cover a visit.
+    /// Copies the modality when a teleconsultation moves within its service. In-person is copied
+    /// only on the same legal basis, since another may not cover a visit.
     pub(crate) fn keep_modality(&mut self, from: CommitmentId, to: CommitmentId) {
         let (Ok(old), Ok(new)) = (self.state.known(from), self.state.known(to)) else { return };
         let Some(modality) = old.modality() else { return };

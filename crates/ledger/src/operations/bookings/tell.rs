@@ -1,4 +1,4 @@
-//! Remember that something about a person was told.
+//! Record a read of personal data that needed no legal basis.
 
 use crate::events::Happening;
 use crate::model::{InstitutionCode, PersonId, Purpose};
@@ -6,20 +6,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Something about a person was told that needs no right of its own: to their own institution, or
-/// to whoever knows the number of their booking. Nobody waits for this, and the person can see it.
+/// Records a read by the person's own institution, or by a caller who knows their booking's ID. It
+/// is journalled asynchronously, and the person can see it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Tell {
-    /// About whom.
+    /// The person whose data was read.
     pub person: PersonId,
-    /// To which institution, where one asked.
+    /// The institution that read it, if any.
     pub institution: Option<InstitutionCode>,
-    /// What for.
+    /// The purpose of the read.
     pub purpose: Purpose,
 }
 
 impl Tell {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (person, _) = step.state.people.person(self.person)?;
         let (institution, purpose, basis) = (self.institution, self.purpose, None);

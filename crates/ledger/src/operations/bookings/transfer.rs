@@ -13,24 +13,24 @@ use crate::state::{Step, Wish};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Moves a booking to the first of these candidates that has room: the new place is taken and the
-/// old one given up in one commit, or neither.
+/// Atomically moves a booking to the first available candidate: the new place is taken and the old
+/// one released in one commit.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Transfer {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
-    /// Where to, best first.
+    /// The candidate places, best first.
     pub candidates: Vec<Place>,
     /// How long a bed waits for the patient there, in seconds; 0 for the default.
     pub arrival_seconds: u32,
 }
 
 impl Transfer {
-    /// Refusals: [`Refusal::OutOfBounds`], then those of a [booking](Step::booking) in its order,
-    /// those of [moving all sides](Step::move_sides) while others granted with it stand and their
-    /// patient has come to none of them, else those of a [`Hold`](super::Hold)'s candidates,
-    /// [`Refusal::RoleMissing`] for a crossing of institutions by nobody in particular, and
-    /// [`Refusal::OutOfBounds`] for too many on one right.
+    /// Rejections, in order: [`Refusal::OutOfBounds`]; those of a [booking](Step::booking); those
+    /// of [moving the group](Step::move_sides) if it has other live members and the patient has
+    /// arrived at none, else those of a [`Hold`](super::Hold)'s candidates;
+    /// [`Refusal::RoleMissing`] for an anonymous cross-institution move; [`Refusal::OutOfBounds`]
+    /// for too many dependents of one basis.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let bound = if !(1..=CANDIDATES_MAX).contains(&self.candidates.len()) {
             Some(Bound::Candidates)
@@ -41,8 +41,8 @@ impl Transfer {
             return Err(Refusal::OutOfBounds { bound });
         }
         let booking = step.booking(self.commitment)?;
-        // Until somebody has arrived those granted together are cancelled together; from then on
-        // each stands for itself.
+        // A group moves together until the patient has arrived. After that, each booking is
+        // independent.
         let joined = booking.joined(self.commitment);
         let known = joined.filter_map(|one| Some(step.state.known(one).ok()?.status));
         let standing: Vec<Status> = known.filter(|status| status.is_live()).collect();
@@ -94,7 +94,7 @@ impl Transfer {
         if basis.is_some() && step.author.is_none() {
             return Err(Refusal::RoleMissing);
         }
-        // What rested on the same right goes on to rest on it, so that there are no more.
+        // Keeping the same basis does not add a dependent.
         let same = |basis: &Basis| (basis.kind, basis.reference);
         if let Some(other) = basis.filter(|basis| booking.basis().map(same) != Some(same(basis))) {
             step.state.room_on(&other, 1)?;
@@ -103,8 +103,8 @@ impl Transfer {
         let place = self.candidates[usize::from(choice)];
         let booking = Commitment { person, ..booking };
         let rare = Rare { basis, overcapacity: step.state.overbooked(place), ..Rare::default() };
-        // The new place is taken before the old one is given up, so a transfer within one full ward
-        // is refused rather than left to the order of two steps.
+        // The new place is taken before the old one is released, so a transfer within a full ward
+        // is rejected.
         let new = step.successor((self.commitment, &booking), place, self.arrival_seconds, rare);
         let first = step.take(new, false);
         step.moved(self.commitment, first);
@@ -120,7 +120,7 @@ impl Transfer {
 }
 
 impl Step<'_> {
-    /// The booking that replaces another, at this place.
+    /// Builds the booking that replaces another at this place.
     pub(crate) fn successor(
         &self,
         (id, booking): (CommitmentId, &Commitment),

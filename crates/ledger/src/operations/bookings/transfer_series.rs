@@ -19,9 +19,9 @@ pub struct TransferSeries {
 }
 
 impl TransferSeries {
-    /// Refusals, in order: those of the [rest of a series](Step::rest_of_series),
-    /// those of an unknown place and of a [clinic](State::clinic); then [`Refusal::SeriesBroken`]
-    /// for a visit whose new time is unavailable, or any other refusal of a [`Transfer`].
+    /// Rejections, in order: those of the [rest of a series](Step::rest_of_series), those of an
+    /// unknown place and of a [clinic](State::clinic); then [`Refusal::SeriesBroken`] for a visit
+    /// whose new time is unavailable, or any other rejection of a [`Transfer`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let visits = step.rest_of_series(self.commitment)?;
         let to = self.place;
@@ -66,7 +66,8 @@ impl TransferSeries {
     }
 }
 
-/// Converts between moments and a service's local time, by the offsets stored with its schedule.
+/// Converts between timestamps and a service's local time, using the offsets stored with its
+/// schedule.
 struct Clock(Horizon);
 
 impl Clock {

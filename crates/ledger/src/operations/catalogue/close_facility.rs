@@ -8,15 +8,15 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Closes a facility and its services. Refused while anything is committed there.
+/// Closes a facility and its services. Rejected while it has live commitments.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CloseFacility {
-    /// Which.
+    /// The facility.
     pub facility: FacilityId,
 }
 
 impl CloseFacility {
-    /// Refusals, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
     /// [`Refusal::HasCommitments`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let facility = step.state.open_facility(self.facility)?;

@@ -6,15 +6,15 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Closes a service. Refused while anything is committed there; the refusal says what.
+/// Closes a service. Rejected while it has live commitments, which the rejection lists.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CloseService {
-    /// Which.
+    /// The service.
     pub service: ServiceId,
 }
 
 impl CloseService {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
     /// [`Refusal::ServiceClosed`], [`Refusal::HasCommitments`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let facility = step.state.open_service(self.service)?.facility;

@@ -1,4 +1,4 @@
-//! Make a facility another one's duplicate.
+//! Merge a duplicate facility into another.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -10,18 +10,18 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Two records turned out to be one building: the codes of the duplicate lead to the survivor from
-/// now on. Refused while anything is committed at the duplicate.
+/// Merges two records of the same facility. The duplicate's codes then resolve to the surviving
+/// record. Rejected while the duplicate has live commitments.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MergeFacility {
-    /// The record that is given up.
+    /// The duplicate record.
     pub duplicate: FacilityId,
-    /// The record that stays.
+    /// The surviving record.
     pub into: FacilityId,
 }
 
 impl MergeFacility {
-    /// Refusals, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
     /// [`Refusal::SameFacility`], [`Refusal::CatalogueFull`], [`Refusal::HasCommitments`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let duplicate = step.state.open_facility(self.duplicate)?;

@@ -1,4 +1,4 @@
-//! Register a facility or bring its record up to date.
+//! Register or update a facility.
 
 use crate::bound::Bound;
 use crate::collections::derived::Derived;
@@ -17,43 +17,43 @@ use crate::state::{State, Step};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Registers a facility, or replaces the record of the one that any of the codes leads to. The
-/// same building changes its code: a known former code makes this a renaming, and the former code
-/// stays an alias. Services that are not named stay as they are, and closed ones stay closed.
+/// Registers a facility, or updates the one that any of the codes resolves to. If a known code is
+/// given as an alias, the facility is renamed and keeps the old code as an alias. Services that are
+/// not listed are unchanged, and closed ones stay closed.
 ///
-/// Catalogues go on listing codes that were given up, each with what it said of them last. Such a
-/// row changes nothing, unless it names the present code as a former one.
+/// Catalogues keep listing retired codes with outdated data. Such a row changes nothing, unless it
+/// lists the current code as an alias.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutFacility {
-    /// The code by which it is named from now on.
+    /// The facility's current code.
     pub clues: Clues,
-    /// Its other codes, each with the day from which it is one.
+    /// Its other codes, each with the date on which it became an alias.
     pub aliases: Vec<Alias>,
-    /// What the catalogue says of it.
+    /// Its catalogue data.
     pub profile: FacilityProfile,
-    /// Services to register, or whose beds are counted.
+    /// The services to register or update.
     pub services: Vec<PutService>,
 }
 
-/// One service to register, or whose beds are counted.
+/// One service to register or update.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutService {
-    /// Its name at the facility.
+    /// Its code within the facility.
     pub code: ServiceCode,
-    /// What the catalogue says of it; its kind cannot change later.
+    /// Its catalogue data. The kind cannot change later.
     pub profile: ServiceProfile,
-    /// How many beds it has, where the source says so.
+    /// Its number of beds, if the source has it.
     pub beds: Option<u32>,
-    /// Whether an operator vouches for that number; otherwise it waits to be confirmed.
+    /// Whether an operator confirms that number. Otherwise it is only proposed.
     pub confirmed: bool,
 }
 
 impl PutFacility {
-    /// A hospital with these services under this code, of the institution that the code names: for
-    /// examples, tests and measurements.
+    /// Creates a sample hospital with this code and these services, for examples, tests and
+    /// benchmarks.
     ///
     /// # Panics
-    /// When this is no CLUES.
+    /// If `clues` is not a valid CLUES.
     #[must_use]
     pub fn example(clues: &str, services: Vec<PutService>) -> Self {
         let clues = Clues::parse(clues).expect("five letters and six digits");
@@ -71,9 +71,10 @@ impl PutFacility {
         Self { clues, aliases: Vec::new(), profile, services }
     }
 
-    /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
-    /// [`Refusal::CodesDisagree`], [`Refusal::FacilityClosed`]; then a code that was given up is
-    /// answered with whose it is now; then [`Refusal::KindFixed`], [`Refusal::CatalogueFull`].
+    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
+    /// [`Refusal::CodesDisagree`], [`Refusal::FacilityClosed`], [`Refusal::KindFixed`],
+    /// [`Refusal::CatalogueFull`]. A retired code returns its facility's ID before the last two
+    /// checks.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         self.judge_bounds()?;
         if !step.state.institutions.contains_key(&self.profile.institution) {
@@ -121,7 +122,7 @@ impl PutFacility {
         Err(Refusal::OutOfBounds { bound })
     }
 
-    /// The one facility to which any of the codes leads.
+    /// Returns the single facility that the codes resolve to, if any.
     fn find(&self, state: &State) -> Result<Option<FacilityId>, Refusal> {
         let mut found: Option<(Clues, FacilityId)> = None;
         let codes = [self.clues].into_iter().chain(self.aliases.iter().map(|a| a.clues));
@@ -137,7 +138,8 @@ impl PutFacility {
         Ok(found.map(|(_, id)| id))
     }
 
-    /// Whether the facility had this code once, and nothing says that it has it again.
+    /// Whether the command's code is a retired code of the facility, and the command does not
+    /// reinstate it.
     fn is_given_up(&self, facility: &Facility) -> bool {
         facility.aliases.iter().any(|alias| alias.clues == self.clues)
             && self.aliases.iter().all(|alias| alias.clues != facility.clues)
@@ -155,7 +157,7 @@ impl PutFacility {
     }
 
     fn judge_services(&self, state: &State, facility: &Facility) -> Result<(), Refusal> {
-        // The same code may come twice in one command, and is one service.
+        // A code that appears twice in one command is one service.
         let mut new: BTreeMap<&ServiceCode, ServiceKind> = BTreeMap::new();
         for put in &self.services {
             let known =
@@ -172,7 +174,7 @@ impl PutFacility {
         Ok(())
     }
 
-    /// The record under its code of now; the code of before becomes an alias.
+    /// Returns the updated record. If the code changes, the old one becomes an alias.
     fn renamed(&self, facility: &Facility, now: Moment) -> Facility {
         let mut renamed = facility.clone();
         renamed.profile = facility.profile.updated(&self.profile);
@@ -210,17 +212,17 @@ impl PutFacility {
 }
 
 impl PutService {
-    /// A service without a number of beds.
+    /// Creates a service without a number of beds.
     ///
     /// # Panics
-    /// When this is no code: it is for codes that a program names itself.
+    /// If `code` is invalid. It is meant for hard-coded values.
     #[must_use]
     pub fn new(code: &str, kind: ServiceKind) -> Self {
         let code = ServiceCode::parse(code).expect("lower-case letters, digits and hyphens");
         Self { code, profile: ServiceProfile::new(kind), beds: None, confirmed: false }
     }
 
-    /// The same with so many beds, for which an operator vouches.
+    /// Sets a confirmed number of beds.
     #[must_use]
     pub fn with_beds(self, beds: u32) -> Self {
         Self { beds: Some(beds), confirmed: true, ..self }
@@ -241,7 +243,7 @@ impl PutService {
         let proposed = step.state.services.update(u64::from(id.0), |service| {
             service.profile = service.profile.updated(&self.profile);
             let (ward, beds) = (service.ward.as_mut()?, self.beds?);
-            // A number that an operator confirmed is changed by an operator, not by a catalogue.
+            // An import never overrides a number that an operator confirmed.
             match (ward.registered, confirmed) {
                 (Registered::Confirmed(_), _) => None,
                 (_, true) => {
@@ -292,8 +294,8 @@ impl PutService {
     }
 }
 
-/// The earlier of two days from which a code is a former one; [`Moment::ZERO`] is no day. An import
-/// knows none but its own, and comes every month.
+/// Returns the earlier of two alias dates, ignoring [`Moment::ZERO`]. A monthly import knows only
+/// its own date and must not move the alias date forward.
 fn earlier(one: Moment, other: Moment) -> Moment {
     if one.min(other) == Moment::ZERO { one.max(other) } else { one.min(other) }
 }

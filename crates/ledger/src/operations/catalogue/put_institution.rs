@@ -13,12 +13,12 @@ use crate::state::Step;
 pub struct PutInstitution {
     /// Its code.
     pub code: InstitutionCode,
-    /// What it is.
+    /// Its name and holidays.
     pub institution: Institution,
 }
 
 impl PutInstitution {
-    /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (code, mut institution) = (self.code, self.institution.clone());
         if institution.holidays().len() > HOLIDAYS_MAX {

@@ -1,4 +1,4 @@
-//! Open a closed facility again.
+//! Reopen a closed facility.
 
 use crate::events::Happening;
 use crate::model::{FacilityId, FacilityStatus};
@@ -7,18 +7,17 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Opens a closed facility again, with all its services: it was closed by mistake, or operates
-/// again. Nothing is granted there until its wards report and its agendas are published. One that
-/// is open stays as it is.
+/// Reopens a closed facility and all its services. Nothing is granted there until its wards report
+/// and its agendas are published. An open facility is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReopenFacility {
-    /// Which.
+    /// The facility.
     pub facility: FacilityId,
 }
 
 impl ReopenFacility {
-    /// Refusals, in order: [`Refusal::UnknownFacility`]; [`Refusal::FacilityClosed`] for a
-    /// duplicate, whose codes are another's now.
+    /// Rejections, in order: [`Refusal::UnknownFacility`]; [`Refusal::FacilityClosed`] for a merged
+    /// duplicate.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let number = u64::from(self.facility.0);
         let facility = step.state.facilities.get(number).ok_or(Refusal::UnknownFacility)?;

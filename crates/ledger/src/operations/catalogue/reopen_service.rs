@@ -1,4 +1,4 @@
-//! Open a closed service again.
+//! Reopen a closed service.
 
 use crate::events::Happening;
 use crate::model::{ServiceId, ServiceStatus};
@@ -6,16 +6,16 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Opens a closed service again. Nothing is granted there until its ward reports or its agendas are
-/// published. One that is open stays as it is.
+/// Reopens a closed service. Nothing is granted there until its ward reports or its agendas are
+/// published. An open service is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReopenService {
-    /// Which.
+    /// The service.
     pub service: ServiceId,
 }
 
 impl ReopenService {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`].
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = step.state.services.get(u64::from(self.service.0));
         let service = service.ok_or(Refusal::UnknownService)?;

@@ -1,4 +1,4 @@
-//! Say whom a service takes in.
+//! Set a service's admission rules.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -8,20 +8,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Says whom a service takes in: one sex only, how many places are its own institution's, and
-/// whether it is asked.
+/// Sets a service's admission rules: a sex restriction, the beds reserved for its own affiliates,
+/// and automatic acceptance.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct SetIntake {
-    /// Which service.
+    /// The service.
     pub service: ServiceId,
-    /// Whom.
+    /// The new rules.
     pub intake: Intake,
 }
 
 impl SetIntake {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownService`],
-    /// [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`], [`Refusal::WrongKind`] where places
-    /// are reserved and there are no beds, [`Refusal::OutOfBounds`].
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownService`],
+    /// [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`], [`Refusal::WrongKind`] for
+    /// reserving beds in a service without any, [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = step.state.open_service(self.service)?;
         let (facility, before) = (service.facility, service.intake);

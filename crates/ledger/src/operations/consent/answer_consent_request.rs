@@ -11,40 +11,40 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// A person answers whether a place that is kept for them may be theirs: in the app, or at a
-/// counter before a witness.
+/// Records a person's answer to a consent request, given in the app or at a counter before a
+/// witness.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AnswerConsentRequest {
-    /// Which.
+    /// The consent request.
     pub request: ConsentRequestId,
-    /// What they say.
+    /// The person's answer.
     pub answer: Answer,
-    /// How.
+    /// The channel through which they answered.
     pub channel: Channel,
-    /// Who was there.
+    /// The witness's caller ID.
     pub witness: Option<u64>,
-    /// What shows that the person agreed; unset for a caller who is not authenticated.
+    /// The evidence that the person agreed; unset for an unauthenticated caller.
     pub evidence: Added<Evidence>,
 }
 
-/// What somebody answers.
+/// An answer to a consent request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum Answer {
-    /// Yes, for what was asked, until this moment.
+    /// The person consents to the requested scope.
     Yes {
-        /// The moment at which it no longer holds.
+        /// The end of the consent's validity.
         until: Moment,
     },
-    /// No.
+    /// The person declines.
     No,
 }
 
 impl AnswerConsentRequest {
-    /// Answers with the permission's number, or with what was given up. The places rest on what
-    /// permits them now, and are given up where policy lets nothing do so. Refusals, in order:
+    /// Returns the new consent's ID, or the number of holds released. The holds move to whichever
+    /// basis permits them now, and are released if the policy accepts none. Rejections, in order:
     /// [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`], [`Refusal::UnknownConsentRequest`],
-    /// [`Refusal::OtherPerson`], [`Refusal::OutOfBounds`] for an end before the visit, or for too
-    /// many permissions.
+    /// [`Refusal::OtherPerson`], [`Refusal::OutOfBounds`] for an end before the visit or too many
+    /// consents.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.judge_channel(self.channel, self.witness)?;
         let request = step.state.permissions.requests.get(self.request.0);
@@ -87,14 +87,14 @@ impl AnswerConsentRequest {
         let (request, person) = (self.request, request.person);
         let answered = Happening::ConsentAnswered { request, person, consent: Some(consent) };
         step.happened(None, answered);
-        // A staff statement covers all holds of the question that it answers.
+        // A staff statement covers all holds of the request that it answers.
         let statement = (self.evidence.0 == Some(Evidence::StaffStatement)).then_some(Basis {
             kind: BasisKind::Consent,
             reference: consent.0,
             policy: None,
         });
         for id in resting {
-            // One granted with another may have been given up with it a moment ago.
+            // The hold may just have ended with its group.
             let held = step.state.known(id).is_ok_and(|c| c.status == Status::Held);
             let permitted = match statement {
                 Some(_) => step.permitted_after(id, Deed::Hold, statement),
@@ -105,7 +105,7 @@ impl AnswerConsentRequest {
                     step.rebase(id, basis);
                     step.permission_came(id);
                 }
-                // Their word does not suffice yet: policy said so, not they.
+                // The policy does not accept this consent for the hold.
                 Err(_) if held => {
                     step.give_up(id);
                 }

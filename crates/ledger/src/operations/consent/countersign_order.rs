@@ -1,4 +1,4 @@
-//! Vouch for a judicial order as a second officer.
+//! Countersign a judicial order.
 
 use super::enter_order::over;
 use crate::events::Happening;
@@ -7,15 +7,15 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A second officer has seen the order as well; from now on it permits what it covers.
+/// Records a second officer's confirmation of an order, which makes the order effective.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CountersignOrder {
-    /// Which.
+    /// The order.
     pub order: OrderId,
 }
 
 impl CountersignOrder {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownOrder`],
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownOrder`],
     /// [`Refusal::OrderOver`], [`Refusal::SameOfficer`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let officer = step.officer()?;

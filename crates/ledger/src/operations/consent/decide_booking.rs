@@ -1,27 +1,26 @@
-//! Say what becomes of a booking that lost what permitted it.
+//! Keep or release a booking that lost its legal basis.
 
 use crate::model::{Channel, CommitmentId, Disposal};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A person says what becomes of a booking whose permission they withdrew, or at an institution
-/// that will answer for them no longer: it stands by their word alone, or is given up with those
-/// granted with it.
+/// Records a patient's decision about a booking whose consent was revoked or whose coverage is
+/// ending. The booking is kept on that decision alone, or released with its group.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct DecideBooking {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
-    /// What becomes of it.
+    /// Whether to keep or release it.
     pub disposal: Disposal,
-    /// How they say so.
+    /// The channel through which the patient decided.
     pub channel: Channel,
-    /// Who was there.
+    /// The witness's caller ID.
     pub witness: Option<u64>,
 }
 
 impl DecideBooking {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`],
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`],
     /// [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`], [`Refusal::OtherPerson`],
     /// [`Refusal::NothingToDecide`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {

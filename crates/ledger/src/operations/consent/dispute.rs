@@ -7,18 +7,18 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A facility says that it cannot honour a commitment, or never agreed to it. The commitment still
-/// counts until somebody ends it.
+/// Records that a facility cannot honour a commitment or never agreed to it. The commitment uses
+/// capacity until it is ended.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Dispute {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
-    /// Why.
+    /// The facility's reason.
     pub reason: Text<REASON_BYTES_MAX>,
 }
 
 impl Dispute {
-    /// Refusals: those of a [booking](Step::booking), in its order. Said again, it is done.
+    /// Rejections: those of a [booking](Step::booking). Idempotent.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.booking(self.commitment)?;
         if booking.rare.as_ref().is_some_and(|rare| rare.dispute.as_ref() == Some(&self.reason)) {

@@ -1,4 +1,4 @@
-//! End a judicial order before its time.
+//! End a judicial order early.
 
 use super::enter_order::over;
 use crate::events::Happening;
@@ -7,17 +7,17 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The court took its order back, or it was entered by mistake. Bookings that rest on it and on
-/// nothing else wait for their person's word. Of somebody who was erased meanwhile court and case
-/// go with it, and one that ran out may be ended for that.
+/// Ends an order that the court withdrew or that was entered by mistake. Bookings with no other
+/// basis await the patient's decision. If the person was erased, the court and case number are
+/// redacted; an expired order may be ended for that purpose.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EndOrder {
-    /// Which.
+    /// The order.
     pub order: OrderId,
 }
 
 impl EndOrder {
-    /// Answers with [`Done::Withdrawn`]. Refusals, in order: [`Refusal::RoleMissing`],
+    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Refusal::RoleMissing`],
     /// [`Refusal::UnknownOrder`], [`Refusal::OrderOver`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.officer()?;

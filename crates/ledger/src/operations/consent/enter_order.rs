@@ -14,19 +14,19 @@ use crate::state::{Paper, Step};
 /// countersigned it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EnterOrder {
-    /// About whom.
+    /// The person that the order concerns.
     pub person: PersonId,
-    /// What it covers.
+    /// The purposes, institutions and period that it covers.
     pub scope: Scope,
-    /// The court.
+    /// The issuing court.
     pub issuer: Text<REFERENCE_BYTES_MAX>,
-    /// The court's number of the case.
+    /// The court's case number.
     pub case: Text<REFERENCE_BYTES_MAX>,
 }
 
 impl EnterOrder {
-    /// Answers with the order's number. Refusals, in order: [`Refusal::RoleMissing`],
-    /// [`Refusal::ReasonMissing`] without court or case, [`Refusal::UnknownPerson`],
+    /// Returns the order's ID. Rejections, in order: [`Refusal::RoleMissing`],
+    /// [`Refusal::ReasonMissing`] without a court or case, [`Refusal::UnknownPerson`],
     /// [`Refusal::PersonErased`], [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
     /// [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -66,7 +66,7 @@ impl EnterOrder {
 }
 
 impl Step<'_> {
-    /// Somebody who may enter and countersign judicial orders, as policy says.
+    /// Returns the caller if the policy lets their role enter and countersign judicial orders.
     pub(crate) fn officer(&self) -> Result<Author, Refusal> {
         let policy = self.state.permissions.policy();
         let may =
@@ -75,7 +75,7 @@ impl Step<'_> {
     }
 }
 
-/// Whether an order permits nothing any more.
+/// Whether an order was ended or has expired.
 pub(crate) fn over(order: &Order, now: Moment) -> bool {
     order.ended > Moment::ZERO || order.scope.until <= now
 }

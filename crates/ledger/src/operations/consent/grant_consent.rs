@@ -1,4 +1,4 @@
-//! Give a permission.
+//! Record a consent.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -11,26 +11,25 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::{Paper, Step};
 
-/// A person permits something, with their own credential or before a witness.
+/// Records a consent that a person gave with their own credential or before a witness.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct GrantConsent {
-    /// Who.
+    /// The person who consents.
     pub person: PersonId,
-    /// What it covers.
+    /// The purposes, institutions and period that it covers.
     pub scope: Scope,
-    /// How.
+    /// The channel through which it was given.
     pub channel: Channel,
-    /// Who was there: the number of a caller of the edge.
+    /// The witness's caller ID.
     pub witness: Option<u64>,
-    /// What shows that the person agreed; unset for a caller who is not authenticated.
+    /// The evidence that the person agreed; unset for an unauthenticated caller.
     pub evidence: Added<Evidence>,
 }
 
 impl GrantConsent {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`],
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::WitnessMissing`],
     /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::OtherPerson`],
-    /// [`Refusal::OutOfBounds`],
-    /// [`Refusal::UnknownInstitution`].
+    /// [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.judge_channel(self.channel, self.witness)?;
         let (person, _) = step.state.people.person(self.person)?;
@@ -51,8 +50,8 @@ impl GrantConsent {
 }
 
 impl Step<'_> {
-    /// Whether what somebody says may come this way: from themselves with their credential, or
-    /// from somebody who says who was there.
+    /// Checks that the channel is used correctly: by a citizen with their own credential, or with a
+    /// named witness.
     pub(crate) fn judge_channel(
         &self,
         channel: Channel,
@@ -68,7 +67,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Records the caller and their facility beside a consent's evidence.
+    /// Records the caller and their facility together with a consent's evidence.
     pub(crate) fn attest(&self, evidence: Added<Evidence>) -> Added<Attestation> {
         Added(evidence.0.zip(self.author).map(|(evidence, recorded_by)| Attestation {
             evidence,
@@ -79,7 +78,7 @@ impl Step<'_> {
         }))
     }
 
-    /// Whether a scope says something that can be meant.
+    /// Validates a scope.
     pub(crate) fn judge_scope(&self, scope: &Scope) -> Result<(), Refusal> {
         let bound = if !scope.purposes.is_sound() {
             Bound::Purposes
@@ -95,7 +94,7 @@ impl Step<'_> {
         Err(Refusal::OutOfBounds { bound })
     }
 
-    /// Keeps a permission; what ended longest ago makes room for it.
+    /// Stores a consent, evicting an old one if the person has too many.
     pub(crate) fn grant(&mut self, consent: Consent) -> Result<ConsentId, Refusal> {
         let person = consent.person;
         if self.state.permissions.consents_of(person).count() >= CONSENTS_PER_PERSON_MAX {
@@ -148,7 +147,7 @@ impl Step<'_> {
         oldest(&has_ended).or_else(|| oldest(&Consent::is_lone_statement))
     }
 
-    /// A permission stands no more.
+    /// Marks a consent as revoked.
     pub(crate) fn revoke(&mut self, id: ConsentId) {
         let moment = self.moment;
         let person = self.state.permissions.consents.update(id.0, |consent| {

@@ -6,19 +6,19 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Says why an emergency left no time to ask its person. Late is better than never: one that is
-/// overdue may still be justified. Where it is said that there was none, what rests on it has lost
-/// its right, as when a permission is withdrawn of which its person says nothing more.
+/// Records why an emergency left no time to obtain consent. Overdue justifications are still
+/// accepted. If the emergency was declared in error, its commitments lose their legal basis, as
+/// when a consent is revoked without a disposition.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Justify {
-    /// Which.
+    /// The pending justification.
     pub justification: JustificationId,
-    /// Why.
+    /// The reason given.
     pub reason: JustificationReason,
 }
 
 impl Justify {
-    /// Answers with [`Done::Withdrawn`] for an emergency that was none. Refusals, in order:
+    /// Returns [`Done::Withdrawn`] for an emergency declared in error. Rejections, in order:
     /// [`Refusal::RoleMissing`], [`Refusal::UnknownJustification`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let owed = step.close_justification(self.justification);

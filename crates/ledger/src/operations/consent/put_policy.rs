@@ -1,4 +1,4 @@
-//! Put a new version of the policy in force.
+//! Set a new version of the policy.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -11,18 +11,18 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Puts a new version of the policy in force, in the place of the one its author had in mind. The
-/// dates in it do the rest: a rule that begins next year is put today.
+/// Replaces the policy, if its current version is the expected one. Rules carry their own effective
+/// dates, so a rule for next year can be added today.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PutPolicy {
-    /// The version it replaces; none for the first.
+    /// The version that it replaces; `None` for the first.
     pub replaces: Option<PolicyVersion>,
     /// The policy.
     pub policy: Policy,
 }
 
 impl PutPolicy {
-    /// Answers with the new version. Refusals, in order: [`Refusal::RoleMissing`],
+    /// Returns the new version. Rejections, in order: [`Refusal::RoleMissing`],
     /// [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`], [`Refusal::PolicyMoved`],
     /// [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -52,11 +52,11 @@ impl PutPolicy {
 
 fn judge(policy: &Policy) -> Result<(), Refusal> {
     let sound = |rule: &crate::model::Rule| {
-        // What its person keeps is no right that policy grants or takes away.
+        // `Kept` is the patient's decision, which no policy rule can grant or deny.
         rule.basis != BasisKind::Kept
             && rule.deeds.0 != 0
             && rule.deeds.0 & !Deeds::ALL.0 == 0
-            // A question keeps a place for a moment; nothing is booked on a person's silence.
+            // A pending consent request permits only a hold, never a booking.
             && (rule.basis != BasisKind::ConsentRequest || rule.deeds.0 == Deed::Hold as u8)
             && rule.purposes.is_sound()
             && rule.from < rule.until

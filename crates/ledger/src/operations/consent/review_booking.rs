@@ -1,24 +1,23 @@
-//! Look whether an appointment will be lawful on its day.
+//! Check that an appointment will have a legal basis on its day.
 
 use crate::model::{CommitmentId, Moment};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Looks whether an appointment will be lawful on its day. Whoever books at their own institution
-/// needs no other right; but where that answers for them no longer by then, it rests from now on on
-/// what else permits the visit, so that a withdrawal reaches it; and where nothing does, it waits
-/// for its person's word, as one whose permission was withdrawn. Whoever proposes it may repeat
-/// itself: what waits already, or stands, is left as it is.
+/// Reviews an appointment whose patient will no longer be covered by the institution on its day. If
+/// another legal basis permits the visit, the booking depends on that from now on, so that a
+/// revocation reaches it. Otherwise it awaits the patient's decision. It is safe to repeat: a
+/// booking that is undecided or has a basis is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReviewBooking {
-    /// Which.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl ReviewBooking {
-    /// Refusals, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (nobody
-    /// in particular is the cluster's own worker); [`Refusal::UnknownCommitment`],
+    /// Rejections, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (an
+    /// anonymous caller is the cluster's own worker); [`Refusal::UnknownCommitment`],
     /// [`Refusal::Forgotten`], [`Refusal::NothingToDecide`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let commitment = step.state.known(self.commitment)?;

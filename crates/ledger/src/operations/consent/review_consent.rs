@@ -14,7 +14,7 @@ pub struct CountersignConsent {
 }
 
 impl CountersignConsent {
-    /// Changes nothing if the consent needs no countersignature. Refusals, in order:
+    /// Changes nothing if the consent needs no countersignature. Rejections, in order:
     /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::ConsentOver`],
     /// [`Refusal::SameOfficer`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -47,7 +47,7 @@ pub struct DisputeConsent {
 }
 
 impl DisputeConsent {
-    /// Returns [`Done::Withdrawn`]. A second report changes nothing. Refusals, in order:
+    /// Returns [`Done::Withdrawn`]. A second report changes nothing. Rejections, in order:
     /// [`Refusal::RoleMissing`], [`Refusal::UnknownConsent`], [`Refusal::OtherPerson`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let consent = step.state.permissions.consents.get(self.consent.0);
@@ -74,7 +74,7 @@ pub struct CloseConsentDispute {
 }
 
 impl CloseConsentDispute {
-    /// Closing it again changes nothing. Refusals, in order: [`Refusal::RoleMissing`],
+    /// Closing it again changes nothing. Rejections, in order: [`Refusal::RoleMissing`],
     /// [`Refusal::UnknownConsent`] also for a consent that was never disputed.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let consent = step.state.permissions.consents.get(self.consent.0);

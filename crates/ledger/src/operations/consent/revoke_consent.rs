@@ -1,27 +1,27 @@
-//! Withdraw a permission.
+//! Revoke a consent.
 
 use crate::model::{BasisKind, Channel, ConsentId, Disposal, Moment};
 use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A person withdraws a permission. It binds at once: whatever comes after it in the log is decided
-/// without it. Holds under it are given up, bookings are kept or given up as the person says; where
-/// they say nothing they are asked, and policy decides when they do not answer.
+/// Revokes a consent, effective for all later log entries. Holds that depend on it are released.
+/// Bookings follow the given disposition; without one the patient is asked, and the policy decides
+/// if they do not answer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RevokeConsent {
-    /// Which.
+    /// The consent.
     pub consent: ConsentId,
-    /// What becomes of bookings that rest on it.
+    /// Whether to keep or release the bookings that depend on it.
     pub bookings: Option<Disposal>,
-    /// How they say so.
+    /// The channel through which it was revoked.
     pub channel: Channel,
-    /// Who was there.
+    /// The witness's caller ID.
     pub witness: Option<u64>,
 }
 
 impl RevokeConsent {
-    /// Answers with [`Done::Withdrawn`]. Refusals, in order: [`Refusal::RoleMissing`],
+    /// Returns [`Done::Withdrawn`]. Rejections, in order: [`Refusal::RoleMissing`],
     /// [`Refusal::WitnessMissing`], [`Refusal::UnknownConsent`], [`Refusal::OtherPerson`],
     /// [`Refusal::ConsentOver`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {

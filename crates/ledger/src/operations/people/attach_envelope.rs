@@ -1,4 +1,4 @@
-//! Attach what identifies a patient, sealed, to a booking.
+//! Attach a patient's encrypted identity to a booking.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -10,24 +10,24 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The second step of disclosure: only after a facility has accepted does the desk attach what
-/// identifies the patient, sealed for that facility alone. Another one takes its place.
+/// The second step of disclosure. After a facility has accepted, the desk attaches the patient's
+/// identity, encrypted for that facility alone. It replaces any earlier envelope.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AttachEnvelope {
-    /// To which booking.
+    /// The booking.
     pub commitment: CommitmentId,
-    /// SHA-256 of the sealed bytes, computed where they came in.
+    /// SHA-256 of the sealed bytes, computed by the node that received them.
     pub hash: [u8; 32],
-    /// The bytes.
+    /// The encrypted contents.
     pub sealed: Sealed,
-    /// To which key, as the envelope says where it came in; commands of before say nothing.
+    /// The fingerprint of the key named in the envelope; unset in older commands.
     pub sealed_to: Added<Fingerprint>,
 }
 
 impl AttachEnvelope {
-    /// Refusals, in order: those of a [booking](Step::booking), [`Refusal::PersonMissing`], what
-    /// the law has against showing it there, [`Refusal::WrongEnvelopeKey`] for an envelope that the
-    /// facility could not open, [`Refusal::CatalogueFull`].
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::PersonMissing`], a
+    /// legal denial of the disclosure, [`Refusal::WrongEnvelopeKey`] for an envelope that the
+    /// facility could not decrypt, [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.booking(self.commitment)?;
         let person = booking.person.ok_or(Refusal::PersonMissing)?;
@@ -64,7 +64,7 @@ impl Step<'_> {
         keys.any(|known| known.fingerprint == key)
     }
 
-    /// By what right something about the person of a commitment may be shown at its facility.
+    /// Returns the legal basis for disclosing the patient's data at the commitment's facility.
     pub(crate) fn may_disclose(
         &self,
         id: CommitmentId,
@@ -73,10 +73,10 @@ impl Step<'_> {
         let commitment = self.state.known(id)?;
         let person = commitment.person.ok_or(Refusal::PersonMissing)?;
         let wish = self.state.wish(commitment.place, Deed::Disclose, self.moment, 0)?;
-        // What is shown is shown now: the permission need not last until the visit.
+        // The disclosure happens now, so the basis need not last until the visit.
         let right = self.state.permitted(person, wish.institution, wish.deed, purpose, self.moment);
-        // Whoever receives somebody in danger must know what was done for them. The emergency opens
-        // what was sealed for its own booking and nothing else, and is justified afterwards.
+        // A facility that receives an emergency patient needs their records. The emergency basis
+        // opens only this booking's envelope, and is justified afterwards.
         let emergency = |basis: &&Basis| basis.kind == BasisKind::Emergency;
         let own = commitment.carried_by().filter(emergency).copied();
         let own = own.filter(|_| self.state.level.supports(Feature::OwnershipChecks));

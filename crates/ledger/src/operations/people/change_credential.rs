@@ -6,38 +6,39 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Changes somebody's credential. What is signed and printed is made at the edge from what stands
-/// here; the newest credential is the only good one.
+/// Changes a person's credential. The gateway signs and prints credentials from this record. Only
+/// the newest credential is valid.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ChangeCredential {
-    /// Whose.
+    /// The credential's holder.
     pub person: PersonId,
-    /// How.
+    /// The change to make.
     pub change: CredentialChange,
 }
 
-/// How a credential changes.
+/// A change to a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum CredentialChange {
-    /// The first one, when those of that year of birth may enrol. The year is judged and not kept.
+    /// Issue the first credential, if enrolment is open for the year of birth. The year is checked
+    /// but not stored.
     Issue {
         /// The year of birth.
         born: u16,
     },
-    /// The next one, since the last one runs out.
+    /// Issue the next credential because the current one is expiring.
     Renew,
-    /// The next one, since the last one was lost.
+    /// Issue the next credential because the current one was lost.
     Replace,
-    /// It is not good for now.
+    /// Make the credential temporarily invalid.
     Suspend,
-    /// It is good again.
+    /// Make a suspended credential valid again.
     Reinstate,
-    /// It is good no more.
+    /// Make the credential permanently invalid.
     Revoke,
 }
 
 impl ChangeCredential {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
     /// [`Refusal::PersonTemporary`], [`Refusal::CredentialIs`], [`Refusal::CohortClosed`],
     /// [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -62,7 +63,7 @@ impl ChangeCredential {
         Ok(Done::Plain)
     }
 
-    /// The credential as it will be.
+    /// Returns the credential after the change.
     fn next(
         &self,
         step: &Step<'_>,
@@ -79,7 +80,7 @@ impl ChangeCredential {
                 judge_cohort(policy, born, step.moment)?;
                 new(step, held, today)
             }
-            // A lost card is suspended first, and never made good again to be replaced.
+            // A lost card is suspended first, and can be replaced without being reinstated.
             (CredentialChange::Renew, Some(Active))
             | (CredentialChange::Replace, Some(Active | Suspended)) => new(step, held, today),
             (CredentialChange::Suspend, Some(Active)) => with(Suspended).ok_or(wrong),
@@ -90,7 +91,7 @@ impl ChangeCredential {
     }
 }
 
-/// The next credential, good from today on.
+/// Returns the next credential, valid from today.
 fn new(step: &Step<'_>, held: Option<Credential>, today: Day) -> Result<Credential, Refusal> {
     let generation = held.map_or(0, |held| held.generation).checked_add(1);
     let generation = generation.ok_or(Refusal::OutOfBounds { bound: Bound::Generations })?;
@@ -100,7 +101,7 @@ fn new(step: &Step<'_>, held: Option<Credential>, today: Day) -> Result<Credenti
     Ok(Credential { generation, until, status: CredentialStatus::Active })
 }
 
-/// Whether those of this year of birth may enrol.
+/// Checks that enrolment is open for this year of birth.
 fn judge_cohort(policy: Option<&Policy>, born: u16, now: Moment) -> Result<(), Refusal> {
     let cohorts = policy.map_or(&[][..], |policy| &policy.cohorts);
     let theirs = cohorts.iter().filter(|c| (c.born_from..=c.born_through).contains(&born));

@@ -1,4 +1,4 @@
-//! Show something about a person.
+//! Record a disclosure of personal data.
 
 use crate::events::Happening;
 use crate::model::{Deed, InstitutionCode, PersonId, Purpose};
@@ -6,23 +6,23 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Something about a person is shown to somebody: agreed on and journalled before it is, so that
-/// the person can see who looked and by what right.
+/// Authorises and journals a disclosure before the data is shown, so that the person can see who
+/// accessed it and on what legal basis.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Disclose {
-    /// About whom.
+    /// The person whose data is disclosed.
     pub person: PersonId,
-    /// To which institution; none for those who [look in their own
-    /// right](crate::words::Role::looks_in_own_right).
+    /// The receiving institution; `None` for roles that [read without
+    /// one](crate::words::Role::looks_in_own_right).
     pub institution: Option<InstitutionCode>,
-    /// What for.
+    /// The purpose of the disclosure.
     pub purpose: Purpose,
 }
 
 impl Disclose {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], what the law has
-    /// against it, which is journalled whoever asks, [`Refusal::RoleMissing`]. Without a policy
-    /// nobody's right to look on behalf of no institution is judged.
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], a legal denial
+    /// (journalled for any caller), [`Refusal::RoleMissing`]. Without a policy, the role of a
+    /// caller who names no institution is not checked.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (person, _) = step.state.people.person(self.person)?;
         let basis = match self.institution {
@@ -40,7 +40,7 @@ impl Disclose {
         Ok(Done::Plain)
     }
 
-    /// Whether somebody whose right is their institution's looks without one.
+    /// Whether the caller's role may read only on behalf of an institution.
     fn is_out_of_place(&self, step: &Step<'_>) -> bool {
         let judged = step.state.permissions.policy().is_some();
         judged && !step.author.is_some_and(|author| author.role.looks_in_own_right())
@@ -48,8 +48,8 @@ impl Disclose {
 }
 
 impl Step<'_> {
-    /// Somebody is told under which number a person is filed. Everything about them can be asked
-    /// for by it, so that they see who was told.
+    /// Records that a person's ID was revealed to the caller. It counts as a disclosure, because
+    /// the ID is the key to all of their data.
     pub(crate) fn number_told(&mut self, person: PersonId) {
         let (institution, purpose, basis) = (None, Purpose::Availability, None);
         self.happened(None, Happening::Disclosed { person, institution, purpose, basis });

@@ -1,4 +1,4 @@
-//! End the tokens that somebody was given so far.
+//! Revoke a caller's existing tokens.
 
 use crate::events::Happening;
 use crate::model::{Author, Role};
@@ -6,17 +6,17 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// No token is worth anything from now on that was issued to an author before this moment. Who
-/// lost a telephone, or leaves, ends their own; an operator ends anybody's.
+/// Revokes all tokens issued to a caller so far, for example after a lost phone. Callers can revoke
+/// their own tokens, and operators anyone's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct EndLogins {
-    /// Whose.
+    /// The caller whose tokens are revoked.
     pub author: Author,
 }
 
 impl EndLogins {
-    /// Refusals, in order: [`Refusal::RoleMissing`] where it is neither the author's own word nor
-    /// an operator's, [`Refusal::CatalogueFull`].
+    /// Rejections, in order: [`Refusal::RoleMissing`] unless the caller is that author or an
+    /// operator, [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let may = |asks: Author| asks == self.author || asks.role == Role::Operator;
         if !step.author.is_some_and(may) {

@@ -1,4 +1,4 @@
-//! Take away everything that leads to a person.
+//! Erase a person's identifying data.
 
 use crate::events::Happening;
 use crate::limits::NAMED_COMMITMENTS_MAX;
@@ -12,24 +12,24 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// The right of cancellation (LGPDPPSO): nothing leads to the person any more, their affiliations
-/// and permissions are gone, their credential is void, and every envelope that identifies them is
-/// destroyed at once. Their bookings stay, as care that was promised to a number and that a
-/// facility counts on: an envelope is the one thing kept beside a booking that says who it is for,
-/// and to wait until the booking has ended would be to keep it against their word. Of judicial
-/// orders that are over the court and its case go as well; those in force lose them as they are
-/// ended, in time or after they ran out. What remains, here and in the journal, is a random number
-/// that belongs to nobody, and the hashes of what was destroyed.
+/// Implements the right of cancellation (LGPDPPSO). It removes the person's identifier tokens and
+/// affiliations, revokes their consents and credential, and destroys their envelopes.
+///
+/// Their bookings stay, because facilities rely on them. Envelopes are destroyed immediately, since
+/// they are the only data beside a booking that identifies the patient. The court and case number
+/// of past judicial orders are redacted; orders in force are redacted when they are ended, even
+/// after expiry. Only an unlinked random ID and the hashes of the destroyed data remain, here and
+/// in the journal.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ErasePerson {
-    /// Who.
+    /// The person to erase.
     pub person: PersonId,
 }
 
 impl ErasePerson {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::OtherPerson`] where a citizen does not name themself, [`Refusal::HasCommitments`]
-    /// that rest on their permission or on an order about them.
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
+    /// [`Refusal::OtherPerson`] if a citizen does not name themselves, [`Refusal::HasCommitments`]
+    /// for commitments that depend on the person's consents or orders.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (id, _) = step.state.people.person(self.person)?;
         if step.state.level.supports(Feature::OwnershipChecks) {
@@ -78,7 +78,7 @@ impl ErasePerson {
     }
 }
 
-/// Live commitments that rest on what this person permitted, was asked or was ordered.
+/// Returns the live commitments that depend on this person's consents, consent requests or orders.
 fn resting(step: &Step<'_>, id: PersonId) -> Vec<CommitmentId> {
     let permissions = &step.state.permissions;
     let consents = permissions.consents_of(id).map(|(id, _)| (BasisKind::Consent, id.0));

@@ -1,4 +1,4 @@
-//! An institution says for whom it answers.
+//! Import an institution's affiliation data.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -9,39 +9,39 @@ use crate::refusal::Refusal;
 use crate::state::{Feed, Step};
 use alloc::vec::Vec;
 
-/// A numbered part of an institution's feed. Parts are taken in order, each once; what an
-/// institution says of somebody replaces what it said before, so a correction is a line like any
-/// other.
+/// One numbered batch of an institution's affiliation feed. Batches are applied in order, exactly
+/// once. A line replaces the institution's earlier data about that person, so a correction is an
+/// ordinary line.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct FeedAffiliations {
-    /// Which institution speaks, and it speaks for itself only.
+    /// The reporting institution. It can report only its own affiliations.
     pub institution: InstitutionCode,
-    /// The part's number: 1 for the first, then without a gap.
+    /// The batch's sequence number, starting at 1 and without gaps.
     pub sequence: u64,
-    /// What it says.
+    /// The affiliations to apply.
     pub lines: Vec<AffiliationLine>,
 }
 
-/// That an institution answers for somebody, or does no longer.
+/// One person's coverage by the institution.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AffiliationLine {
-    /// Who; with a link that leads to nobody yet, the number they are registered under.
+    /// The person's ID. If `link` is new, the person is registered under this ID.
     pub person: PersonId,
-    /// What leads to them, where the institution knows it; then it decides who is meant.
+    /// The person's identifier token, if the institution has it. It takes precedence over `person`.
     pub link: Option<Link>,
-    /// Whether it answers for them.
+    /// Whether the coverage is active or suspended.
     pub coverage: Coverage,
-    /// The first day.
+    /// The first day of coverage.
     pub from: Day,
-    /// The day on which it no longer holds.
+    /// The first day without coverage.
     pub until: Day,
 }
 
 impl FeedAffiliations {
-    /// Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
-    /// [`Refusal::FeedGap`]. A part that came before is [`Done::Stale`]. A line about somebody who
-    /// is not known and brings no link, about somebody erased or beyond a bound is passed over and
-    /// counted: one person's record must not hold up an institution's feed.
+    /// Rejections, in order: [`Refusal::OutOfBounds`], [`Refusal::UnknownInstitution`],
+    /// [`Refusal::FeedGap`]. A repeated batch returns [`Done::Stale`]. A line is skipped and
+    /// counted if its person is unknown and has no token, was erased, or exceeds a limit, so that
+    /// one record cannot block the feed.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if !(1..=FEED_LINES_MAX).contains(&self.lines.len()) {
             return Err(Refusal::OutOfBounds { bound: Bound::FeedLines });
@@ -79,7 +79,7 @@ impl FeedAffiliations {
         Ok(Done::Fed { changed, unknown })
     }
 
-    /// Takes one line; says whether it changed anything.
+    /// Applies one line. Returns whether it changed anything.
     fn take(&self, step: &mut Step<'_>, line: &AffiliationLine) -> Result<bool, Refusal> {
         let known = line.link.and_then(|link| step.state.people.find(&link));
         let id = match (known, line.link) {

@@ -1,4 +1,4 @@
-//! Hand out what names everybody.
+//! Record a bulk export.
 
 use crate::events::Happening;
 use crate::model::{Extract, Revision, Text};
@@ -6,22 +6,23 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Part of the journal, or a copy of the state, is handed to somebody: agreed on and journalled
-/// before it is, so that everybody whom it names can find out who has it.
+/// Journals an export of the journal or the state before it is made, so that everyone named in it
+/// can find out who received it.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct HandOut {
-    /// What.
+    /// The kind of export.
     pub extract: Extract,
     /// Its first revision.
     pub first: Revision,
-    /// Its last revision; that of the newest event for what goes on.
+    /// Its last revision; for an ongoing stream, that of the newest event.
     pub last: Revision,
-    /// The country it goes to: two letters of ISO 3166-1; empty where it stays in that of the node.
+    /// The destination country as an ISO 3166-1 alpha-2 code; empty for the node's own country.
     pub to: Text<2>,
 }
 
 impl HandOut {
-    /// Refuses nothing by itself: who may ask stands in [`Act::roles`](crate::Act::roles).
+    /// Has no rejections of its own. The allowed roles are defined in
+    /// [`Act::roles`](crate::Act::roles).
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let Self { extract, first, last, to } = self.clone();
         step.happened(None, Happening::HandedOut { extract, first, last, to });

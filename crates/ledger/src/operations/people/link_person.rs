@@ -1,4 +1,4 @@
-//! Let one more identifier lead to a person.
+//! Link another identifier to a person.
 
 use crate::events::Happening;
 use crate::model::{Link, PersonId};
@@ -6,19 +6,19 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::{People, Step};
 
-/// Lets a link lead to a person as well: the same identifier under a newer key, or another
-/// identifier of somebody who is known for the time being.
+/// Adds an identifier token to a person: the same identifier under a newer key, or another
+/// identifier for a temporary record.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct LinkPerson {
-    /// To whom.
+    /// The person.
     pub person: PersonId,
-    /// The link.
+    /// The identifier token.
     pub link: Link,
 }
 
 impl LinkPerson {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonTaken`] when the link leads to somebody else, [`Refusal::OutOfBounds`].
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
+    /// [`Refusal::PersonTaken`] if the token belongs to another person, [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (id, person) = step.state.people.person(self.person)?;
         match step.state.people.find(&self.link) {

@@ -1,4 +1,4 @@
-//! Two people are one.
+//! Merge two records of the same person.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -11,21 +11,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::{People, Step};
 
-/// Somebody known for the time being turns out to be somebody registered, or one person was
-/// registered twice. Everything about the one leads to the other from now on: holds, bookings and
-/// places in queues stay where they are, under the number they were taken with.
+/// Merges a temporary or duplicate record into another, to which all references then resolve.
+/// Holds, bookings and queue positions are preserved under the ID that they were made with.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MergePersons {
-    /// The record that is given up.
+    /// The duplicate record.
     pub duplicate: PersonId,
-    /// The record that stays.
+    /// The surviving record.
     pub into: PersonId,
 }
 
 impl MergePersons {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`] of either,
-    /// [`Refusal::SamePerson`], [`Refusal::PersonTemporary`] when somebody registered would be
-    /// merged into somebody who is not, [`Refusal::OutOfBounds`].
+    /// Rejections, in order: [`Refusal::UnknownPerson`] or [`Refusal::PersonErased`] for either
+    /// record, [`Refusal::SamePerson`], [`Refusal::PersonTemporary`] for merging a registered
+    /// record into a temporary one, [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (from, duplicate) = step.state.people.person(self.duplicate)?;
         let (into, person) = step.state.people.person(self.into)?;
@@ -49,8 +48,8 @@ impl MergePersons {
                     person.put_affiliation(*affiliation);
                 }
             }
-            // Those found to be the duplicate lead here at once, so that nobody is more than one
-            // step from who they are, however often merges follow each other.
+            // Redirect the duplicate's own duplicates too, so that resolving an ID never takes more
+            // than one hop.
             let merged_from = &mut person.rare_mut().merged_from;
             merged_from.push(from);
             merged_from.extend(&earlier);
@@ -109,20 +108,20 @@ fn judge_bounds(
 }
 
 impl Step<'_> {
-    /// Whatever credential somebody has is void from now on.
+    /// Revokes a person's credential, if they have one.
     pub(crate) fn void_credential(&mut self, id: PersonId) {
         let held = self.state.people.record(id).and_then(|person| person.credential);
         let Some(held) = held.filter(|held| held.status != CredentialStatus::Revoked) else {
             return;
         };
-        // One that has run out is void by its date, and no list need say so.
+        // An expired credential does not need to be on the revocation list.
         if Day::of(self.moment) < held.until {
             self.state.people.void(id, held.generation, held.until);
         }
         self.put_credential(id, Credential { status: CredentialStatus::Revoked, ..held });
     }
 
-    /// Somebody's credential is this one from now on.
+    /// Stores a person's credential and emits the event.
     pub(crate) fn put_credential(&mut self, id: PersonId, credential: Credential) {
         self.state.people.update(id, |person| person.credential = Some(credential));
         let Credential { generation, until, status } = credential;

@@ -1,4 +1,4 @@
-//! Publish the key to which a facility's envelopes are sealed.
+//! Publish a facility's public key for encrypting envelopes.
 
 use crate::events::Happening;
 use crate::limits::ENVELOPE_KEYS_PER_FACILITY_MAX;
@@ -7,24 +7,23 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A facility publishes the key to which what identifies its patients is sealed from now on. Those
-/// before it stay good for what was sealed to them; of more than
-/// [`ENVELOPE_KEYS_PER_FACILITY_MAX`] the oldest is forgotten.
+/// Publishes the key that new envelopes for a facility use. Earlier keys stay valid for existing
+/// envelopes; beyond [`ENVELOPE_KEYS_PER_FACILITY_MAX`] the oldest is removed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PublishEnvelopeKey {
-    /// Whose.
+    /// The facility.
     pub facility: FacilityId,
-    /// The code that the key names.
+    /// The facility code in the key.
     pub clues: Clues,
-    /// The key.
+    /// The public key.
     pub public: [u8; 32],
-    /// Its short name, computed where it came in.
+    /// The key's fingerprint, computed by the node that received it.
     pub fingerprint: Fingerprint,
 }
 
 impl PublishEnvelopeKey {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownFacility`],
-    /// [`Refusal::FacilityClosed`]. What is the newest already changes nothing.
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownFacility`],
+    /// [`Refusal::FacilityClosed`]. Republishing the current key changes nothing.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let facility = step.state.open_facility(self.facility)?;
         let newest = facility.envelope_keys().last();

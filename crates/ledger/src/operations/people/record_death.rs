@@ -1,4 +1,4 @@
-//! Somebody has died, or that was recorded by mistake.
+//! Record a death, or undo a mistaken death record.
 
 use crate::events::Happening;
 use crate::limits::REASON_BYTES_MAX;
@@ -7,19 +7,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Somebody has died: nothing is sought for them any more, and no place is taken. Or it was
-/// recorded by mistake, and they can be booked again; what was given up for it stays so.
+/// Records a death, which ends the person's referrals and holds and prevents new ones. With
+/// `mistake`, it undoes the record: the person can book again, but nothing that was released is
+/// restored.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RecordDeath {
-    /// Who.
+    /// The person.
     pub person: PersonId,
-    /// Why it was recorded, where that was a mistake.
+    /// The explanation of the mistake, to undo a death record.
     pub mistake: Option<Text<REASON_BYTES_MAX>>,
 }
 
 impl RecordDeath {
-    /// Said again, it is done. Refusals, in order: [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`], [`Refusal::ReasonMissing`].
+    /// Idempotent. Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
+    /// [`Refusal::ReasonMissing`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (person, known) = step.state.people.person(self.person)?;
         let had_died = known.has_died();

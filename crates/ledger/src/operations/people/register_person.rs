@@ -1,4 +1,4 @@
-//! Enter a person in the register.
+//! Register a person.
 
 use crate::events::Happening;
 use crate::model::{Link, Person, PersonId, Standing};
@@ -6,21 +6,21 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Enters a person in the register, or finds the one to whom the link leads already: the same
-/// question asked twice, or at two counters at once, makes one person.
+/// Registers a person, or returns the existing one if the identifier token is already linked.
+/// Repeated or concurrent requests therefore create only one person.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RegisterPerson {
-    /// The random number they get, unless the link leads to somebody.
+    /// The random ID to use if the person is new.
     pub person: PersonId,
-    /// How they stand: registered, or known for the time being.
+    /// The registration status: registered or temporary.
     pub standing: Standing,
-    /// What leads to them; somebody known for the time being may do without.
+    /// The identifier token; optional for a temporary record.
     pub link: Option<Link>,
 }
 
 impl RegisterPerson {
-    /// Answers with the person's number. Refusals, in order: [`Refusal::PersonErased`] for a
-    /// standing that nobody is entered with, [`Refusal::PersonTaken`], [`Refusal::CatalogueFull`].
+    /// Returns the person's ID. Rejections, in order: [`Refusal::PersonErased`] for the status
+    /// merged or erased, [`Refusal::PersonTaken`], [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if matches!(self.standing, Standing::Merged | Standing::Erased) {
             return Err(Refusal::PersonErased);
@@ -34,8 +34,8 @@ impl RegisterPerson {
         Ok(Done::Person(self.person))
     }
 
-    /// Somebody who was known for the time being, and to whom what they are registered by leads by
-    /// now, is registered: a newborn whose national identifier was linked.
+    /// Upgrades a temporary record to registered, for example a newborn whose national identifier
+    /// has been linked.
     fn settle(&self, step: &mut Step<'_>, known: PersonId) {
         let before = step.state.people.record(known).map(|person| person.standing);
         if self.standing != Standing::Registered || !before.is_some_and(Standing::is_temporary) {
@@ -48,7 +48,7 @@ impl RegisterPerson {
 }
 
 impl Step<'_> {
-    /// Enters somebody whose link leads to nobody.
+    /// Inserts a new person. The identifier token must not be linked yet.
     pub(crate) fn register(
         &mut self,
         id: PersonId,

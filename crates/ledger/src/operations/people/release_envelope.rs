@@ -1,4 +1,4 @@
-//! Hand an envelope to the facility it is sealed for.
+//! Release an envelope to its facility.
 
 use crate::events::Happening;
 use crate::model::{CommitmentId, Purpose};
@@ -6,18 +6,18 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// The facility asks for the envelope of a booking. That it did is agreed and journalled before it
-/// is handed a byte.
+/// Authorises a facility to read a booking's envelope. The access is committed and journalled
+/// before any data is returned.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReleaseEnvelope {
-    /// Of which booking.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl ReleaseEnvelope {
-    /// Refusals, in order: [`Refusal::RoleMissing`] unless a facility asks, those of a
-    /// [booking](Step::booking), [`Refusal::PersonMissing`], [`Refusal::NoEnvelope`], what the law
-    /// has against it.
+    /// Rejections, in order: [`Refusal::RoleMissing`] unless the caller is a facility, those of a
+    /// [booking](Step::booking), [`Refusal::PersonMissing`], [`Refusal::NoEnvelope`], a legal
+    /// denial.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let booking = step.booking(self.commitment)?;
         let person = booking.person.ok_or(Refusal::PersonMissing)?;

@@ -1,4 +1,4 @@
-//! Let somebody act for another, end that, and judge what they ask.
+//! Add and end representatives, and authorise their requests.
 
 use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_MAX};
 use crate::model::{Day, Moment, PersonId, Representation, RepresentationKind, Role};
@@ -7,9 +7,9 @@ use crate::state::Step;
 use crate::{Act, Bound, Done, Happening, Refusal};
 
 impl Representation {
-    /// Replaces what was recorded of the same two. Refusals, in order: [`Refusal::UnknownPerson`],
-    /// [`Refusal::PersonErased`], [`Refusal::SamePerson`], [`Refusal::PersonDied`],
-    /// [`Refusal::OutOfBounds`].
+    /// Replaces any existing representation of the same pair. Rejections, in order:
+    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::SamePerson`],
+    /// [`Refusal::PersonDied`], [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (people, today) = (&step.state.people, Day::of(step.moment));
         let (person, one) = people.person(self.person)?;
@@ -39,18 +39,19 @@ impl Representation {
     }
 }
 
-/// Somebody acts for another no longer. What they booked and permitted stays.
+/// Ends a representation. The bookings and consents made under it stay.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct EndRepresentation {
-    /// For whom.
+    /// The represented person.
     pub person: PersonId,
-    /// Who.
+    /// The representative.
     pub representative: PersonId,
 }
 
 impl EndRepresentation {
-    /// Refusals, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::OtherPerson`] for a citizen who is neither, [`Refusal::NotRepresented`].
+    /// Rejections, in order: [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
+    /// [`Refusal::OtherPerson`] for a citizen who is neither of the two,
+    /// [`Refusal::NotRepresented`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (people, today) = (&step.state.people, Day::of(step.moment));
         let both = [people.person(self.person)?.0, people.person(self.representative)?.0];
@@ -69,7 +70,7 @@ impl EndRepresentation {
 }
 
 impl Step<'_> {
-    /// Refuses what a citizen may not ask in another's name at this revision:
+    /// Checks that a representative may request this operation. Rejections:
     /// [`Refusal::NotRepresented`], [`Refusal::OnlyThePerson`].
     pub(crate) fn judge_representative(&self, act: &Act) -> Result<(), Refusal> {
         let Some(representative) = self.presence.representative.0 else { return Ok(()) };
@@ -77,7 +78,7 @@ impl Step<'_> {
         let known = |person| people.representation(person, representative, today);
         let known = self.presence.person.0.and_then(known).ok_or(Refusal::NotRepresented)?;
         let binds_until = match act {
-            // The address of a calendar would outlast the representation.
+            // A calendar feed's URL would outlast the representation.
             Act::ErasePerson(_) | Act::EndRepresentation(_) | Act::PutCalendar(_) => Moment::MAX,
             Act::GrantConsent(act) => act.scope.until,
             Act::AnswerConsentRequest(AnswerConsentRequest {
@@ -90,7 +91,7 @@ impl Step<'_> {
             | Act::DecideBooking(_) => self.moment,
             _ => return Ok(()),
         };
-        // What a parent permitted does not bind the adult.
+        // A parent's consent must not extend into the child's adulthood.
         let may = known.kind != RepresentationKind::Helper && binds_until <= known.until.begins();
         if may { Ok(()) } else { Err(Refusal::OnlyThePerson) }
     }

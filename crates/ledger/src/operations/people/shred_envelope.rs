@@ -5,15 +5,15 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Destroys the envelope of a booking: its bytes are gone, the journal keeps that it was there.
+/// Destroys a booking's envelope. The journal still records that it existed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ShredEnvelope {
-    /// Of which booking.
+    /// The booking.
     pub commitment: CommitmentId,
 }
 
 impl ShredEnvelope {
-    /// Refusals, in order: those of a [booking](Step::booking), [`Refusal::NoEnvelope`].
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::NoEnvelope`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         step.booking(self.commitment)?;
         if step.shred(self.commitment) { Ok(Done::Plain) } else { Err(Refusal::NoEnvelope) }

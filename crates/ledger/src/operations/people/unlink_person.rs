@@ -1,4 +1,4 @@
-//! Let an identifier no longer lead to a person.
+//! Unlink an identifier from a person.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -9,21 +9,20 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Takes links of a person away: an identifier was linked to the wrong one, or goes by a newer
-/// key's token by now, and the older one's would be worth something to whoever has that key. What
-/// was done for the person stands, under their number.
+/// Removes identifier tokens from a person: because they were linked by mistake, or because their
+/// key was rotated and could be misused. The person's other records are unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct UnlinkPerson {
-    /// To whom they lead.
+    /// The person.
     pub person: PersonId,
-    /// The links: one identifier's, under every key. Those that lead to nobody change nothing.
+    /// The tokens of one identifier, under every key. Tokens that are not linked are ignored.
     pub links: Vec<Link>,
 }
 
 impl UnlinkPerson {
-    /// Refusals, in order: [`Refusal::OutOfBounds`] for more links than anybody has,
-    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::PersonTaken`] when one
-    /// leads to somebody else.
+    /// Rejections, in order: [`Refusal::OutOfBounds`] for too many tokens,
+    /// [`Refusal::UnknownPerson`], [`Refusal::PersonErased`], [`Refusal::PersonTaken`] if a token
+    /// belongs to another person.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         if self.links.len() > LINKS_PER_PERSON_MAX {
             return Err(Refusal::OutOfBounds { bound: Bound::Links });

@@ -1,4 +1,4 @@
-//! A referral's patient is a step further.
+//! Advance a referral to a later stage.
 
 use crate::bound::Bound;
 use crate::events::Happening;
@@ -9,38 +9,39 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Somebody says that a referral's patient is a step further on the way.
+/// Records the progress of a referred patient.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AdvanceReferral {
-    /// Which.
+    /// The referral.
     pub referral: ReferralId,
-    /// How far.
+    /// The stage reached.
     pub progress: Progress,
 }
 
-/// How far a patient is.
+/// The progress of a referred patient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub enum Progress {
-    /// The way is arranged.
+    /// Transport has been arranged.
     TransportArranged {
-        /// When they are expected to be there.
+        /// The estimated arrival time.
         expected: Moment,
     },
-    /// They are on the way. A bed waits at least until then and a margin longer, so that no booking
-    /// runs out under a moving patient unseen. Whoever is late, or was mistaken, says it again.
+    /// The patient has departed. A bed is reserved at least until the estimated arrival plus a
+    /// margin, so that it does not expire in transit. Repeat this to correct the estimate.
     Departed {
-        /// When they are expected to be there.
+        /// The estimated arrival time.
         expected: Moment,
     },
-    /// They were taken in.
+    /// The patient was admitted.
     Admitted,
 }
 
 impl AdvanceReferral {
-    /// Refusals, in order: [`Refusal::RoleMissing`] (only a facility admits),
+    /// Rejections, in order: [`Refusal::RoleMissing`] (only a facility admits),
     /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
-    /// [`Refusal::NotYours`], [`Refusal::WrongStage`], [`Refusal::OutOfBounds`] for an arrival
-    /// that is over, or more than [`ARRIVAL_SECONDS_MAX`] after the departure and the appointment.
+    /// [`Refusal::NotYours`], [`Refusal::WrongStage`], [`Refusal::OutOfBounds`] for an arrival time
+    /// in the past, or more than [`ARRIVAL_SECONDS_MAX`] after both the departure and the
+    /// appointment.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let author = step.author.ok_or(Refusal::RoleMissing)?;
         let referral = step.state.referrals.open(self.referral)?;
@@ -61,7 +62,7 @@ impl AdvanceReferral {
         };
         let booking = referral.commitment.filter(|_| fits);
         let booking = booking.ok_or(Refusal::WrongStage { stage: referral.stage })?;
-        // Who is late has not set out anew: no bed waits for ever from one word to the next.
+        // Keep the original departure time, so that repeated updates cannot reserve a bed forever.
         let on_the_way = referral.stage == Stage::Departed;
         let began = if on_the_way { referral.since } else { step.moment };
         if let Progress::TransportArranged { expected } | Progress::Departed { expected } =
@@ -96,9 +97,9 @@ impl AdvanceReferral {
 }
 
 impl Step<'_> {
-    /// A bed waits for a patient who is on the way until they are expected, and a margin longer;
-    /// never less long than it would have without that word. What is said `again` stands instead of
-    /// what was said before. A slot begins when it begins.
+    /// Extends a bed's deadline to the estimated arrival plus a margin, but never shortens it below
+    /// the normal deadline. If `again` is set, the estimate replaces the previous one. Slots are
+    /// unaffected.
     fn keep_until(
         &mut self,
         booking: CommitmentId,
@@ -111,7 +112,7 @@ impl Step<'_> {
             return None;
         }
         let announced = expected?.plus_seconds(ARRIVAL_MARGIN_SECONDS);
-        // Of one that is overdue the deadline is when policy ends it.
+        // An overdue booking's deadline is the time at which the policy ends it.
         let usual = || self.state.booking_deadline(place, granted, arrival_seconds);
         let least = if again { usual() } else { before };
         let deadline = if overdue { announced } else { announced.max(least) };

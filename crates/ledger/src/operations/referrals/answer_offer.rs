@@ -14,33 +14,33 @@ use alloc::vec;
 /// A facility answers an offer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct AnswerOffer {
-    /// Which referral's.
+    /// The referral.
     pub referral: ReferralId,
-    /// Which offer.
+    /// The offer's number.
     pub offer: u32,
-    /// What it says.
+    /// The facility's answer.
     pub answer: OfferReply,
 }
 
-/// What a facility says to an offer.
+/// A facility's answer to an offer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum OfferReply {
-    /// Yes.
+    /// Accept the patient.
     Accept,
-    /// No.
+    /// Decline the offer.
     Refuse(RefusalReason),
-    /// Yes, also beyond the room there is, and why: declared overcapacity. Who declares it is who
-    /// answers.
+    /// Accept even over capacity, for this reason. The caller is recorded as declaring the
+    /// overcapacity.
     Overcapacity(Text<REASON_BYTES_MAX>),
 }
 
 impl AnswerOffer {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownReferral`],
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::UnknownReferral`],
     /// [`Refusal::Forgotten`], [`Refusal::ReferralClosed`], [`Refusal::UnknownOffer`],
-    /// [`Refusal::OfferOver`]; to accept, what the law has against booking a place that is kept;
-    /// and for one that is not [`Refusal::AlreadyHeld`] and those of a [`Hold`](super::Hold) of it,
-    /// which may be one beyond the room there is. A yes is heard even where it is refused so: the
-    /// offer stays open, and is no silence when its time is over.
+    /// [`Refusal::OfferOver`]. Accepting a held place can then meet a legal denial; accepting an
+    /// invitation can meet [`Refusal::AlreadyHeld`] and the rejections of a [`Hold`](super::Hold).
+    /// An acceptance rejected in these ways is still recorded: the offer stays open, and its
+    /// timeout does not count as unanswered.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let referral = step.state.referrals.open(self.referral)?;
         let offer = *open_offer(step, referral, self.offer)?;
@@ -68,7 +68,7 @@ fn open_offer<'a>(
     number: u32,
 ) -> Result<&'a Offer, Refusal> {
     let offer = referral.offer(number).ok_or(Refusal::UnknownOffer)?;
-    // Time decides even before the deadline itself had its turn.
+    // The offer is expired even if its timer has not been processed yet.
     if offer.answer.is_open() && offer.deadline <= step.moment {
         return Err(Refusal::OfferOver { answer: OfferAnswer::Unanswered });
     }
@@ -79,8 +79,8 @@ fn open_offer<'a>(
 }
 
 impl Step<'_> {
-    /// Accepts an open offer: its place is booked, or kept while its person is asked; `beyond` says
-    /// why it may be one that there is no room for. Nothing changes when it is refused.
+    /// Accepts an open offer. Its place is booked, or held while the patient's consent is
+    /// requested. `beyond` is the reason for accepting over capacity. A rejection changes nothing.
     pub(crate) fn accept(
         &mut self,
         id: ReferralId,
@@ -108,8 +108,9 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// An invitation keeps nothing: room and right are asked for now. Where only a right is
-    /// missing, or does not last through the visit, the place is kept while its person is asked.
+    /// Accepts an invitation, which reserved nothing, so capacity and legal basis are checked now.
+    /// If only the basis is missing or too short, the place is held while the patient's consent is
+    /// requested.
     fn accept_invitation(
         &mut self,
         id: ReferralId,
@@ -139,7 +140,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// A person's permission came: what a facility accepted before is booked now.
+    /// Books a place that the facility had accepted, once the patient's consent arrives.
     pub(crate) fn permission_came(&mut self, hold: CommitmentId) {
         let known = self.state.commitments.get(hold.0);
         let Some(id) = known.and_then(crate::model::Commitment::referral) else { return };
@@ -147,7 +148,7 @@ impl Step<'_> {
         let agreed = referral.and_then(|referral| referral.offer_of(hold)).copied();
         let agreed = agreed.filter(|offer| offer.answer == OfferAnswer::Agreed);
         if let Some(offer) = agreed {
-            // Policy may ask for more than the permission that was given; then it stays held.
+            // The policy may require more than the given consent. The place then stays held.
             let _ = self.accept(id, offer.number, None);
         }
     }

@@ -1,4 +1,4 @@
-//! A referral is no longer asked for.
+//! Close a referral early.
 
 use crate::model::numbered::numbered;
 use crate::model::{CloseReason, ReferralId, Role, Stage};
@@ -6,23 +6,23 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// A referral leaves its way: it is withdrawn, or life went on otherwise. Its offers end, its hold
-/// or booking is given back in the same commit; with a death so is all else that was sought for its
-/// patient. Once its patient has arrived, only their death ends
-/// it so: all others are discharged, and returned to who referred them, or it is said why not.
+/// Closes a referral that was withdrawn or is no longer needed. Its offers end and its hold or
+/// booking is released in the same commit. A death also ends the patient's other referrals and
+/// holds. After arrival, only a death can close it this way; other patients are discharged and then
+/// referred back, or the return is waived.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct CloseReferral {
-    /// Which.
+    /// The referral.
     pub referral: ReferralId,
-    /// Why.
+    /// The reason for closing it.
     pub exit: Exit,
 }
 
-/// How a referral leaves its way.
+/// A reason for closing a referral early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum Exit {
-    /// It is no longer asked for.
+    /// The request was withdrawn.
     Withdrawn = 3,
     /// The patient died.
     Died = 4,
@@ -46,9 +46,10 @@ impl Exit {
 }
 
 impl CloseReferral {
-    /// Refusals, in order: [`Refusal::RoleMissing`] (a citizen does not say who died or is better),
-    /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
-    /// [`Refusal::NotYours`], [`Refusal::WrongStage`] once the patient has arrived.
+    /// Rejections, in order: [`Refusal::RoleMissing`] (a citizen cannot report a death or an
+    /// improvement), [`Refusal::UnknownReferral`], [`Refusal::Forgotten`],
+    /// [`Refusal::ReferralClosed`], [`Refusal::NotYours`], [`Refusal::WrongStage`] once the patient
+    /// has arrived.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let author = step.author.ok_or(Refusal::RoleMissing)?;
         let clinical = matches!(self.exit, Exit::Died | Exit::Improved);

@@ -1,4 +1,4 @@
-//! Offer places for a referral: what a search proposes.
+//! Make offers for a referral from a search result.
 
 use super::offering::{OfferMode, Offering};
 use crate::model::{Deed, ReferralId};
@@ -6,21 +6,20 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// What a search proposes for a referral. Whoever proposes may repeat itself after a crash: the
-/// round says whether it has been heard.
+/// Proposes a search result for a referral. The round makes it safe to repeat after a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct MakeOffers {
-    /// Which.
+    /// The referral.
     pub referral: ReferralId,
-    /// The round it was thought out for.
+    /// The round for which the search was made.
     pub round: u32,
-    /// What was found.
+    /// The search result.
     pub offering: Offering,
 }
 
 impl MakeOffers {
-    /// Refusals, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (nobody
-    /// in particular is the cluster's own worker); [`Refusal::OutOfBounds`];
+    /// Rejections, in order: [`Refusal::RoleMissing`] for a citizen, a facility or an auditor (an
+    /// anonymous caller is the cluster's own worker); [`Refusal::OutOfBounds`];
     /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
     /// [`Refusal::ReferralMoved`]; then those of [`Offering::make`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -33,7 +32,7 @@ impl MakeOffers {
         step.stands(self.referral)
     }
 
-    /// What is done for the person where a place is taken.
+    /// Returns the action that needs a legal basis in this offer mode.
     pub(crate) const fn deed(&self) -> Deed {
         match self.offering.mode {
             OfferMode::Notified => Deed::Book,

@@ -1,4 +1,4 @@
-//! What a search found for a referral, and how it becomes offers.
+//! Search results for a referral, and how they become offers.
 
 use super::placing::hold_for;
 use crate::bound::Bound;
@@ -20,28 +20,28 @@ use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// What a search found: places to offer, or that there are none now.
+/// A search result: the places to offer, which may be none.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Offering {
     /// How the places are offered.
     pub mode: OfferMode,
-    /// The places, best first; none when there is none now.
+    /// The places, best first; empty if none is available now.
     pub candidates: Vec<Place>,
-    /// How long an answer is waited for, in seconds; 0 for the policy's time.
+    /// Seconds allowed for an answer; 0 for the policy's value.
     pub seconds: u32,
     /// How long a bed waits for the patient once booked, in seconds; 0 for the default.
     pub arrival_seconds: u32,
-    /// Whether the search was widened: services that were passed over may be offered again.
+    /// Whether the search was widened, so that skipped services may get an offer again.
     pub widened: bool,
-    /// Why, in an emergency, a place may be granted beyond the room there is.
+    /// The reason for granting a place over capacity in an emergency.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
-    /// Why these and no others.
+    /// The record of the ranking.
     pub decision: Arc<Decision>,
 }
 
-/// What a search found for somebody before it was agreed that they are referred: so whoever asks is
-/// answered with a place. It is no part of what is asked: who asks again may be told of other
-/// places, and it is one request. Hence it leaves no trace in a hash.
+/// A search result computed before the referral is committed, so that the response can include a
+/// place. It is excluded from the request's hash, because a retry may find different places and is
+/// still the same request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Advice(pub Option<Offering>);
 
@@ -53,22 +53,22 @@ impl Digestible for Advice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 #[repr(u8)]
 pub enum OfferMode {
-    /// One at a time: the first that has room is kept until it is answered.
+    /// Hold the first available place until its facility answers.
     Held = 1,
-    /// All at once, without keeping any: the first to accept gives its place.
+    /// Invite all facilities at once without a hold. The first to accept gets the patient.
     Invited = 2,
-    /// In an emergency: the first that has room is booked, and told.
+    /// In an emergency, book the first available place and notify its facility.
     Notified = 3,
 }
 
 numbered!(OfferMode: Held, Invited, Notified);
 
 impl Offering {
-    /// Makes the offers of what was thought out for this round, or changes nothing. Refusals, in
-    /// order: [`Refusal::WrongStage`], [`Refusal::NotAnEmergency`], [`Refusal::UnknownAgenda`],
+    /// Makes the offers for this round, or changes nothing. Rejections, in order:
+    /// [`Refusal::WrongStage`], [`Refusal::NotAnEmergency`], [`Refusal::UnknownAgenda`],
     /// [`Refusal::UnknownSlot`], [`Refusal::UnknownService`], [`Refusal::PassedOver`],
-    /// [`Refusal::AlreadyHeld`]; then those of a [`Hold`](super::Hold) of the candidates where one
-    /// is taken, and what the law has against the first where nothing permits to accept any.
+    /// [`Refusal::AlreadyHeld`]; then those of a [`Hold`](super::Hold) if a place is taken, or the
+    /// first candidate's legal denial if no invitation could be accepted.
     pub(crate) fn make(
         &self,
         step: &mut Step<'_>,
@@ -76,7 +76,7 @@ impl Offering {
         round: u32,
     ) -> Result<(), Refusal> {
         let referral = step.state.referrals.open(id)?.clone();
-        // In an emergency nobody waits for those who were asked.
+        // An emergency does not wait for open offers to be answered.
         let told = referral.stage == Stage::Offered && self.mode == OfferMode::Notified;
         let searches = told || referral.stage == Stage::Searching;
         let Some(triage) = referral.urgency().filter(|_| searches) else {
@@ -106,7 +106,7 @@ impl Offering {
         Ok(())
     }
 
-    /// The first bound that is exceeded, as a refusal.
+    /// Rejects with the first limit that is exceeded.
     pub(crate) fn judge_bounds(&self, step: &Step<'_>) -> Result<(), Refusal> {
         let invited = if self.mode == OfferMode::Invited { self.candidates.len() } else { 0 };
         let seconds = HOLD_SECONDS_MIN..=HOLD_SECONDS_MAX;
@@ -126,7 +126,7 @@ impl Offering {
         Err(Refusal::OutOfBounds { bound })
     }
 
-    /// The services of the candidates, none of which was passed over.
+    /// Returns the candidates' services. Rejects a service that this search skips.
     fn services(&self, step: &Step<'_>, referral: &Referral) -> Result<Vec<ServiceId>, Refusal> {
         let services = self.candidates.iter().map(|place| {
             let service = step.state.service_at(*place)?;
@@ -143,8 +143,8 @@ impl Offering {
         if self.seconds == 0 { usual() } else { self.seconds }
     }
 
-    /// Nobody is asked for what they could not accept: where nothing permits it, the place is left
-    /// out, and that it was tried is remembered.
+    /// Creates the invitations. A place that could not lawfully be accepted is left out, and the
+    /// attempt is journalled.
     fn invite(
         &self,
         step: &mut Step<'_>,
@@ -177,7 +177,7 @@ impl Offering {
         Ok(offers)
     }
 
-    /// The first candidate that has room and is permitted is kept, or in an emergency booked.
+    /// Holds or, in an emergency, books the first candidate that has capacity and a legal basis.
     fn take(
         &self,
         step: &mut Step<'_>,
@@ -197,7 +197,8 @@ impl Offering {
         };
         let granted = match step.on_behalf(id, referral, &hold(&choices)) {
             Err(Refusal::Taken) if self.mode == OfferMode::Notified => {
-                // Who is in danger is taken in somewhere, and how it was said so.
+                // An emergency patient must be admitted somewhere, so retry over capacity with the
+                // given reason.
                 let overcapacity = Some(self.overcapacity.clone().ok_or(Refusal::Taken)?);
                 choices.retain(|choice| step.state.may_crowd(services[*choice]));
                 if choices.is_empty() {
@@ -220,7 +221,7 @@ impl Offering {
         Ok(Offer { number: 0, service, place, kind, deadline, arrival_seconds, answer, basis })
     }
 
-    /// Enters the offers, and gives their numbers.
+    /// Stores the offers and returns their numbers.
     fn write(&self, step: &mut Step<'_>, id: ReferralId, made: Vec<Offer>) -> Vec<u32> {
         step.state.change_referral(id, |referral| {
             referral.round += 1;
@@ -238,7 +239,7 @@ impl Offering {
                 }
                 referral.offers.push(Offer { number: referral.last_offer, ..offer });
             }
-            // Those that are over make room, the oldest first; there are never so many open ones.
+            // Evict finished offers, oldest first. Open ones never reach the limit.
             while referral.offers.len() > OFFERS_MAX {
                 let over = referral.offers.iter().position(|offer| !offer.answer.is_open());
                 referral.offers.remove(over.unwrap_or(0));
@@ -249,7 +250,7 @@ impl Offering {
 }
 
 impl Step<'_> {
-    /// Says what was offered; a facility that was notified has its patient already.
+    /// Emits an offer's event. An emergency notification is accepted at once.
     pub(crate) fn tell(&mut self, id: ReferralId, number: u32) {
         let known = self.state.referrals.records.get(id.0);
         let Some(offer) = known.and_then(|known| known.offer(number)).copied() else { return };
@@ -262,8 +263,8 @@ impl Step<'_> {
         }
     }
 
-    /// A service that takes whatever fits accepts at once. One that cannot now was not asked in
-    /// vain: its offer ends.
+    /// Accepts offers on behalf of services with automatic acceptance. An invitation that cannot be
+    /// accepted now is ended.
     fn accept_by_rule(&mut self, id: ReferralId, numbers: &[u32]) {
         for number in numbers {
             let Ok(referral) = self.state.referrals.open(id) else { return };

@@ -1,4 +1,5 @@
-//! Taking a place for a referral: the same hold, the same law, on behalf of who asked for it.
+//! Taking a place for a referral. It is an ordinary hold with the usual legal checks, made on
+//! behalf of the referral's author.
 
 use crate::events::referral::Referred;
 use crate::model::{
@@ -12,7 +13,7 @@ use crate::state::{Step, Wish};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// What is taken for a referral.
+/// Builds the hold request for a referral.
 pub(crate) fn hold_for(
     referral: &Referral,
     candidates: Vec<Place>,
@@ -32,8 +33,7 @@ pub(crate) fn hold_for(
 }
 
 impl Step<'_> {
-    /// Takes a place for a referral on behalf of who asked for it: theirs is the place, and theirs
-    /// the word where it is an emergency.
+    /// Grants a hold as the referral's author, who then owns the commitment.
     pub(crate) fn on_behalf(
         &mut self,
         id: ReferralId,
@@ -47,8 +47,8 @@ impl Step<'_> {
         granted
     }
 
-    /// By what right an invitation to a place could be accepted now: it would be booked, or kept
-    /// while its person is asked.
+    /// Returns the legal basis on which an invitation could be accepted now, by booking or by
+    /// holding the place while consent is requested.
     pub(crate) fn acceptable(
         &self,
         referral: &Referral,
@@ -66,8 +66,8 @@ impl Step<'_> {
         permit(Deed::Book, false).or_else(|why| permit(Deed::Hold, true).map_err(|_| why))
     }
 
-    /// A place is booked for a referral by this offer: all others are lost, and in an emergency
-    /// what else was kept for its person is given up.
+    /// Marks an offer as accepted and its place as booked. The other offers are lost, and in an
+    /// emergency the patient's other places are released.
     pub(crate) fn accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         let Some(known) = self.state.commitments.get(booking.0) else {
             unreachable!("what was booked a moment ago is remembered")
@@ -95,7 +95,7 @@ impl Step<'_> {
         self.give_way(id);
     }
 
-    /// A facility accepts what waits for its person's permission.
+    /// Records that a facility accepted an offer that still awaits the patient's consent.
     pub(crate) fn agreed(
         &mut self,
         id: ReferralId,

@@ -1,4 +1,4 @@
-//! Ask for a place for somebody, and follow them until they are back.
+//! Request a referral.
 
 use super::offering::Advice;
 use crate::bound::Bound;
@@ -13,32 +13,32 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Asks for a place for somebody. A desk that has triaged already says so at once; without a
-/// human's level the request waits for one.
+/// Creates a referral. It starts searching if a triage level is given, and otherwise waits for a
+/// person to assign one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RequestReferral {
-    /// The facility that refers; none when a citizen asks for themself.
+    /// The referring facility; `None` for a citizen's self-referral.
     pub origin: Option<FacilityId>,
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// What is needed; it says from where the way is counted.
+    /// The care that the patient needs. It must include the origin for travel times.
     pub need: Need,
-    /// How urgent a human says it is.
+    /// The triage level assigned by a person.
     pub triage: Option<Triage>,
-    /// How urgent a rule set says it is.
+    /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
-    /// Where the person is known already; at the origin where nobody says otherwise.
+    /// The facility where the patient is already known; the origin by default.
     pub known_at: Added<FacilityId>,
-    /// What a search found beforehand.
+    /// A search result computed in advance.
     pub advice: Advice,
 }
 
 impl RequestReferral {
-    /// Answers with the referral's number. Refusals, in order: [`Refusal::RoleMissing`] without an
-    /// author who may ask, or for a level of urgency that is a citizen's own;
+    /// Returns the new referral. Rejections, in order: [`Refusal::RoleMissing`] for an anonymous or
+    /// unauthorised caller, or a citizen who sets a triage level or origin;
     /// [`Refusal::OutOfBounds`], [`Refusal::UnknownFacility`], [`Refusal::FacilityClosed`],
     /// [`Refusal::PersonMissing`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonDied`], [`Refusal::OutOfBounds`] for too many of one person,
+    /// [`Refusal::PersonDied`], [`Refusal::OutOfBounds`] for too many referrals of one person,
     /// [`Refusal::TooManyReferrals`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let author = step.author.ok_or(Refusal::RoleMissing)?;
@@ -51,18 +51,18 @@ impl RequestReferral {
         if let Some(origin) = self.origin {
             step.state.open_facility(origin)?;
         }
-        // Their record is where it is, be the facility open or not.
+        // The facility with the patient's records must exist, but may be closed.
         if self.known_at.0.is_some_and(|id| step.state.facilities.get(id.0.into()).is_none()) {
             return Err(Refusal::UnknownFacility);
         }
-        // Whether there must be a person, and a registered one, is policy's; whoever is registered
-        // goes by their number of now.
+        // The policy decides whether a registered person is required. A merged ID is resolved to
+        // the current one.
         step.state.patient(self.person, step.moment)?;
         step.state.living(self.person)?;
         let now = |id| step.state.people.person(id).map_or(id, |(now, _)| now);
         let person = self.person.map(now);
         let mut referral = self.referral(author, step.moment);
-        // Nobody in danger is turned away for what somebody forgot to close.
+        // Emergencies have a higher limit, so that unclosed referrals do not block them.
         let urgent = referral.urgency().is_some_and(|triage| step.state.is_emergency(triage));
         let most = if urgent { URGENT_REFERRALS_PER_PERSON_MAX } else { REFERRALS_PER_PERSON_MAX };
         if person.is_some_and(|person| step.state.referrals.of(person).count() >= most) {
@@ -87,7 +87,7 @@ impl RequestReferral {
         step.stands(id)
     }
 
-    /// The referral that this becomes when it is agreed on at this moment, before its clock is set.
+    /// Builds the referral that this request creates at `moment`, without its deadline.
     #[must_use]
     pub const fn referral(&self, author: Author, moment: Moment) -> Referral {
         Referral {
@@ -117,8 +117,8 @@ impl RequestReferral {
 }
 
 impl Step<'_> {
-    /// Offers what was found beforehand, as the cluster's worker would. What cannot be had any more
-    /// changes nothing: the worker searches anew.
+    /// Makes offers from a precomputed search result, as the cluster's worker would. If the places
+    /// are gone, nothing changes and the worker searches again.
     pub(crate) fn advised(&mut self, id: ReferralId, advice: &Advice) {
         let (Some(offering), Ok(referral)) = (&advice.0, self.state.referrals.open(id)) else {
             return;
@@ -132,7 +132,7 @@ impl Step<'_> {
         }
     }
 
-    /// The answer of every act on a referral: how it stands now.
+    /// Returns the referral's current state, which is the result of every referral operation.
     pub(crate) fn stands(&self, id: ReferralId) -> Result<Done, Refusal> {
         let referral = self.state.referrals.known(id)?;
         let (stage, round, commitment) = (referral.stage, referral.round, referral.commitment);

@@ -1,4 +1,4 @@
-//! Return a referral's patient to the origin, or say why not.
+//! Refer a patient back to the origin, or waive the return.
 
 use super::placing::hold_for;
 use crate::bound::Bound;
@@ -11,30 +11,30 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Sees to a return that is owed: a visit at the origin is booked, or it is said why there is none.
-/// No referral with an origin is closed as returned without one of the two.
+/// Completes a pending return by booking a visit at the origin or giving a reason for waiving it. A
+/// referral with an origin is closed as returned only in one of these two ways.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct ReturnReferral {
-    /// Which.
+    /// The referral.
     pub referral: ReferralId,
-    /// How.
+    /// The visit to book, or the reason for waiving it.
     pub how: Return,
 }
 
-/// How a return is seen to.
+/// The way in which a return is completed.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub enum Return {
-    /// By a visit: the first of these places at the origin that has room.
+    /// Book the first available of these places at the origin.
     Visit {
         /// The places, best first.
         candidates: Vec<Place>,
     },
-    /// By a reason why there is none.
+    /// Waive the return for this reason.
     Stated(ReturnReason),
 }
 
 impl ReturnReferral {
-    /// Refusals, in order: [`Refusal::RoleMissing`], [`Refusal::OutOfBounds`],
+    /// Rejections, in order: [`Refusal::RoleMissing`], [`Refusal::OutOfBounds`],
     /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
     /// [`Refusal::WrongStage`]; for a visit [`Refusal::UnknownAgenda`], [`Refusal::UnknownSlot`],
     /// [`Refusal::UnknownService`], [`Refusal::NotTheOrigin`] and those of a
@@ -79,7 +79,7 @@ impl ReturnReferral {
                 return Err(Refusal::NotTheOrigin);
             }
         }
-        // They are discharged: what was an emergency gives nobody a right any more.
+        // The patient is discharged, so the emergency is no longer a legal basis.
         let hold = Hold { triage: None, ..hold_for(referral, candidates.to_vec(), Terms::Book, 0) };
         let granted = step.on_behalf(self.referral, referral, &hold)?;
 

@@ -1,4 +1,4 @@
-//! Say how urgent a referral is.
+//! Set a referral's triage level.
 
 use super::offering::Advice;
 use crate::events::Happening;
@@ -12,28 +12,27 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Says how urgent a referral is: a human's level, a rule set's, or both. What is not said stays
-/// as it was. A human may change their mind either way; the more urgent of the two is in force.
+/// Sets the level assigned by a person, the level suggested by a rule set, or both. Unset fields
+/// keep their values. A person may raise or lower their level; the more urgent of the two applies.
 ///
-/// Whoever becomes more urgent is waited for no longer than if they had been so from the start.
-/// Whoever is in danger now waits for nobody's answer at all: a place that was kept for them is
-/// theirs, unless a nearer one is found.
+/// If the urgency rises, open offers get the shorter answer time of the new level. If it becomes an
+/// emergency, no answer is awaited: a held place is booked, unless a nearer one is found.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct TriageReferral {
-    /// Which.
+    /// The referral.
     pub referral: ReferralId,
-    /// How urgent a human says it is.
+    /// The triage level assigned by a person.
     pub triage: Option<Triage>,
-    /// How urgent a rule set says it is.
+    /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
-    /// What a search found beforehand for somebody who is in danger now.
+    /// A search result computed in advance, used if the referral becomes an emergency.
     pub advice: Advice,
 }
 
 impl TriageReferral {
-    /// Refusals, in order: [`Refusal::RoleMissing`], also for a citizen's own word,
+    /// Rejections, in order: [`Refusal::RoleMissing`] (also for a citizen),
     /// [`Refusal::UnknownReferral`], [`Refusal::Forgotten`], [`Refusal::ReferralClosed`],
-    /// [`Refusal::WrongStage`] once the patient is there.
+    /// [`Refusal::WrongStage`] once the patient has arrived.
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let author = step.author.ok_or(Refusal::RoleMissing)?;
         let known = step.state.referrals.open(self.referral)?;
@@ -45,7 +44,7 @@ impl TriageReferral {
         let changed = self.upon(known, author, |triage| step.state.is_emergency(triage));
         let worse = changed.urgency().filter(|_| changed.is_worse_than(known));
         let (triage, suggested) = (changed.triage, changed.suggested);
-        // Whoever expects the patient prepares for what they are now.
+        // Notify the facility that expects the patient, so that it can prepare.
         let expects = changed.commitment.filter(|_| stage.is_on_the_way());
         step.state.change_referral(self.referral, |referral| *referral = changed);
         let at = expects.and_then(|booking| step.facility_of(booking));
@@ -60,7 +59,7 @@ impl TriageReferral {
         step.stands(self.referral)
     }
 
-    /// The referral that one becomes when this is agreed on, but for its offers and its clock.
+    /// Returns the referral after this triage, without updating its offers or deadline.
     #[must_use]
     pub fn upon(
         &self,
@@ -74,7 +73,7 @@ impl TriageReferral {
         if changed.urgency() == referral.urgency() {
             return changed;
         }
-        // What was proposed for another urgency no longer stands.
+        // Invalidate proposals made for the previous urgency.
         changed.round += 1;
         changed.triaged_by = Added(Some(author));
         if referral.stage == Stage::Requested {
@@ -84,7 +83,7 @@ impl TriageReferral {
         if matches!(referral.stage, Stage::Searching | Stage::Offered)
             && changed.is_worse_than(referral)
         {
-            // The time they have now is another, and who must act is told when it is over.
+            // The time limit has changed, so the referral escalates again when that passes.
             changed.escalated = None;
             if changed.urgency().is_some_and(is_emergency) {
                 changed.forgive_silence();
@@ -99,7 +98,8 @@ impl Referral {
         self.urgency().zip(before.urgency()).is_some_and(|(now, before)| now < before)
     }
 
-    /// In an emergency facilities are told, not asked: who did not answer may be the nearest.
+    /// Makes services that did not answer eligible again. An emergency needs no answer, and one of
+    /// them may be the nearest.
     fn forgive_silence(&mut self) {
         let offers = &self.offers;
         self.passed.retain(|service| {
@@ -110,7 +110,7 @@ impl Referral {
 }
 
 impl Step<'_> {
-    /// Those who are asked have as long to answer as if it had been so urgent from the start.
+    /// Shortens the deadlines of open offers to the answer time of the new level.
     fn hurry(&mut self, id: ReferralId, triage: Triage) {
         let seconds = self.state.referral_times().answer.of(triage);
         let deadline = self.moment.plus_seconds(seconds);
@@ -133,8 +133,8 @@ impl Step<'_> {
         }
     }
 
-    /// Somebody for whom facilities were asked is in danger now: nobody is asked any more, and they
-    /// have the nearer one of what a search found and what was kept for them.
+    /// Handles an offered referral that became an emergency. Open offers end, and the patient gets
+    /// the nearer of the search result and the place already held.
     fn take_in(&mut self, id: ReferralId, advice: &Advice) {
         let Ok(referral) = self.state.referrals.open(id) else { return };
         let kept = referral.open_offers().find_map(|offer| match offer.kind {
@@ -146,13 +146,13 @@ impl Step<'_> {
         let waits = self.state.referrals.open(id).is_ok_and(|now| now.stage == Stage::Offered);
         let Some((number, hold)) = kept.filter(|_| waits) else { return };
         match self.book_kept(id, number, hold) {
-            // Where not even an emergency permits it, its person may still say yes.
+            // If the emergency is no sufficient basis, the patient may still consent.
             Ok(()) | Err(Refusal::AwaitingAnswer { .. }) => {}
             Err(_) => self.end_others(id, None, OfferAnswer::Ended),
         }
     }
 
-    /// Books what is kept for somebody in danger, and tells its facility.
+    /// Books a held place for an emergency patient and notifies its facility.
     fn book_kept(
         &mut self,
         id: ReferralId,

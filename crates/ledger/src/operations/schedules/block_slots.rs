@@ -1,4 +1,4 @@
-//! Take slots out of use, or back into it.
+//! Block or unblock slots.
 
 use crate::Scheduled;
 use crate::events::Happening;
@@ -8,24 +8,23 @@ use crate::refusal::Refusal;
 use crate::state::Step;
 use alloc::vec::Vec;
 
-/// Takes slots out of use, or back into it. What is committed there stays committed, except
-/// offers to the waiting list.
+/// Blocks or unblocks slots. Existing commitments stay, except offers to the waiting list.
 ///
-/// Slots that the hours of their service no longer have stay out of use.
+/// Slots that were removed from the service's schedule stay blocked.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct BlockSlots {
-    /// Of which agenda.
+    /// The agenda.
     pub agenda: AgendaId,
-    /// The first slot.
+    /// The index of the first slot.
     pub first: u16,
-    /// How many slots.
+    /// The number of slots.
     pub count: u16,
-    /// Out of use, or back.
+    /// `true` to block, `false` to unblock.
     pub blocked: bool,
 }
 
 impl BlockSlots {
-    /// Refusals, in order: [`Refusal::UnknownAgenda`], [`Refusal::UnknownSlot`].
+    /// Rejections, in order: [`Refusal::UnknownAgenda`], [`Refusal::UnknownSlot`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let agenda = u64::from(self.agenda.0);
         let known = step.state.agendas.get(agenda).ok_or(Refusal::UnknownAgenda)?;
@@ -52,13 +51,13 @@ impl BlockSlots {
     }
 }
 
-/// Rising numbers as runs: the first of each, and how many it has.
+/// Groups ascending indexes into consecutive runs, as (first, length).
 pub(crate) fn runs(slots: &[u16]) -> impl Iterator<Item = (u16, u16)> {
     slots.chunk_by(|one, next| one + 1 == *next).map(|run| (run[0], run.len() as u16))
 }
 
 impl Step<'_> {
-    /// Takes these slots of an agenda out of use, or back into it.
+    /// Blocks or unblocks these slots of an agenda.
     pub(crate) fn block(&mut self, agenda: AgendaId, slots: &[u16], blocked: bool) {
         if slots.is_empty() {
             return;

@@ -1,11 +1,11 @@
-//! Fitting the agendas of a service to its hours, slot by slot.
+//! Reconciles a service's agendas with its schedule, slot by slot.
 //!
-//! A slot that the hours still have keeps its name and its bookings. One that somebody has booked
-//! also keeps its room; more room at its time is a second slot. A time that was closed by hand
-//! stays closed, however it is cut into slots, also when the hours leave it and come back.
+//! A slot that is still in the schedule keeps its ID and bookings. A booked slot also keeps its
+//! capacity; extra capacity at that time becomes a second slot. A manually blocked time stays
+//! blocked, however it is divided into slots, even if it leaves the schedule and returns.
 //!
-//! A slot keeps its practitioner if the hours allow it. Otherwise it goes, with its bookings, to
-//! another practitioner who now has that time: a substitute strands no patient.
+//! A slot keeps its practitioner if the schedule allows it. Otherwise it moves, with its bookings,
+//! to another practitioner who has that time, so a substitution strands no patient.
 
 use super::block_slots::runs;
 use super::lanes::{Lane, Layout};
@@ -20,7 +20,7 @@ use crate::{Bound, Happening, Refusal, Scheduled};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// What has to change so that a service has the slots of its hours.
+/// The plan of changes that make a service's agendas match its schedule.
 pub(crate) struct Fitting {
     service: ServiceId,
     facility: FacilityId,
@@ -28,27 +28,28 @@ pub(crate) struct Fitting {
     is_weekly: bool,
     lanes: Vec<Lane>,
     changes: BTreeMap<AgendaId, Change>,
-    /// Each with the index of its lane.
+    /// The new slots, each with the index of its lane.
     new: Vec<(usize, Growth)>,
 }
 
-/// What becomes of an agenda that there is.
+/// The planned changes to one existing agenda.
 #[derive(Default)]
 struct Change {
     dropped: Vec<u16>,
     restored: Vec<u16>,
-    /// Those that are restored at a time that was closed by hand.
+    /// Restored slots whose time had been blocked manually.
     closed: Vec<u16>,
-    /// Its dropped slots that stay closed by hand, where those are others than before.
+    /// The new list of dropped slots that stay manually blocked, if it changes.
     kept_closed: Option<Vec<u16>>,
     /// The slots that get another practitioner.
     reassigned: BTreeMap<u16, Option<u32>>,
-    /// How many rows are left of it, where that is fewer than before. Without any it is withdrawn.
+    /// The new number of rows, if the agenda shrinks. Zero withdraws it.
     rows: Option<u16>,
 }
 
 impl Change {
-    /// Finds the rows that nobody needs any more: the last ones of a weekly agenda, or all.
+    /// Determines which rows can be removed: trailing rows of a weekly agenda, or all rows of any
+    /// agenda.
     fn shorten(&mut self, agenda: &Agenda, is_correctable: impl Fn(u16) -> bool) {
         let has = |slots: &[u16], index| slots.binary_search(&index).is_ok();
         let kept = self.kept_closed.as_deref().unwrap_or(agenda.closed());
@@ -65,8 +66,9 @@ impl Change {
 }
 
 impl Fitting {
-    /// Slots that begin after now and before `replaced` give way to the hours; the hours give way
-    /// to all others. Refusals, in order: [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
+    /// Plans the changes. The schedule replaces slots that start after now and before `replaced`;
+    /// all other existing slots take precedence over it. Rejections, in order:
+    /// [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
     pub fn plan(
         step: &Step<'_>,
         service: ServiceId,
@@ -77,11 +79,11 @@ impl Fitting {
         let agenda = |id: &AgendaId| Some((*id, step.state.agendas.get(u64::from(id.0))?));
         let agendas: Vec<_> = known.agendas.iter().filter_map(agenda).collect();
         let is_weekly = step.state.level.supports(Feature::WeeklyAgendas);
-        // Rows beyond all that there is need no closer look.
+        // Rows after the last existing slot cannot overlap one, so they need no comparison.
         let end = agendas.iter().map(|(_, agenda)| agenda.shape.end()).max();
         let lanes =
             layout.lanes(service, step.moment, |row| !is_weekly || Some(row.start) < end)?;
-        // A day that opened twice would get a second slot beside each dropped one.
+        // Moving the horizon back would open a day twice and duplicate its dropped slots.
         let open = known.timetable.0.as_ref().map_or(Moment::ZERO, |known| known.horizon.until);
         if is_weekly && layout.horizon.until < open {
             return Err(Refusal::OutOfBounds { bound: Bound::Schedule });
@@ -123,7 +125,7 @@ impl Fitting {
         left.count() + self.new.iter().filter(|(_, growth)| growth.agenda.is_none()).count()
     }
 
-    /// Finds what becomes of the slots that there are, and what is left to be wanted.
+    /// Decides what happens to each existing slot, and which wanted slots are still missing.
     fn review(&mut self, step: &Step<'_>, agendas: &[(AgendaId, &Agenda)], replaced: Moment) {
         let mut replaceable = Vec::new();
         for (id, agenda) in agendas {
@@ -147,7 +149,7 @@ impl Fitting {
                 self.changes.entry(*id).or_default().kept_closed = Some(kept);
             }
         }
-        // What is booked goes first, and then what is in use.
+        // Match booked slots first, then those that are not dropped.
         replaceable.sort_by_cached_key(|(_, agenda, index, _)| {
             (agenda.taken.at(*index) == 0, agenda.is_dropped(*index))
         });
@@ -162,8 +164,8 @@ impl Fitting {
         }
     }
 
-    /// Finds the rows that are no longer needed. A booking that can still be corrected needs its
-    /// slot; such bookings are looked up only if a row would go.
+    /// Determines which rows can be removed. A booking that can still be corrected needs its slot;
+    /// such bookings are looked up only if a row would be removed.
     fn shorten(&mut self, state: &State, agendas: &[(AgendaId, &Agenda)]) {
         let mut shorten = |correctable: &BTreeSet<SlotId>| {
             let shortened = agendas.iter().filter_map(|&(id, agenda)| {
@@ -179,8 +181,8 @@ impl Fitting {
         }
     }
 
-    /// Notes what a slot that there is means for those that are wanted at its time. Says whether
-    /// there are any.
+    /// Applies an existing slot's effect to the wanted slots that overlap it. Returns whether there
+    /// are any.
     fn mind(
         &mut self,
         slot: Opening,
@@ -225,8 +227,8 @@ impl Fitting {
         self.changes.entry(id).or_default().dropped.extend(dropped);
     }
 
-    /// Lets an existing slot stand for the slot of a lane at its time, if that has at least
-    /// `room_min` places unclaimed. Returns whether it did.
+    /// Matches an existing slot to the lane's slot at the same time, if that has at least
+    /// `room_min` unclaimed places. Returns whether it matched.
     fn claim(
         &mut self,
         lane: usize,
@@ -248,8 +250,8 @@ impl Fitting {
         true
     }
 
-    /// The holds and bookings that have a place now, and would not.
-    /// Offers to the waiting list do not count: they are withdrawn.
+    /// Returns the holds and bookings that would lose their slot. Waiting-list offers are excluded,
+    /// because they are withdrawn.
     pub fn stranded(&self, step: &Step<'_>) -> Vec<CommitmentId> {
         let (state, mut found) = (&*step.state, Vec::new());
         for (id, change) in &self.changes {
@@ -316,7 +318,7 @@ impl Fitting {
     }
 }
 
-/// The slots whose patient has arrived: they are as good as begun.
+/// Returns the slots whose patient has arrived, which count as started.
 fn attended(state: &State, agenda: &Agenda) -> BTreeSet<u16> {
     let arrived = agenda.taken.live().iter().filter(|(id, _)| {
         state.commitments.get(id.0).is_some_and(|one| one.status == Status::Arrived)

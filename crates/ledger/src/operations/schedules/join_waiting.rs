@@ -1,4 +1,4 @@
-//! Enter the waiting list of a service.
+//! Join the waiting list of a service.
 
 use crate::limits::{WAITERS_MAX, WAITING_SECONDS_MAX};
 use crate::model::{Moment, PersonId, ServiceId, Waiter};
@@ -6,25 +6,25 @@ use crate::state::Step;
 use crate::{Bound, Done, Refusal, Scheduled};
 use alloc::vec::Vec;
 
-/// Somebody waits for a slot within some time. Who waits already keeps their turn and changes that
-/// time.
+/// Adds a patient to the waiting list for a time window. An existing entry keeps its position and
+/// gets the new window.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct JoinWaiting {
-    /// At which service.
+    /// The service.
     pub service: ServiceId,
-    /// Who.
+    /// The patient.
     pub person: PersonId,
-    /// For a slot that begins from this moment on.
+    /// The earliest acceptable slot start (inclusive).
     pub earliest: Moment,
-    /// And before this one; a year ahead, where it is later.
+    /// The latest acceptable slot start (exclusive), capped at a year ahead.
     pub latest: Moment,
 }
 
 impl JoinWaiting {
-    /// Refusals, in order: those of a [clinic](crate::state::State::clinic),
+    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
     /// [`Refusal::OtherPerson`], [`Refusal::UnknownPerson`], [`Refusal::PersonErased`],
-    /// [`Refusal::PersonDied`], what the law has against a booking there now,
-    /// [`Refusal::NotYours`], [`Refusal::OutOfBounds`].
+    /// [`Refusal::PersonDied`], a legal denial of booking there now, [`Refusal::NotYours`],
+    /// [`Refusal::OutOfBounds`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let (Self { service, person, earliest, latest }, now) = (self.clone(), step.moment);
         let author = step.author.ok_or(Refusal::RoleMissing)?;

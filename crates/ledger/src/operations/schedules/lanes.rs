@@ -1,4 +1,4 @@
-//! The slots that a schedule asks for, in one lane per practitioner. The slots of one lane never
+//! The slots that a schedule requires, in one lane per practitioner. The slots of one lane never
 //! overlap; those of different lanes may.
 
 use crate::limits::{OFFSETS_MAX, SLOTS_PER_SCHEDULE_MAX};
@@ -22,7 +22,7 @@ pub(crate) struct Layout<'a> {
 /// The slots of one practitioner, or those without one.
 pub(crate) struct Lane {
     pub practitioner: Option<u32>,
-    /// In the order of time, without the slots that have begun.
+    /// Its rows in time order, excluding slots that have started.
     pub rows: Vec<AgendaShape>,
     /// The number of leading rows that may overlap an existing slot.
     pub near: usize,
@@ -31,9 +31,9 @@ pub(crate) struct Lane {
 }
 
 pub(crate) struct Wanted {
-    /// With the room that no agenda has yet.
+    /// The slot, with only the capacity that no existing agenda provides.
     pub slot: Opening,
-    /// Whether its time was closed by hand.
+    /// Whether its time was blocked manually.
     pub closed: bool,
 }
 
@@ -44,7 +44,7 @@ impl Layout<'_> {
         self.practitioners.is_some() || sessions.any(|session| session.practitioner.0.is_some())
     }
 
-    /// Validates the layout and splits it by practitioner. `is_near` tells the rows that must be
+    /// Validates the layout and splits it by practitioner. `is_near` selects the rows that must be
     /// compared with existing slots.
     pub fn lanes(
         self,
@@ -108,7 +108,7 @@ impl Lane {
         self.wanted[first..].iter_mut().take_while(move |one| one.slot.start < slot.end)
     }
 
-    /// The parts of its rows that no agenda has.
+    /// Returns the parts of its rows that no existing agenda covers.
     pub fn missing(&self) -> Vec<AgendaShape> {
         let (mut found, mut rest) = (Vec::new(), &self.wanted[..]);
         for row in &self.rows[..self.near] {

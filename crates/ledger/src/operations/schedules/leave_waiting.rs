@@ -4,18 +4,18 @@ use crate::model::{Ending, PersonId, ServiceId};
 use crate::state::Step;
 use crate::{Done, Refusal, Scheduled};
 
-/// Somebody waits no longer, and what is held for them is free. The cluster itself asks for it
-/// where they wait in vain.
+/// Removes a patient from the waiting list and releases their offer. The cluster also issues it for
+/// exhausted entries.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct LeaveWaiting {
-    /// At which service.
+    /// The service.
     pub service: ServiceId,
-    /// Who.
+    /// The patient.
     pub person: PersonId,
 }
 
 impl LeaveWaiting {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::OtherPerson`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::OtherPerson`],
     /// [`Refusal::NotWaiting`], [`Refusal::NotYours`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = self.service;

@@ -1,4 +1,4 @@
-//! Hold a place for somebody on a waiting list.
+//! Offer a slot to a patient on a waiting list.
 
 use crate::limits::{WAITER_HOLD_SECONDS, WAITERS_TRIED_MAX};
 use crate::model::{Feature, PersonId, Place, Waiter};
@@ -8,18 +8,18 @@ use crate::{Done, Refusal, Scheduled};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Holds a slot for somebody who waits for it, in the name of who entered them. It is a hold like
-/// any other: they confirm it, release it, or let it expire. No slot is offered to them twice.
+/// Holds a slot for a waiting patient, in the name of the entry's author. It is an ordinary hold,
+/// which is confirmed, is released or expires. The same slot is never offered to a patient twice.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct OfferPlace {
-    /// Which.
+    /// The slot.
     pub place: Place,
-    /// To whom.
+    /// The waiting patient.
     pub person: PersonId,
 }
 
 impl OfferPlace {
-    /// Refusals, in order: [`Refusal::NotWaiting`] for this place, then those of a [`Hold`].
+    /// Rejections, in order: [`Refusal::NotWaiting`] for this place, then those of a [`Hold`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let Self { place, person } = self.clone();
         let (service, known) = step.state.service_of(place).map_err(|_| Refusal::NotWaiting)?;
@@ -50,8 +50,9 @@ impl Step<'_> {
             && self.state.service_at(place).is_ok_and(is_sooner)
     }
 
-    /// Offers a slot that was just given up to the first who waits for it, before anybody else can
-    /// book it. Who left their last offer unanswered may be asleep, which only a clock can tell.
+    /// Offers a slot that was just freed to the first suitable waiting patient, before another
+    /// caller can book it. Patients who ignored their last offer are skipped: they may be asleep,
+    /// and the ledger does not know the local time.
     pub(crate) fn pass_on(&mut self, place: Place) {
         if !self.state.level.supports(Feature::ImmediateOffers) || matches!(place, Place::Bed(_)) {
             return;

@@ -12,14 +12,14 @@ use crate::state::{State, Step};
 /// Publishes a block of slots of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct PublishAgenda {
-    /// Of which service.
+    /// The service.
     pub service: ServiceId,
-    /// When the slots are.
+    /// The time grid of the slots.
     pub shape: AgendaShape,
 }
 
 impl PublishAgenda {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::FacilityClosed`],
     /// [`Refusal::ServiceClosed`], [`Refusal::WrongKind`], [`Refusal::OutOfBounds`],
     /// [`Refusal::CatalogueFull`], [`Refusal::AgendaOverlaps`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -57,8 +57,8 @@ impl PublishAgenda {
         Err(Refusal::OutOfBounds { bound })
     }
 
-    /// The same hour of the same service twice is a mistake, not a second room: a second room is a
-    /// service of its own, or more capacity.
+    /// Rejects slots that overlap the service's existing ones, which is a mistake. Model a second
+    /// room as another service or as more capacity.
     fn judge_overlaps(
         &self,
         state: &State,
@@ -71,7 +71,7 @@ impl PublishAgenda {
                     let slot = agenda.shape.opening(index);
                     !agenda.is_dropped(index) && self.shape.meets(slot.start, slot.end)
                 };
-                // A weekly agenda outlives days that the hours no longer have.
+                // A weekly agenda retains days that were removed from the schedule.
                 self.shape.overlaps(&agenda.shape)
                     && (!agenda.is_weekly() || agenda.slots().any(meets))
             })

@@ -1,20 +1,20 @@
-//! Give a calendar an address, or end it.
+//! Create, replace or remove a calendar feed.
 
 use crate::model::{Calendar, CalendarOwner};
 use crate::state::Step;
 use crate::{Done, Happening, Refusal, Shown};
 
-/// A calendar gets a secret address, or none. The one that it had ends either way.
+/// Sets or removes a calendar feed's secret URL. The previous URL stops working in either case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct PutCalendar {
-    /// Whose.
+    /// The feed's owner.
     pub owner: CalendarOwner,
-    /// SHA-256 of the secret.
+    /// SHA-256 of the secret; `None` removes the feed.
     pub hash: Option<[u8; 32]>,
 }
 
 impl PutCalendar {
-    /// Refusals, in order: [`Refusal::UnknownService`], [`Refusal::UnknownPerson`],
+    /// Rejections, in order: [`Refusal::UnknownService`], [`Refusal::UnknownPerson`],
     /// [`Refusal::PersonErased`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let author = step.author.ok_or(Refusal::RoleMissing)?;

@@ -1,4 +1,4 @@
-//! Say the hours of a service.
+//! Set a service's schedule.
 
 use super::fitting::Fitting;
 use super::lanes::Layout;
@@ -12,25 +12,25 @@ use crate::{Bound, Done, Refusal, Scheduled};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Replaces the hours of a service, and with them its slots up to their horizon, in one commit.
+/// Replaces a service's schedule, and its slots up to the horizon, in one commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PutSchedule {
-    /// Of which service.
+    /// The service.
     pub service: ServiceId,
-    /// The hours, with the version that they replace; 0 where there were none. From level 8 on, a
-    /// horizon before the former one is refused.
+    /// The new schedule. Its `version` is the one being replaced, or 0 if there is none. From
+    /// feature level 8, a horizon earlier than the current one is rejected.
     pub timetable: Arc<Timetable>,
-    /// Their slots, in the order of time.
+    /// The schedule's slots, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
     pub sessions: Added<Sessions>,
     /// The practitioner of each shape. If set, only each practitioner's shapes must be in order.
     pub practitioners: Added<Practitioners>,
-    /// Whether bookings may lose their slots.
+    /// Whether existing bookings may lose their slots.
     pub strands: bool,
 }
 
-/// A repeated request is known by what it asks: its slots are computed anew each time.
+/// The slots are excluded from the request's hash, because a retry recomputes them.
 impl Digestible for PutSchedule {
     fn feed(&self, digester: &mut Digester) {
         (self.service, &self.timetable.schedule, self.strands).feed(digester);
@@ -47,7 +47,7 @@ impl PutSchedule {
         }
     }
 
-    /// Refusals, in order: those of a [clinic](crate::state::State::clinic),
+    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
     /// [`Refusal::ScheduleMoved`], [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`],
     /// [`Refusal::WouldStrand`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
@@ -69,10 +69,10 @@ impl PutSchedule {
         Ok(Done::Plain)
     }
 
-    /// Whether these bookings may lose their hour.
+    /// Checks that these bookings may lose their slots.
     ///
     /// # Errors
-    /// [`Refusal::WouldStrand`], where there are any and nobody agreed to it.
+    /// [`Refusal::WouldStrand`] if there are any and the request does not allow it.
     pub fn judge_stranded(&self, mut named: Vec<CommitmentId>) -> Result<(), Refusal> {
         if self.strands || named.is_empty() {
             return Ok(());

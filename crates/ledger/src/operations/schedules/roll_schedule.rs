@@ -1,4 +1,4 @@
-//! Open more days of a service's hours.
+//! Advance a service's booking horizon.
 
 use super::fitting::Fitting;
 use super::lanes::Layout;
@@ -9,17 +9,17 @@ use crate::state::Step;
 use crate::{Done, Refusal, Scheduled};
 use alloc::vec::Vec;
 
-/// Moves the horizon of a service forward: once, and not before its time, however often it is
-/// proposed. It only adds slots, and none where the service has one.
+/// Advances a service's horizon. It takes effect once and not early, however often it is proposed.
+/// It only adds slots, and never where the service already has one.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct RollSchedule {
-    /// Of which service.
+    /// The service.
     pub service: ServiceId,
-    /// The version of the hours from which it was computed.
+    /// The schedule version from which it was computed.
     pub version: Revision,
     /// The new horizon.
     pub horizon: Horizon,
-    /// The slots between the old one and the new one, in the order of time.
+    /// The slots between the old and the new horizon, in time order.
     pub shapes: Vec<AgendaShape>,
     /// The quotas of these slots, and the most overbooking that the clinic accepts.
     pub sessions: Added<Sessions>,
@@ -37,8 +37,8 @@ impl RollSchedule {
         }
     }
 
-    /// Refusals, in order: those of a [clinic](crate::state::State::clinic),
-    /// [`Refusal::NoSchedule`], [`Refusal::ScheduleMoved`] also before its time,
+    /// Rejections, in order: those of a [clinic](crate::state::State::clinic),
+    /// [`Refusal::NoSchedule`], [`Refusal::ScheduleMoved`] (also if it is too early),
     /// [`Refusal::OutOfBounds`], [`Refusal::CatalogueFull`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let service = self.service;

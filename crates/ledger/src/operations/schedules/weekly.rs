@@ -1,26 +1,27 @@
-//! Rows of slots as weekly agendas: the same shift of all weeks is one record, which grows as the
-//! horizon moves. A holiday or a change of the clocks ends it, and the week after begins another.
+//! Packs rows of slots into weekly agendas. The same shift of all weeks is one record, which grows
+//! as the horizon advances. A holiday or a UTC offset change ends it, and the next week starts a
+//! new one.
 
 use crate::limits::{SLOTS_PER_AGENDA_MAX, WEEK_SECONDS};
 use crate::model::{AgendaId, AgendaShape, Moment};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// An agenda that is new or grows.
+/// A new or extended agenda.
 pub(crate) struct Growth {
-    /// Which, where it is there already.
+    /// The agenda's ID, if it already exists.
     pub agenda: Option<AgendaId>,
-    /// The slots that it had.
+    /// Its previous number of slots.
     pub before: u16,
-    /// What it becomes.
+    /// Its new shape.
     pub shape: AgendaShape,
 }
 
-/// All that a row must agree in to continue an agenda.
+/// The properties that a row must match to continue an agenda.
 type Row = (Moment, u32, u32, u16, u8);
 
-/// Puts each row, in the order of time, under the agenda that has the same one a week earlier; of
-/// several such, under the last.
+/// Appends each row, in time order, to the agenda that has the same row a week earlier. If several
+/// match, the last is used.
 pub(crate) fn pack(
     known: impl Iterator<Item = (AgendaId, AgendaShape)>,
     rows: impl Iterator<Item = AgendaShape>,
@@ -49,7 +50,7 @@ const fn key(start: Moment, like: &AgendaShape) -> Row {
     (start, like.step_seconds, like.length_seconds, like.columns, like.capacity)
 }
 
-/// The row that would continue an agenda, if it has room for one.
+/// Returns the row that would continue an agenda, if one fits.
 fn next(shape: &AgendaShape) -> Option<Row> {
     let week = u64::from(WEEK_SECONDS);
     let fits = u64::from(shape.columns) * u64::from(shape.step_seconds) <= week

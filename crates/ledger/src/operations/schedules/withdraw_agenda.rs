@@ -7,15 +7,15 @@ use crate::outcome::Done;
 use crate::refusal::Refusal;
 use crate::state::Step;
 
-/// Withdraws an agenda. Refused while anything is committed there; block its slots first.
+/// Withdraws an agenda. Rejected while it has live commitments; block its slots first.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct WithdrawAgenda {
-    /// Which.
+    /// The agenda.
     pub agenda: AgendaId,
 }
 
 impl WithdrawAgenda {
-    /// Refusals, in order: [`Refusal::UnknownAgenda`], [`Refusal::HasCommitments`].
+    /// Rejections, in order: [`Refusal::UnknownAgenda`], [`Refusal::HasCommitments`].
     pub(crate) fn apply(&self, step: &mut Step<'_>) -> Result<Done, Refusal> {
         let agenda = step.state.agendas.get(u64::from(self.agenda.0));
         let agenda = agenda.ok_or(Refusal::UnknownAgenda)?;

@@ -1,4 +1,4 @@
-//! Finding the commitment a command speaks of, and whether it may.
+//! Looking up the commitment that a command refers to, and checking the caller's access to it.
 
 use crate::limits::ARRIVAL_EARLY_SECONDS_MAX;
 use crate::model::{
@@ -9,11 +9,11 @@ use crate::refusal::Refusal;
 use crate::state::{State, Step};
 
 impl State {
-    /// A commitment that is remembered.
+    /// Returns a live or recently ended commitment.
     pub fn known(&self, id: CommitmentId) -> Result<&Commitment, Refusal> {
         match self.commitments.get(id.0) {
             Some(commitment) => Ok(commitment),
-            // It was granted by an incarnation that lost it, or by none.
+            // The ID is in the range lost in a restoration.
             None if self.restorations.iter().any(|r| (r.commitment..r.first).contains(&id.0)) => {
                 Err(Refusal::UnknownCommitment)
             }
@@ -24,8 +24,8 @@ impl State {
 }
 
 impl Step<'_> {
-    /// A hold that its holder still has: the checks that confirming, releasing and extending share.
-    /// Refusals, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
+    /// Returns the caller's active hold, after the checks shared by confirm, release and extend.
+    /// Rejections, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
     /// [`Refusal::NotYours`], [`Refusal::FencingMismatch`], [`Refusal::Expired`],
     /// [`Refusal::AlreadyReleased`], [`Refusal::AlreadyCancelled`], [`Refusal::AlreadyEnded`],
     /// [`Refusal::AlreadyArrived`], [`Refusal::AlreadyBooked`], [`Refusal::OfReferral`],
@@ -36,7 +36,7 @@ impl Step<'_> {
             return Err(Refusal::FencingMismatch { fencing: commitment.fencing });
         }
         match commitment.status {
-            // Time decides even before the expiry itself had its turn.
+            // The hold is expired even if its timer has not been processed yet.
             Status::Held if commitment.deadline <= self.moment => Err(Refusal::Expired),
             Status::Held if let Some(referral) = commitment.referral() => {
                 Err(Refusal::OfReferral { referral })
@@ -49,8 +49,8 @@ impl Step<'_> {
         }
     }
 
-    /// Whether all that was granted with a hold is held as long as it is: checked before the first
-    /// of them is written, so that a fault in one refuses the command instead of stopping the node.
+    /// Whether all members of a hold's group are held with the same deadline. Checking before any
+    /// write turns an inconsistency into a rejection instead of a panic.
     fn held_together(&self, id: CommitmentId, hold: &Commitment) -> bool {
         hold.joined(id).all(|one| {
             let other = self.state.commitments.get(one.0);
@@ -58,10 +58,10 @@ impl Step<'_> {
         })
     }
 
-    /// A booking, whose patient may have arrived: the checks that all later steps share.
-    /// Refusals, in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`],
-    /// [`Refusal::NotYours`], [`Refusal::Expired`], [`Refusal::AlreadyReleased`],
-    /// [`Refusal::AlreadyCancelled`], [`Refusal::AlreadyEnded`], [`Refusal::NotBooked`].
+    /// Returns a live booking, after the checks shared by all operations on bookings. Rejections,
+    /// in order: [`Refusal::UnknownCommitment`], [`Refusal::Forgotten`], [`Refusal::NotYours`],
+    /// [`Refusal::Expired`], [`Refusal::AlreadyReleased`], [`Refusal::AlreadyCancelled`],
+    /// [`Refusal::AlreadyEnded`], [`Refusal::NotBooked`].
     pub fn booking(&self, id: CommitmentId) -> Result<Commitment, Refusal> {
         let commitment = self.owned(id)?;
         match commitment.status {
@@ -72,19 +72,20 @@ impl Step<'_> {
         }
     }
 
-    /// Where a booking took room that ended like this, as long as it is remembered: whoever was cut
-    /// off before the answer came says it again, and that is no mistake.
+    /// Returns the place of a retained booking that already has this ending, so that a retry after
+    /// a lost response succeeds.
     pub fn ended_so(&self, id: CommitmentId, ending: Ending) -> Option<Place> {
         let known = self.owned(id).ok()?;
         (known.status == Status::Ended(ending)).then_some(known.place)
     }
 
-    /// What was granted to somebody is theirs, the facility's and the operators'.
+    /// Returns a commitment if the caller may act on it: its author, the patient, the facility or
+    /// an operator.
     pub fn owned(&self, id: CommitmentId) -> Result<&Commitment, Refusal> {
         let commitment = self.state.known(id)?;
         self.judge_named(commitment.person)?;
         let Some(theirs) = commitment.author else { return Ok(commitment) };
-        // What a citizen asked to be referred for is seen to by desks.
+        // Any desk may manage a citizen's self-referral.
         let cared_for = commitment.referral().is_some() && sees_to(theirs, self.author);
         let may = may_act(theirs, self.author) && !self.is_elsewhere(id, theirs);
         if may
@@ -97,7 +98,7 @@ impl Step<'_> {
         Err(Refusal::NotYours)
     }
 
-    /// Whether a facility that says which one it is asks about another one's patient.
+    /// Whether the caller is a facility user of a different facility than the commitment's.
     fn is_elsewhere(&self, id: CommitmentId, theirs: Author) -> bool {
         let other =
             |mine: Author| mine.role == Role::Facility && mine.principal != theirs.principal;
@@ -105,7 +106,7 @@ impl Step<'_> {
         office.is_some_and(|office| self.facility_of(id) != Some(office))
     }
 
-    /// Whether somebody may lead a referral on.
+    /// Whether the caller may manage this referral.
     pub fn may_lead(&self, referral: &Referral, mine: Author) -> bool {
         let is_colleague = self.state.level.supports(Feature::SharedReferrals)
             && mine.role == Role::Desk
@@ -116,22 +117,21 @@ impl Step<'_> {
             || self.is_their_own(referral.person)
     }
 
-    /// Whose a place is that replaces another: whoever moves it answers for it, but what a desk
-    /// sees to for a citizen stays the citizen's, and what a citizen moves stays with who arranged
-    /// it.
+    /// Returns the author of a replacement commitment, normally the caller. The original author is
+    /// kept when a desk acts for a citizen, or a citizen moves their own booking.
     pub fn heir(&self, former: &Commitment) -> Option<Author> {
         let own = self.is_their_own(former.person);
         let cared_for = former.author.filter(|theirs| own || sees_to(*theirs, self.author));
         cared_for.or(self.author).or(former.author)
     }
 
-    /// When a slot begins; a bed has no beginning.
+    /// Returns a slot's start time, or `None` for a bed.
     pub fn slot_start(&self, place: Place) -> Option<Moment> {
         matches!(place, Place::Slot(_)).then(|| self.state.start_of(place))
     }
 
-    /// Refuses what cannot have happened yet: one mistyped number would end an appointment that is
-    /// months ahead and give its place to somebody else.
+    /// Rejects an arrival or outcome for a slot that is too far ahead. Otherwise a mistyped ID
+    /// could end an appointment months away and free its place.
     pub fn may_have_come(&self, place: Place) -> Result<(), Refusal> {
         let judged = self.state.level.supports(Feature::PlaceProtection);
         let latest = self.moment.plus_seconds(ARRIVAL_EARLY_SECONDS_MAX);
@@ -142,19 +142,20 @@ impl Step<'_> {
     }
 }
 
-/// Whether somebody may act on what another author was granted.
+/// Whether the caller may act on another author's commitment.
 fn may_act(theirs: Author, mine: Option<Author>) -> bool {
     mine.is_some_and(|mine| {
         mine.principal == theirs.principal || matches!(mine.role, Role::Facility | Role::Operator)
     })
 }
 
-/// Whether a desk sees to what somebody asked for themself: no facility refers them.
+/// Whether the caller is a desk and the author is a citizen, whose self-referral has no facility to
+/// manage it.
 fn sees_to(theirs: Author, mine: Option<Author>) -> bool {
     theirs.role == Role::Citizen && mine.is_some_and(|mine| mine.role == Role::Desk)
 }
 
-/// Why nothing more can be done with what has ended.
+/// Returns the rejection for acting on a commitment with this ending.
 pub(crate) const fn over(ending: Ending) -> Refusal {
     match ending {
         Ending::Expired => Refusal::Expired,

@@ -1,5 +1,4 @@
-//! Taking back what was entered by mistake: a booking stands again as it did, and so does what
-//! followed from it.
+//! Undoing a booking status that was entered by mistake, together with its side effects.
 
 use crate::events::referral::Referred;
 use crate::limits::CLOSED_SECONDS;
@@ -29,11 +28,11 @@ impl State {
 }
 
 impl Step<'_> {
-    /// The number in its ward under which a booking stands again; refused where its place is
-    /// somebody else's by now.
+    /// Returns the ward number that a restored booking gets, or a rejection if its place was given
+    /// away.
     ///
-    /// A ward that has counted since knows who lies in its beds. For who is yet to come it may have
-    /// counted their bed as free, so one is taken anew.
+    /// A ward that has reported since then already counts a patient who is in a bed. It may have
+    /// counted an expected patient's bed as free, so that booking takes a new bed.
     pub fn number_again(
         &self,
         id: CommitmentId,
@@ -72,7 +71,7 @@ impl Step<'_> {
         }
     }
 
-    /// When something happens by itself to a booking that stands again.
+    /// Returns the deadline of a restored booking.
     pub fn deadline_again(&self, booking: &Commitment, before: Status) -> Moment {
         match before {
             Status::Arrived => Moment::MAX,
@@ -80,8 +79,8 @@ impl Step<'_> {
         }
     }
 
-    /// The referral of a booking that stands again, and the stage to which it goes back; refused
-    /// where it has gone on since.
+    /// Returns a restored booking's referral and the stage that it returns to. Rejects if the
+    /// referral has progressed since.
     pub fn stage_again(
         &self,
         id: CommitmentId,
@@ -93,7 +92,7 @@ impl Step<'_> {
         let Some((named, referral)) = known else { return Ok(None) };
         let stage = referral.stage;
         let lives = referral.commitment.is_none_or(|lives| lives == id || stage == Stage::Offered);
-        // Until another facility has accepted, it can have its place again.
+        // The booking can be restored unless another facility has accepted.
         let accepted = |offer: &&Offer| offer.answer == OfferAnswer::Accepted;
         let its = |offer: &Offer| is_its(offer, booking.place);
         let free = referral.offers.iter().find(accepted).is_none_or(its);
@@ -116,8 +115,8 @@ impl Step<'_> {
         Ok(Some((named, back)))
     }
 
-    /// Lets a booking stand as before it ended so, or before its patient was there, and undoes what
-    /// followed.
+    /// Restores a booking to its status before the ending, or before the arrival, and undoes the
+    /// side effects.
     pub fn take_back(
         &mut self,
         id: CommitmentId,
@@ -150,7 +149,7 @@ impl Step<'_> {
         }
     }
 
-    /// Takes the room again that an ended booking had.
+    /// Makes an ended booking occupy its place again.
     fn take_again(&mut self, id: CommitmentId, booking: &Commitment, number: u64) {
         let order = self.state.ended.iter_from(0).find(|(_, ended)| **ended == id);
         if let Some(order) = order.map(|(order, _)| order) {
@@ -184,7 +183,7 @@ impl Step<'_> {
         }
     }
 
-    /// A referral lives from its booking again, as if it had gone no further.
+    /// Reattaches a referral to its booking and resets it to `stage`.
     fn goes_back(&mut self, id: ReferralId, booking: CommitmentId, stage: Stage) {
         let Some(known) = self.state.commitments.get(booking.0) else { return };
         let (now, place) = (self.moment, known.place);
@@ -209,7 +208,7 @@ impl Step<'_> {
         self.referred(id, Some(facility), advanced);
     }
 
-    /// Remembers when a patient's arrival closed referrals, if it did.
+    /// Records the time at which a patient's arrival closed referrals, if it closed any.
     pub fn remember_settled(&mut self, booking: CommitmentId) {
         if self.state.level.supports(Feature::Corrections)
             && !self.settled(booking, self.moment).is_empty()
@@ -219,7 +218,7 @@ impl Step<'_> {
         }
     }
 
-    /// The referrals that were closed because a booking's patient was there.
+    /// Returns the referrals that were closed by the arrival of a booking's patient.
     fn settled(&self, booking: CommitmentId, at: Moment) -> Vec<(ReferralId, CloseReason)> {
         let person = self.state.commitments.get(booking.0).and_then(|booking| booking.person);
         let Some(person) = person else { return Vec::new() };
@@ -241,8 +240,8 @@ impl Step<'_> {
         closed.collect()
     }
 
-    /// Opens again what an arrival closed that was none: whoever was on the way home still is, and
-    /// what else was sought is searched for again.
+    /// Reopens the referrals that a mistaken arrival closed. A return referral waits for the visit
+    /// again, and the others resume searching.
     fn unsettle(&mut self, booking: CommitmentId, at: Moment) {
         for (id, why) in self.settled(booking, at) {
             if why == CloseReason::Returned {
@@ -266,12 +265,12 @@ impl Step<'_> {
     }
 }
 
-/// Whether an offer gave, or had given, a place to its referral.
+/// Whether this is a finished offer of `place`.
 fn is_its(offer: &Offer, place: Place) -> bool {
     offer.place == place && !offer.answer.is_open()
 }
 
-/// How a booking stood before it ended so, or before its patient was there.
+/// Returns the status that a booking had before this ending or, for `None`, before the arrival.
 pub(crate) const fn status_before(ended: Option<Ending>) -> Result<Status, Refusal> {
     match ended {
         None | Some(Ending::NoShow | Ending::Cancelled) => Ok(Status::Booked),

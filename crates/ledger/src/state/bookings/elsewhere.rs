@@ -1,5 +1,5 @@
-//! What else somebody has a place for: nobody has two of one kind, and in an emergency the one that
-//! is needed now goes before.
+//! Conflicts between a patient's referrals. A patient has at most one place of each kind, and an
+//! emergency takes precedence.
 
 use crate::model::{CloseReason, Ending, Referral, ReferralId, Stage, Triage};
 use crate::refusal::Refusal;
@@ -7,7 +7,7 @@ use crate::state::{State, Step};
 use alloc::vec::Vec;
 
 impl State {
-    /// Whether facilities are told rather than asked at this level.
+    /// Whether this level is an emergency, in which facilities are only notified.
     pub fn is_emergency(&self, triage: Triage) -> bool {
         triage <= self.permissions.policy().map_or(Triage::Orange, |(_, policy)| policy.emergency)
     }
@@ -16,9 +16,9 @@ impl State {
         referral.urgency().is_some_and(|triage| self.is_emergency(triage))
     }
 
-    /// Another referral of the same person that has a place of the same kind, for which this one
-    /// waits. An emergency waits only for a place that was taken as one, and only as long as its
-    /// patient may still be on the way there.
+    /// Returns another referral of the same patient that has a place of the same kind and so blocks
+    /// this one. An emergency is blocked only by another emergency's place, and only until that
+    /// referral is escalated.
     pub fn held_elsewhere(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let urgent = self.in_danger(referral);
         let waits = |other: &Referral| {
@@ -27,8 +27,8 @@ impl State {
         self.placed_elsewhere(id, referral).find(|(_, other)| waits(other)).map(|(id, _)| id)
     }
 
-    /// The other referrals of the same person that have a place of the same kind, and whose patient
-    /// is not there yet.
+    /// Returns the patient's other referrals that have a place of the same kind, and where the
+    /// patient has not arrived yet.
     pub fn placed_elsewhere<'a>(
         &'a self,
         id: ReferralId,
@@ -44,7 +44,7 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Refuses what would give a person two places of one kind: whoever has one hoards no other.
+    /// Rejects if the patient already has a place of this kind through another referral.
     pub fn no_hoarding(&self, id: ReferralId, referral: &Referral) -> Result<(), Refusal> {
         match self.state.held_elsewhere(id, referral) {
             Some(referral) => Err(Refusal::AlreadyHeld { referral }),
@@ -52,10 +52,9 @@ impl Step<'_> {
         }
     }
 
-    /// Who is taken in in an emergency does not come to the other places that were meant for them.
-    /// They are given up in the same commit and searched for again. But another emergency was about
-    /// the same danger, and where nobody said in time whether the patient had come, nothing more is
-    /// searched for either.
+    /// Frees the patient's other places of the same kind, in the same commit, when an emergency
+    /// referral gets a place. Those referrals search again, but are closed if they are emergencies
+    /// too (and so duplicates) or the patient is overdue.
     pub fn give_way(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if !self.state.in_danger(referral) {

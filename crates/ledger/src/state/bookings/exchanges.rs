@@ -1,4 +1,4 @@
-//! Two patients in each other's beds, under the numbers by which the wards know these.
+//! Exchanging the beds of two patients. Each bed keeps its number in its ward.
 
 use crate::events::Happening;
 use crate::model::{Added, Commitment, CommitmentId, Place, ServiceId};
@@ -6,7 +6,7 @@ use crate::state::Step;
 use alloc::sync::Arc;
 
 impl Step<'_> {
-    /// Lets two patients who lie in beds change places.
+    /// Swaps the beds of two admitted patients.
     pub fn change_places(
         &mut self,
         (one, was): (CommitmentId, &Commitment),
@@ -21,8 +21,8 @@ impl Step<'_> {
         }
     }
 
-    /// Somebody lies in this bed, whoever was there. What was sealed for the facility where they
-    /// were is of no use to another.
+    /// Assigns a booking to this bed, replacing its occupant. Destroys the booking's envelope,
+    /// which only the former facility could read.
     pub fn lie(&mut self, id: CommitmentId, place: Place, number: u64) {
         let Some(known) = self.state.commitments.get(id.0) else { return };
         let (former, before) = (known.place, known.number);
@@ -41,7 +41,8 @@ impl Step<'_> {
         });
     }
 
-    /// Whoever has a patient now is who accepted them, and will owe the return.
+    /// Makes the patient's new service the one that accepted the referral, so that it owes the
+    /// return.
     pub fn accepted_by_exchange(&mut self, id: CommitmentId) {
         let known = self.state.commitments.get(id.0);
         let Some((place, referral)) = known.and_then(|one| Some((one.place, one.referral()?)))

@@ -6,11 +6,11 @@ use crate::state::State;
 use alloc::vec::Vec;
 
 impl State {
-    /// The new slot of each booking of a group when the booking `id` moves to `to`. All keep their
-    /// distance in time. Those in its service follow it to the new service, and those with its
-    /// practitioner to the new practitioner. The group's own slots count as free.
+    /// Returns the new slot of each booking of a group when the booking `id` moves to `to`. All
+    /// keep their relative times. Those in its service follow it to the new service, and those with
+    /// its practitioner to the new practitioner. The group's own slots count as free.
     ///
-    /// Refusals, in order: [`Refusal::GrantedTogether`] unless all are booked slots,
+    /// Rejections, in order: [`Refusal::GrantedTogether`] unless all are booked slots,
     /// [`Refusal::WrongKind`], those of the new slot, [`Refusal::SideCannotFollow`].
     pub(crate) fn group_moved(
         &self,
@@ -58,7 +58,7 @@ impl State {
         self.agenda_of(slot).ok()?.practitioner(slot.index)
     }
 
-    /// A scratch copy in which these bookings take no room.
+    /// Returns a scratch copy of the state in which these bookings use no capacity.
     fn without(&self, group: &[(CommitmentId, SlotId)], now: Moment) -> Self {
         let mut copy = self.clone();
         for &(id, slot) in group {

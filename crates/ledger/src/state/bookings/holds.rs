@@ -1,9 +1,9 @@
-//! What somebody has: nobody keeps two places of one kind from others while they decide, and nobody
-//! is booked by accident where they cannot be.
+//! Conflicts between a patient's commitments: no two holds of the same kind, and no accidental
+//! double booking.
 //!
-//! A booking is never refused for a hold, so whoever needs a place now books it. What a referral
-//! takes follows a rule of its own (`elsewhere.rs`), and counts here neither way: a desk's hold
-//! makes nobody wait who is searched for, and no desk could give back what is kept for a referral.
+//! A hold never blocks a booking, so an urgent need can always be booked directly. Holds made by
+//! referrals follow a separate rule (`elsewhere.rs`) and neither block nor are blocked here: a
+//! desk's hold must not delay a referral, and a desk cannot release a referral's hold.
 
 use crate::limits::{DAILY_VISITS_MAX, NAMED_COMMITMENTS_MAX, SAME_DAY_SECONDS};
 use crate::model::{
@@ -14,15 +14,16 @@ use crate::refusal::Refusal;
 use crate::state::State;
 use alloc::vec::Vec;
 
-/// Where somebody is booked, and by which booking; none where the same command takes it.
+/// A place that a patient has booked, and the booking; `None` if the current command is taking it.
 pub(crate) type Booked = (Place, Option<CommitmentId>);
 
-/// A kind of service of which somebody has a hold, and which; none where the same command takes it.
+/// A service class in which a patient has a hold, and the hold; `None` if the current command is
+/// taking it.
 pub(crate) type Kept = (ServiceClass, Option<CommitmentId>);
 
 impl State {
-    /// What somebody has a hold of, under whichever of their numbers it was granted. One whose time
-    /// has run out keeps nothing, even before the expiry itself had its turn.
+    /// Returns a person's holds under all of their IDs. Holds past their deadline are excluded even
+    /// if their timer has not fired.
     pub fn kept_for(&self, person: PersonId, now: Moment) -> Vec<Kept> {
         let kept = self.owned_by(person).filter_map(|id| {
             let hold = self.commitments.get(id.0).filter(|one| one.status == Status::Held)?;
@@ -35,8 +36,7 @@ impl State {
         kept.collect()
     }
 
-    /// Where somebody is booked, under whichever of their numbers, as far as that decides what else
-    /// they are given.
+    /// Returns a person's bookings under all of their IDs, for conflict checks.
     pub fn booked_for(&self, person: PersonId) -> Vec<Booked> {
         if !self.level.supports(Feature::PatientConflicts) {
             return Vec::new();
@@ -48,7 +48,7 @@ impl State {
         booked.collect()
     }
 
-    /// Refuses a place where somebody cannot be because of these, and names them.
+    /// Rejects a place that conflicts with any of these bookings, and lists the conflicts.
     pub fn no_clash(&self, place: Place, booked: &[Booked]) -> Result<(), Refusal> {
         let class = |place| self.service_of(place).map(|(_, service)| service.profile.kind.class());
         let clashing = |(other, _): &&Booked| {
@@ -90,7 +90,7 @@ impl State {
         Err(Refusal::TooManyVisits { booking })
     }
 
-    /// Whether nobody can use both places: two beds, or two visits at one time.
+    /// Whether one patient cannot use both places: two beds, or two overlapping visits.
     pub(crate) fn is_in_the_way(&self, one: Place, other: Place) -> bool {
         let hours = |slot: SlotId| {
             let shape = &self.agenda_of(slot).ok()?.shape;
@@ -107,8 +107,8 @@ impl State {
         }
     }
 
-    /// The holds and bookings of the same person that are in the way of this one, oldest first.
-    /// What was granted with it belongs to it.
+    /// Returns the patient's other commitments that conflict with this one, oldest first. Members
+    /// of its own group are excluded.
     pub fn in_the_way(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let known = self.commitments.get(id.0);
         let Some((taken, person)) = known.and_then(|known| Some((known, known.person?))) else {
@@ -125,8 +125,7 @@ impl State {
         others
     }
 
-    /// Files a commitment, which has just been granted or is no longer what it was, by whom it is
-    /// for.
+    /// Updates the per-person index after a commitment was granted or changed status.
     pub fn file(&mut self, id: CommitmentId) {
         let known = self.commitments.get(id.0);
         let Some((commitment, person)) = known.and_then(|one| Some((one, one.person?))) else {
@@ -139,7 +138,7 @@ impl State {
         }
     }
 
-    /// The live holds and bookings of somebody, under all of their numbers.
+    /// Returns a person's live holds and bookings, under all of their IDs.
     pub fn owned_by(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         self.numbers_of(person).flat_map(|number| {
             let from = self.owned.range((number, CommitmentId(0))..);
@@ -147,14 +146,14 @@ impl State {
         })
     }
 
-    /// The numbers under which places were taken for somebody who is named by any of them.
+    /// Returns all IDs of a person, given any one of them.
     fn numbers_of(&self, person: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
         let merged = self.people.record(person).and_then(Person::merged_into);
         self.people.numbers_of(merged.unwrap_or(person))
     }
 
-    /// Refuses somebody a second place in a slot, beside one they have or that the same command
-    /// `takes`.
+    /// Rejects a second place in the same slot for a person. `takes` is set if the current command
+    /// already takes one.
     pub fn no_second_visit(
         &self,
         place: Place,
@@ -174,7 +173,7 @@ impl State {
         let booking = if agenda.shape.capacity > 1 {
             self.owned_by(person).find(here)
         } else if agenda.taken.at(slot.index) > 0 {
-            // Somebody is taken in beyond the one place there is.
+            // The single-place slot is being filled over capacity.
             let whose = |id: &CommitmentId| self.commitments.get(id.0).and_then(|one| one.person);
             let theirs = |id: &CommitmentId| self.numbers_of(person).any(|n| whose(id) == Some(n));
             agenda.taken.ids().find(|id| here(id) && theirs(id))
@@ -187,19 +186,19 @@ impl State {
         Ok(())
     }
 
-    /// What a place keeps from the others of the same command: nobody lies in two beds of a kind,
-    /// but slots may belong together.
+    /// Returns the class that a bed blocks for the other items of the same command. Slots block
+    /// nothing, because they may belong together.
     pub fn kept_bed(&self, place: Place) -> Option<Kept> {
         let Place::Bed(service) = place else { return None };
         self.services.get(u64::from(service.0)).map(|service| (service.profile.kind.class(), None))
     }
 
-    /// Refuses a place of a kind that is kept already, and names the oldest hold of it.
+    /// Rejects a place of a class that is already held, and names the oldest such hold.
     pub fn no_second(&self, place: Place, kept: &[Kept]) -> Result<(), Refusal> {
         if kept.is_empty() {
             return Ok(());
         }
-        // What is wrong with a place that does not exist is said by who looks for room.
+        // The capacity check reports an unknown place.
         let Ok((_, service)) = self.service_of(place) else { return Ok(()) };
         let class = service.profile.kind.class();
         let same = kept.iter().filter(|(known, _)| *known == class).map(|(_, hold)| *hold);

@@ -1,5 +1,4 @@
-//! What ends a person's need ends all that was sought for it, whoever sought it: nobody is offered
-//! a second bed, and none is kept for them.
+//! When a patient's need ends, all referrals and holds for it end too, whichever caller made them.
 
 use crate::events::Happening;
 use crate::model::{
@@ -11,7 +10,7 @@ use crate::state::{State, Step};
 use alloc::vec::Vec;
 
 impl State {
-    /// Refuses what is to be taken for somebody who has died.
+    /// Rejects if the person has died.
     pub fn living(&self, person: Option<PersonId>) -> Result<(), Refusal> {
         let known = person.and_then(|id| self.people.person(id).ok());
         match known {
@@ -20,7 +19,7 @@ impl State {
         }
     }
 
-    /// Whether a bed of a service is what is needed.
+    /// Whether a bed of this service meets the need.
     fn meets(&self, id: ServiceId, need: &Need) -> bool {
         let service = self.services.get(u64::from(id.0));
         let facility = service.and_then(|known| self.facilities.get(u64::from(known.facility.0)));
@@ -31,8 +30,8 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Somebody lies in a bed, or is moved to this one from where they lay. What was sought to
-    /// bring them to such a bed is over; a need for another care than it has goes on.
+    /// Handles a patient's arrival in, or transfer to, a bed. Ends their other referrals and holds
+    /// for such a bed; needs that the bed does not meet continue.
     pub fn bedded(&mut self, booking: CommitmentId) {
         let known = self.state.commitments.get(booking.0);
         let Some(&Commitment { place: Place::Bed(service), person: Some(person), .. }) = known
@@ -50,7 +49,8 @@ impl Step<'_> {
         self.nothing_sought(person, CloseReason::TakenElsewhere, met, holds);
     }
 
-    /// Somebody has died: nothing is sought for them any more, no place is taken, and none waits.
+    /// Records a death. Closes the person's referrals, releases their holds and cancels their
+    /// future bookings.
     pub fn died(&mut self, person: PersonId) {
         let known = self.state.people.person(person).ok();
         let living = known.filter(|(_, known)| !known.has_died()).map(|(id, _)| id);
@@ -61,7 +61,7 @@ impl Step<'_> {
             self.state.people.update(person, |known| known.put_death(Some(now)));
             self.happened(None, Happening::PersonDied { person, mistake: None });
         }
-        // A visit whose hour has come may have taken place.
+        // A visit that has already started may have taken place.
         let ahead = self.state.owned_by(person).filter_map(|id| {
             let known = self.state.commitments.get(id.0)?;
             let start = self.slot_start(known.place);
@@ -83,8 +83,8 @@ impl Step<'_> {
         ahead.iter().for_each(|(.., place)| self.pass_on(*place));
     }
 
-    /// Closes those of a person's open referrals that are `over`, and gives these holds back with
-    /// what was granted together with them.
+    /// Closes the person's open referrals that match `over`, and releases these holds with their
+    /// groups.
     fn nothing_sought(
         &mut self,
         person: PersonId,

@@ -6,7 +6,7 @@ use crate::{Refusal, Scheduled};
 use alloc::vec::Vec;
 
 impl State {
-    /// The remembered visits of a series, including those that ended recently.
+    /// Returns the retained visits of a series, including those that ended recently.
     pub fn visits_of(
         &self,
         series: CommitmentId,
@@ -34,7 +34,7 @@ impl State {
         }
     }
 
-    /// Links a moved booking and its successor, if both are remembered.
+    /// Links a moved booking and its successor, if both still exist.
     pub(crate) fn link_successor(&mut self, old: CommitmentId, new: CommitmentId) {
         let (Ok(before), Ok(after)) = (self.known(old), self.known(new)) else { return };
         let series = before.series();
@@ -56,9 +56,9 @@ impl Step<'_> {
         }
     }
 
-    /// A booked visit and the following booked visits of its series, by time.
+    /// Returns a booked visit and the following booked visits of its series, by time.
     ///
-    /// Refusals, in order: those of a [booking](Step::booking), [`Refusal::NotInSeries`],
+    /// Rejections, in order: those of a [booking](Step::booking), [`Refusal::NotInSeries`],
     /// [`Refusal::AlreadyArrived`], and [`Refusal::NotYours`] for any of the following visits.
     pub fn rest_of_series(&self, id: CommitmentId) -> Result<Vec<CommitmentId>, Refusal> {
         let booking = self.booking(id)?;
@@ -71,7 +71,7 @@ impl Step<'_> {
         Ok(visits)
     }
 
-    /// Runs a change that writes as it goes, and rolls it back if it is refused.
+    /// Runs a change that writes as it goes, and rolls it back if it is rejected.
     pub fn atomically<T>(
         &mut self,
         change: impl FnOnce(&mut Self) -> Result<T, Refusal>,

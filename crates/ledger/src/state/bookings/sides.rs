@@ -1,5 +1,5 @@
-//! The sides of a visit: places that were granted together for one time, as a teleconsultation's
-//! specialist, room and station are.
+//! The participants of a visit: places granted together for the same time, such as a
+//! teleconsultation's specialist, room and station.
 
 use crate::model::{
     Booker, Commitment, CommitmentId, Feature, Modality, Moment, Place, ServiceClass, SlotId,
@@ -10,7 +10,7 @@ use crate::state::State;
 use alloc::vec::Vec;
 
 impl State {
-    /// What was granted with a commitment and is at its time, itself included.
+    /// Returns the commitments of a group that are at the same time as this one, including itself.
     pub fn sides(&self, id: CommitmentId) -> impl Iterator<Item = (CommitmentId, &Commitment)> {
         self.commitments.get(id.0).into_iter().flat_map(move |own| {
             let all = own.joined(id).filter_map(|one| Some((one, self.commitments.get(one.0)?)));
@@ -18,13 +18,13 @@ impl State {
         })
     }
 
-    /// The first of these sides that is a teleconsultation.
+    /// Returns the first participant that is a teleconsultation.
     pub fn specialist(&self, id: CommitmentId) -> Option<CommitmentId> {
         self.sides(id).find_map(|(id, one)| (self.is_remote(one.place) == Ok(true)).then_some(id))
     }
 
-    /// Whether a slot that a visit needs was taken out of use before it is over. By telephone or in
-    /// person a teleconsultation needs its specialist alone.
+    /// Whether a slot that a visit needs was blocked before it ended. By telephone or in person, a
+    /// teleconsultation needs only its specialist.
     pub fn is_stranded(&self, id: CommitmentId) -> bool {
         let specialist = self.specialist(id);
         let modality = specialist.and_then(|one| self.commitments.get(one.0)?.modality());
@@ -42,14 +42,14 @@ impl State {
             && needed.any(|(_, one)| waits(one) && is_closed(one))
     }
 
-    /// Where all sides of a teleconsultation go when one goes to this slot: each of the others to a
-    /// slot of its own service, by as much time, or else to one that lasts all through this slot.
-    /// Where the time stays they keep theirs. Any other group of slots moves as described at
-    /// [`State::group_moved`], if the feature level allows it.
+    /// Returns the new slot of each participant of a teleconsultation when one moves to `to`. Each
+    /// of the others shifts by the same amount within its own service, or else takes a slot that
+    /// spans the new one. If the time is unchanged, they keep their slots. Other groups move as
+    /// described at [`State::group_moved`], if the feature level allows it.
     ///
-    /// Refusals, in order: [`Refusal::GrantedTogether`] for a group that cannot move,
-    /// [`Refusal::WrongKind`] for a bed or a slot that would change who is the specialist,
-    /// what is against the slot itself, [`Refusal::SideCannotFollow`].
+    /// Rejections, in order: [`Refusal::GrantedTogether`] for a group that cannot move,
+    /// [`Refusal::WrongKind`] for a bed or a slot that would change which participant is the
+    /// specialist, those of the new slot, [`Refusal::SideCannotFollow`].
     pub fn followed(
         &self,
         booker: Booker,
@@ -97,7 +97,7 @@ impl State {
         Ok(matches!(class, ServiceClass::Teleconsultation(_)))
     }
 
-    /// The slots of a place's service that last all through another slot.
+    /// Returns the slots of a place's service that span the whole of another slot.
     fn slots_around(&self, place: Place, inner: Place) -> impl Iterator<Item = Place> {
         let inner = match inner {
             Place::Slot(slot) => self.agenda_of(slot).ok().map(|of| of.shape.opening(slot.index)),
@@ -114,7 +114,7 @@ impl State {
         })
     }
 
-    /// The slots of a place's service that begin at this moment.
+    /// Returns the slots of a place's service that start at `start`.
     pub(crate) fn slots_beside(&self, place: Place, start: Moment) -> impl Iterator<Item = Place> {
         let agendas = self.service_of(place).into_iter().flat_map(|(_, one)| one.agendas.iter());
         agendas.filter_map(move |&agenda| {

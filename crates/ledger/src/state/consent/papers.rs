@@ -1,14 +1,15 @@
-//! Whose paper is where: consents, orders and consent requests by person. Derived from the papers.
+//! An index of consents, orders and consent requests by person. Derived from those records.
 
 use crate::collections::persistent_map::PersistentMap;
 use crate::model::{ConsentId, ConsentRequestId, OrderId, PersonId};
 
-/// Bits of a key that name the paper; before them stands the first half of its person's number.
+/// The low bits of a key, which identify the record. The high bits are the first half of the
+/// person's ID.
 const PAPER_BITS: u32 = 64;
-/// Bits of a paper's number, before which stands its kind.
+/// The bits of the record's ID. The two bits above them are its kind.
 const NUMBER_BITS: u32 = 62;
 
-/// A paper about somebody.
+/// A reference to a consent, order or consent request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Paper {
     Consent(ConsentId),
@@ -16,14 +17,14 @@ pub(crate) enum Paper {
     Request(ConsentRequestId),
 }
 
-/// Everybody's papers. A person and a paper make one key and there is nothing beside it, so that a
-/// leaf is copied as plain bytes.
+/// The index of all such records. The key encodes both person and record and there is no value, so
+/// a leaf is copied as plain bytes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Papers(PersistentMap<()>);
 
 impl Papers {
-    /// A person's papers: consents, orders and requests, each oldest first; and, should it ever
-    /// happen, those of another whose number begins alike: each paper says whose it is.
+    /// Returns a person's consents, orders and requests, each oldest first. It may include those of
+    /// another person with the same ID prefix, so callers must check each record's person.
     pub fn of(&self, person: PersonId) -> impl Iterator<Item = Paper> + use<'_> {
         let first = person.key() >> PAPER_BITS << PAPER_BITS;
         let same = move |key: &u128| key >> PAPER_BITS == first >> PAPER_BITS;
@@ -35,19 +36,17 @@ impl Papers {
         self.0.get(key(person, paper)).is_some()
     }
 
-    /// How many papers there are.
+    /// Returns the number of entries.
     pub const fn len(&self) -> u64 {
         self.0.len()
     }
 
-    /// Files a paper.
     pub fn insert(&mut self, person: PersonId, paper: Paper) {
         if !self.contains(person, paper) {
             self.0.insert(key(person, paper), ());
         }
     }
 
-    /// Takes a paper out.
     pub fn remove(&mut self, person: PersonId, paper: Paper) {
         self.0.remove(key(person, paper));
     }

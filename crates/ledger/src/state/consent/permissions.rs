@@ -1,5 +1,5 @@
-//! What permits what: the policy, people's permissions, courts' orders, what is asked and what is
-//! owed; and which commitments rest on it.
+//! Legal bases: the policy, consents, judicial orders, consent requests and justifications, and the
+//! commitments that depend on them.
 
 use super::papers::{Paper, Papers};
 use super::resting::Resting;
@@ -19,7 +19,7 @@ use crate::state::{Due, State, Step, Wish};
 use alloc::vec::Vec;
 use imbl::OrdSet;
 
-/// Everything on paper.
+/// All legal-basis records and their indexes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Permissions {
     /// Every version of the policy, by its number from 1.
@@ -32,11 +32,11 @@ pub(crate) struct Permissions {
     pub next_request: u64,
     pub justifications: PersistentArray<Justification, 1>,
     pub next_justification: u64,
-    /// Whose paper is where. Derived.
+    /// The records of each person. Derived.
     pub papers: Papers,
-    /// Which live commitments rest on what. Derived.
+    /// The live commitments that depend on each basis. Derived.
     pub resting: Resting,
-    /// Live bookings that wait for their person's word, under the number they were made for.
+    /// Live bookings that await the patient's decision, under the person ID of the booking.
     /// Derived.
     pub undecided: OrdSet<(PersonId, CommitmentId)>,
     /// Consents whose dispute waits for an auditor. Derived.
@@ -73,7 +73,7 @@ impl Permissions {
         all.filter(move |(_, order)| order.person == person)
     }
 
-    /// What a person is asked, oldest first.
+    /// Returns a person's pending consent requests, oldest first.
     pub fn requests_of(
         &self,
         person: PersonId,
@@ -85,7 +85,7 @@ impl Permissions {
         all.filter(move |(_, request)| request.person == person)
     }
 
-    /// Everything about one person is about another from now on.
+    /// Reassigns all of one person's records to another.
     pub fn hand_over(&mut self, from: PersonId, into: PersonId) {
         let consents = self.consents_of(from).map(|(id, _)| Paper::Consent(id));
         let orders = self.orders_of(from).map(|(id, _)| Paper::Order(id));
@@ -134,7 +134,7 @@ impl Permissions {
 }
 
 impl State {
-    /// The live bookings of a person that wait for their word.
+    /// Returns the live bookings that await this person's decision.
     pub fn undecided_of(&self, person: PersonId) -> impl Iterator<Item = CommitmentId> + use<'_> {
         let numbers = self.people.numbers_of(person);
         numbers.flat_map(|number| of_number(&self.permissions.undecided, number))
@@ -142,8 +142,8 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Lets a commitment rest on another right, and says so where it does. It then waits for
-    /// nobody's word any more.
+    /// Sets a commitment's legal basis and clears any pending decision. Emits an event if anything
+    /// changed.
     pub fn rebase(&mut self, id: CommitmentId, basis: Option<Basis>) {
         let waited = self.decided(id);
         let Some(commitment) = self.state.commitments.get(id.0) else {
@@ -169,8 +169,7 @@ impl Step<'_> {
         }
     }
 
-    /// Somebody said what becomes of a booking, or their time to say so is over. Says whether it
-    /// waited for that.
+    /// Clears a booking's pending decision. Returns whether there was one.
     pub fn decided(&mut self, id: CommitmentId) -> bool {
         let undecided = self.state.commitments.update(id.0, |commitment| {
             let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());
@@ -183,14 +182,14 @@ impl Step<'_> {
         true
     }
 
-    /// A booking's person has as long as policy gives them to say what becomes of it.
+    /// Starts the policy's period for the patient to keep or release a booking.
     pub fn ask_what_becomes(&mut self, id: CommitmentId) {
         let policy = self.state.permissions.policy();
         let seconds = policy.map_or(0, |(_, policy)| policy.decide_seconds);
         self.undecided(id, self.moment.plus_seconds(u64::from(seconds)));
     }
 
-    /// A booking waits for its person's word.
+    /// Marks a booking as awaiting the patient's decision until `deadline`.
     pub fn undecided(&mut self, id: CommitmentId, deadline: Moment) {
         self.decided(id);
         let person = self.state.commitments.update(id.0, |commitment| {
@@ -206,8 +205,8 @@ impl Step<'_> {
         }
     }
 
-    /// Gives up a commitment whose permission is gone, and those granted with it: they are one
-    /// undertaking. Who has arrived stays.
+    /// Ends a commitment that lost its legal basis, along with its group, except where the patient
+    /// has arrived. Returns the number ended.
     pub fn give_up(&mut self, id: CommitmentId) -> u32 {
         let joined = self.state.commitments.get(id.0).map(|commitment| commitment.joined(id));
         let mut ended = 0;
@@ -221,8 +220,9 @@ impl Step<'_> {
         ended
     }
 
-    /// A right is gone: what rests on it rests on another, or is kept or given up as its person
-    /// says; of bookings of which they say nothing they are asked. Holds are given up at once.
+    /// Handles the loss of a legal basis. Each dependent commitment moves to another basis if
+    /// possible. Otherwise holds are released, and bookings follow `disposal` or, without one,
+    /// await the patient's decision.
     pub fn lose(&mut self, kind: BasisKind, reference: u64, disposal: Option<Disposal>) -> Done {
         let resting: Vec<CommitmentId> =
             self.state.permissions.resting.on(kind, reference).collect();
@@ -234,14 +234,14 @@ impl Step<'_> {
             let deed = match (status, &basis) {
                 (Status::Held, _) => Deed::Hold,
                 (Status::Booked, _) => Deed::Book,
-                // Who has arrived stays; but an emergency goes on with them to another place, and
-                // one that was none must not.
+                // An arrived patient stays. The basis is replaced, because a false emergency must
+                // not carry over to a transfer.
                 (Status::Arrived, Some(basis)) if kind == BasisKind::Emergency => {
                     let basis = self.kept(Some(basis));
                     self.rebase(id, Some(basis));
                     continue;
                 }
-                // One granted with another may have been given up with it a moment ago.
+                // The commitment may just have ended with its group.
                 (Status::Arrived | Status::Ended(_), _) => continue,
             };
             if let Ok(other) = self.permitted_after(id, deed, None) {
@@ -257,7 +257,7 @@ impl Step<'_> {
                 _ => released += self.give_up(id),
             }
         }
-        // What was kept first may have been given up with another: the end says how each stands.
+        // Count at the end, because a kept booking may have been released later with its group.
         let live = resting.iter().filter_map(|id| self.state.commitments.get(id.0));
         let (mut kept, mut undecided) = (0, 0);
         for commitment in live.filter(|commitment| commitment.status.is_live()) {
@@ -267,7 +267,7 @@ impl Step<'_> {
         Done::Withdrawn { kept, released, undecided }
     }
 
-    /// Destroys the envelope of a commitment; says whether there was one.
+    /// Destroys a commitment's envelope. Returns whether it had one.
     pub fn shred(&mut self, id: CommitmentId) -> bool {
         let Some(envelope) = self.state.envelopes.remove(id.0) else {
             return false;
@@ -281,8 +281,7 @@ impl Step<'_> {
         true
     }
 
-    /// Destroys every envelope that identifies somebody, under whatever number their bookings were
-    /// made: one that was merged into them counts as well.
+    /// Destroys all of a person's envelopes, including those under the IDs of merged duplicates.
     pub fn shred_all(&mut self, person: PersonId) {
         let numbers = self.state.people.numbers_of(person);
         let theirs = numbers.flat_map(|number| of_number(&self.state.enveloped, number));
@@ -292,34 +291,33 @@ impl Step<'_> {
         }
     }
 
-    /// For whom and by what right a commitment crosses institutions, if it does.
+    /// Returns the patient and legal basis of a cross-institution commitment.
     pub fn crossing(&self, id: CommitmentId) -> Option<Crossing> {
         let commitment = self.state.commitments.get(id.0)?;
         Some(Crossing { person: commitment.person?, basis: *commitment.basis()? })
     }
 
-    /// The facility of a commitment; none of one that has ended and whose agenda is gone: that one
-    /// is forgotten a little later than its place.
+    /// Returns a commitment's facility. Returns `None` for an ended commitment whose agenda has
+    /// already been evicted.
     pub fn facility_of(&self, id: CommitmentId) -> Option<crate::model::FacilityId> {
         let place = self.state.commitments.get(id.0)?.place;
         self.state.service_of(place).ok().map(|(_, service)| service.facility)
     }
 
-    /// The right by which a booking that lost its own stands by its person's word alone; none was
-    /// named where their institution answered for them.
+    /// Returns the `Kept` basis for a booking that lost `lost`, which is `None` if it relied on the
+    /// patient's own coverage.
     pub fn kept(&self, lost: Option<&Basis>) -> Basis {
         let (policy, reference) =
             (self.state.permissions.version(), lost.map_or(0, |lost| lost.reference));
         Basis { kind: BasisKind::Kept, reference, policy }
     }
 
-    /// What policy says of those who say nothing.
+    /// Returns the policy's disposition for a patient who does not decide.
     pub fn disposal(&self) -> Disposal {
         self.state.permissions.policy().map_or(Disposal::Release, |(_, policy)| policy.undecided)
     }
 
-    /// Asks a person for what is wished for them, and gives the request's number and until when an
-    /// answer counts.
+    /// Creates a consent request that covers these actions. Returns its ID and deadline.
     pub fn ask_person(
         &mut self,
         person: PersonId,
@@ -348,9 +346,8 @@ impl Step<'_> {
         Ok((id, deadline))
     }
 
-    /// A person can be asked so many things at once. The oldest question of theirs for which no
-    /// place is kept any more makes room, so that whoever asks and walks away keeps nobody else
-    /// from asking.
+    /// Ensures that another consent request fits within the limits. Evicts the person's oldest
+    /// request that has no hold, so that abandoned requests do not block new ones.
     fn make_room_for_question(&mut self, person: PersonId) -> Result<(), Refusal> {
         let permissions = &self.state.permissions;
         if permissions.requests_of(person).count() < CONSENT_REQUESTS_PER_PERSON_MAX {
@@ -368,7 +365,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// A question is over without an answer.
+    /// Expires an unanswered consent request.
     pub fn request_over(&mut self, id: ConsentRequestId) {
         if let Some(request) = self.close_request(id) {
             let person = request.person;
@@ -376,7 +373,7 @@ impl Step<'_> {
         }
     }
 
-    /// An emergency crosses institutions: why is still to be said.
+    /// Creates the pending justification for a cross-institution emergency.
     pub fn owe_justification(
         &mut self,
         person: PersonId,
@@ -403,7 +400,7 @@ impl Step<'_> {
         id
     }
 
-    /// A consent request is over: answered, or out of time.
+    /// Removes an answered or expired consent request.
     pub fn close_request(&mut self, id: ConsentRequestId) -> Option<ConsentRequest> {
         let request = self.state.permissions.requests.remove(id.0)?;
         self.state.permissions.papers.remove(request.person, Paper::Request(id));
@@ -411,7 +408,7 @@ impl Step<'_> {
         Some(request)
     }
 
-    /// A justification is no longer owed.
+    /// Removes a pending justification.
     pub fn close_justification(&mut self, id: JustificationId) -> Option<Justification> {
         let owed = self.state.permissions.justifications.remove(id.0)?;
         self.state.deadlines.remove(&(owed.due, Due::Justification(id)));
@@ -419,7 +416,7 @@ impl Step<'_> {
     }
 }
 
-/// The commitments that are filed under a person's number, oldest first.
+/// Returns the commitments indexed under one person ID, oldest first.
 fn of_number(
     filed: &OrdSet<(PersonId, CommitmentId)>,
     number: PersonId,

@@ -1,5 +1,5 @@
-//! The rule that makes the system lawful: a deed for a person at another institution than theirs
-//! needs a right that holds at this moment, or is refused with what would help.
+//! The legal-basis check. An action for a person at an institution other than their own needs a
+//! currently valid basis. Otherwise it is rejected with the most helpful reason.
 
 use crate::bound::Bound;
 use crate::limits::{COMMITMENTS_PER_BASIS_MAX, EMERGENCY_SECONDS_MAX, HOLD_SECONDS_MAX};
@@ -11,41 +11,41 @@ use crate::model::{
 use crate::refusal::Refusal;
 use crate::state::{State, Step};
 
-/// What is to be done for somebody, and where.
+/// An action to authorise for a patient at an institution.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Wish {
-    /// Where.
+    /// The institution that performs it.
     pub institution: InstitutionCode,
-    /// What for.
+    /// The purpose of the action.
     pub purpose: Purpose,
-    /// What is to be done.
+    /// The action.
     pub deed: Deed,
-    /// When the visit begins; for a bed now.
+    /// The start of the visit; the current time for a bed.
     pub begins: Moment,
-    /// A permission must last beyond this moment: the visit's, or the last at which a bed waits for
-    /// its patient.
+    /// The legal basis must be valid beyond this time: the visit's start, or a bed's arrival
+    /// deadline.
     pub through: Moment,
-    /// The right it rests on so far.
+    /// The commitment's current legal basis.
     pub current: Option<Basis>,
-    /// How urgent it is, as far as somebody who says who they are has said.
+    /// The triage level, if an identified caller assigned one.
     pub triage: Option<Triage>,
-    /// Whether the person is to be asked where nothing permits it.
+    /// Whether to request the patient's consent if there is no other legal basis.
     pub asks: bool,
 }
 
 impl Wish {
-    /// Beyond when an answer must last, so that what is held meanwhile can still be booked on it: a
-    /// bed waits for its patient from its booking on, and that may come as late as a hold lasts.
+    /// Returns the time beyond which a requested consent must be valid to confirm the hold. A bed's
+    /// arrival period starts at confirmation, which can be as late as the longest hold.
     pub fn lasts(&self) -> Moment {
         let waits = self.through > self.begins;
         self.through.plus_seconds(if waits { u64::from(HOLD_SECONDS_MAX) } else { 0 })
     }
 }
 
-/// Somebody for whom something is to be done, looked up once for all that is wished for them.
+/// A patient's record and the policy, looked up once for several checks.
 #[derive(Clone, Copy)]
 pub(crate) struct Patient<'a> {
-    /// The number under which everything about them is filed now.
+    /// The patient's current ID, after merges.
     pub id: PersonId,
     person: &'a Person,
     policy: Option<(PolicyVersion, &'a Policy)>,
@@ -53,11 +53,11 @@ pub(crate) struct Patient<'a> {
     now: Moment,
 }
 
-/// How a kind of right stands.
+/// The result of looking for one kind of legal basis.
 enum Right {
-    /// It is there, under this number.
+    /// A basis exists, with this ID.
     Holds(u64),
-    /// It is not, for this reason; none when there is nothing to be said.
+    /// No basis exists. Carries a specific reason, if there is one.
     Lacks(Option<Refusal>),
 }
 
@@ -68,7 +68,8 @@ impl Right {
 }
 
 impl State {
-    /// Somebody for whom something is to be done; nobody where policy does not ask for whom.
+    /// Looks up a patient for legal checks. Returns `None` if there is no policy, or no person is
+    /// given and the policy allows that.
     pub fn patient(
         &self,
         id: Option<PersonId>,
@@ -80,15 +81,15 @@ impl State {
             return if required { Err(Refusal::PersonMissing) } else { Ok(None) };
         };
         if policy.is_none() {
-            // Without a policy nothing is judged, and the register may be empty.
+            // Without a policy nothing is checked, and the register may be empty.
             return Ok(None);
         }
         let (id, person) = self.people.person(id)?;
         Ok(Some(Patient { id, person, policy, state: self, now }))
     }
 
-    /// By what right an institution may do something for somebody now, as far as it is not about a
-    /// place. Without a policy nothing suffices, and their own institution alone needs nothing.
+    /// Returns the legal basis for an action that does not involve a place. Without a policy, only
+    /// the person's own institution is permitted.
     pub fn permitted(
         &self,
         id: PersonId,
@@ -117,8 +118,8 @@ impl State {
         })
     }
 
-    /// Whether so many more commitments may rest on a permission or an order: when it is withdrawn,
-    /// all that rests on it is seen to in one command.
+    /// Checks that `more` additional commitments may depend on a consent or order. The limit exists
+    /// because a revocation handles all dependents in one command.
     pub fn room_on(&self, basis: &Basis, more: usize) -> Result<(), Refusal> {
         if !matches!(basis.kind, BasisKind::Consent | BasisKind::JudicialOrder) {
             return Ok(());
@@ -130,8 +131,8 @@ impl State {
         Ok(())
     }
 
-    /// Whether an appointment after `now` and not after `until` names no right, and will need one
-    /// on its day: its person's institution answers for them no longer by then.
+    /// Whether an appointment after `now` and up to `until` has no legal basis but will need one,
+    /// because the patient's coverage ends before its day.
     pub fn lapses(&self, id: CommitmentId, now: Moment, until: Moment) -> bool {
         let Some(commitment) = self.commitments.get(id.0) else { return false };
         let rare = commitment.rare.as_deref();
@@ -144,8 +145,8 @@ impl State {
             && self.right_then(commitment) != Ok(None)
     }
 
-    /// By what right a visit will be lawful when it begins, judged as if its moment had come.
-    /// Whoever is not known to the register is received.
+    /// Returns the legal basis that a visit will have at its start time. A patient who is not in
+    /// the register needs none.
     pub fn right_then(&self, commitment: &Commitment) -> Result<Option<Basis>, Refusal> {
         let begins = self.start_of(commitment.place);
         let Ok(Some(patient)) = self.patient(commitment.person, begins) else { return Ok(None) };
@@ -154,8 +155,8 @@ impl State {
         Ok(right)
     }
 
-    /// Where a place is and what it is for, in the law's words; `arrival_seconds` as a hold says
-    /// them.
+    /// Builds the access request for an action at a place. `arrival_seconds` has the same meaning
+    /// as in a hold.
     pub fn wish(
         &self,
         place: Place,
@@ -172,7 +173,7 @@ impl State {
         };
         let begins = self.start_of(place).max(now);
         let through = match (place, deed) {
-            // Whoever comes in time must not find at the door that their permission ran out.
+            // The basis must still be valid when a patient arrives on time.
             (Place::Bed(_), Deed::Hold | Deed::Book) => {
                 self.booking_deadline(place, now, arrival_seconds)
             }
@@ -190,7 +191,8 @@ impl State {
         })
     }
 
-    /// The same for a commitment: a teleconsultation that is held in person is a visit.
+    /// Builds the access request for a commitment. A teleconsultation held in person counts as an
+    /// ordinary visit.
     fn wish_of(&self, commitment: &Commitment, deed: Deed, now: Moment) -> Result<Wish, Refusal> {
         let mut wish = self.wish(commitment.place, deed, now, commitment.arrival_seconds)?;
         if commitment.modality() == Some(Modality::InPerson) {
@@ -201,13 +203,13 @@ impl State {
 }
 
 impl Step<'_> {
-    /// By what right a commitment may go on to this deed now.
+    /// Returns the legal basis on which a commitment may proceed to this action now.
     pub fn still_permitted(&self, id: CommitmentId, deed: Deed) -> Result<Option<Basis>, Refusal> {
         self.permitted_after(id, deed, self.state.known(id)?.carried_by().copied())
     }
 
-    /// By what right a commitment that rests on this, or on nothing any more, may go on to this
-    /// deed now.
+    /// Returns the legal basis on which a commitment may proceed to this action now, taking
+    /// `current` as its basis so far.
     pub fn permitted_after(
         &self,
         id: CommitmentId,
@@ -217,8 +219,8 @@ impl Step<'_> {
         self.right_of(id, self.state.known(id)?, deed, current, None)
     }
 
-    /// By what right a place that is kept for somebody who is in danger now may be booked. Where it
-    /// is the emergency itself, it is to be justified by who says so.
+    /// Returns the legal basis for booking a held place for a patient who may now be an emergency.
+    /// If the basis is a new emergency, the caller must justify it later.
     pub fn permitted_in_danger(
         &mut self,
         id: CommitmentId,
@@ -238,7 +240,8 @@ impl Step<'_> {
         Ok(Some(Basis { reference: owed.0, ..basis }))
     }
 
-    /// The same for a commitment whose person is as urgent as this.
+    /// Returns the legal basis for an action on a commitment, given its current basis and triage
+    /// level.
     pub fn right_of(
         &self,
         id: CommitmentId,
@@ -248,12 +251,12 @@ impl Step<'_> {
         triage: Option<Triage>,
     ) -> Result<Option<Basis>, Refusal> {
         if commitment.person.is_none() && deed == Deed::Receive {
-            // It was taken while policy did not ask for whom; whoever comes is received.
+            // It was granted before the policy required a person, so any patient is admitted.
             return Ok(None);
         }
         let patient = match self.state.patient(commitment.person, self.moment) {
-            // Whoever had themselves erased still has what they were given: nothing more may be
-            // taken in their name, and nobody is turned away at the door.
+            // An erased person keeps their bookings and is admitted, but nothing new can be booked
+            // for them.
             Err(Refusal::PersonErased) if deed == Deed::Receive => None,
             known => known?,
         };
@@ -265,7 +268,7 @@ impl Step<'_> {
         let found = found.map_err(|refusal| self.put_off(id, refusal))?;
         let same = |basis: &Basis| (basis.kind, basis.reference);
         let other = found.filter(|found| current.as_ref().map(same) != Some(same(found)));
-        // Whoever has come is received: nobody is turned away for what is counted.
+        // The limit on dependents never turns away a patient who has arrived.
         if let Some(other) = other.filter(|_| deed != Deed::Receive) {
             self.state.room_on(&other, 1)?;
         }
@@ -274,8 +277,8 @@ impl Step<'_> {
 }
 
 impl Step<'_> {
-    /// What a booking is refused with while its person has yet to say whether it stands: there is
-    /// something that can be done about it at once.
+    /// Replaces a missing-consent rejection with `AwaitingDecision` if the booking is undecided,
+    /// because the patient can resolve that immediately.
     fn put_off(&self, id: CommitmentId, refusal: Refusal) -> Refusal {
         let booking = self.state.commitments.get(id.0).and_then(|booking| booking.rare.as_deref());
         let until = booking.and_then(|rare| rare.undecided);
@@ -291,7 +294,7 @@ impl Step<'_> {
 }
 
 impl<'a> Patient<'a> {
-    /// The institutions that answer for them today.
+    /// Returns the institutions that cover the patient today.
     pub fn institutions(self) -> impl Iterator<Item = (InstitutionCode, Option<&'a Affiliation>)> {
         let today = Day::of(self.now);
         let own = self.person.affiliations().filter(move |a| a.holds_on(today));
@@ -300,7 +303,7 @@ impl<'a> Patient<'a> {
         own.map(|a| (a.institution, Some(a))).chain(by_policy.map(|code| (code, None)))
     }
 
-    /// By what right this may be done; none when it needs none.
+    /// Returns the legal basis for an action, or `None` if it needs none.
     pub fn permit(&self, wish: &Wish) -> Result<Option<Basis>, Refusal> {
         let Some((version, policy)) = self.policy else { return Ok(None) };
         if self.institutions().any(|(code, _)| code == wish.institution) {
@@ -325,7 +328,7 @@ impl<'a> Patient<'a> {
             why = why.or(lacks);
         }
         let asked = wish.current.filter(|basis| basis.kind == BasisKind::ConsentRequest);
-        // Whoever is being asked may still say yes, whatever else does not suffice.
+        // A pending consent request takes precedence, because the patient may still agree.
         let asked = asked
             .map(|basis| Refusal::AwaitingAnswer { request: ConsentRequestId(basis.reference) });
         let why = asked.or(why);
@@ -333,7 +336,8 @@ impl<'a> Patient<'a> {
         Err(why.unwrap_or(Refusal::NeedsPermission { institution, purpose }))
     }
 
-    /// Whether it cannot wait, whatever else permits it: nothing is kept from those in danger.
+    /// Whether the action is an emergency, whichever basis permits it. Reserved capacity does not
+    /// apply to emergencies.
     pub fn in_danger(&self, wish: &Wish) -> bool {
         let emergency = self.policy.map(|(_, policy)| policy.emergency);
         let urgent = wish.triage.is_some_and(|triage| emergency.is_some_and(|e| triage <= e));
@@ -399,8 +403,8 @@ impl<'a> Patient<'a> {
     }
 }
 
-/// The newest of these that covers a wish and lasts through it; else what is wrong with the one
-/// that lasts longest.
+/// Returns the newest scope that covers the action for long enough. Otherwise reports the latest
+/// end among those that are too short.
 fn longest<'a>(scopes: impl Iterator<Item = (u64, &'a Scope)>, wish: &Wish, now: Moment) -> Right {
     let (mut newest, mut ends) = (None, None::<Moment>);
     for (number, scope) in scopes.filter(|(_, s)| s.covers(wish.institution, wish.purpose)) {

@@ -1,20 +1,21 @@
-//! Which live commitments rest on what. Derived from the commitments.
+//! An index from each legal basis to the live commitments that depend on it. Derived from the
+//! commitments.
 
 use crate::collections::persistent_map::PersistentMap;
 use crate::model::{Basis, BasisKind, CommitmentId};
 
-/// Bits of a key that are the commitment's number.
+/// The low bits of a key, which hold the commitment ID.
 const COMMITMENT_BITS: u32 = 64;
-/// More than there are kinds of right.
+/// An upper bound on the number of basis kinds.
 const KINDS: u64 = 8;
 
-/// The live commitments that rest on each right, oldest first. A right and a commitment make one
-/// key and there is nothing beside it, so that a leaf is copied as plain bytes.
+/// The live commitments that depend on each legal basis, oldest first. The key encodes both and
+/// there is no value, so a leaf is copied as plain bytes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Resting(PersistentMap<()>);
 
 impl Resting {
-    /// The live commitments that rest on this, oldest first.
+    /// Returns the live commitments that depend on a basis, oldest first.
     pub fn on(
         &self,
         kind: BasisKind,
@@ -30,24 +31,24 @@ impl Resting {
         self.0.get(key(basis.kind, basis.reference, id)).is_some()
     }
 
-    /// How many live commitments rest on anything.
+    /// Returns the number of live commitments that have a basis.
     pub const fn len(&self) -> u64 {
         self.0.len()
     }
 
-    /// Notes that a live commitment rests on something, as it did not before.
+    /// Adds a dependency, which must not exist yet.
     pub fn insert(&mut self, id: CommitmentId, basis: &Basis) {
         self.0.insert(key(basis.kind, basis.reference, id), ());
     }
 
-    /// Notes that it does no longer.
+    /// Removes a dependency.
     pub fn remove(&mut self, id: CommitmentId, basis: &Basis) {
         self.0.remove(key(basis.kind, basis.reference, id));
     }
 }
 
-/// The key of a right and a commitment. The right's number is spread, so that neighbours part at
-/// the first digit: a persistent map is balanced by keys that look random.
+/// Returns the key for a basis and a commitment. The basis ID is scrambled so that consecutive IDs
+/// differ in the first digit, because the map is balanced only for random-looking keys.
 const fn key(kind: BasisKind, reference: u64, id: CommitmentId) -> u128 {
     let right = reference.wrapping_mul(KINDS).wrapping_add(kind as u64);
     let spread = right.wrapping_mul(0x9e37_79b9_7f4a_7c15).reverse_bits();

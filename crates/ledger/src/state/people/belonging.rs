@@ -1,11 +1,11 @@
-//! What somebody is to whom they ask about: the person, who serves them, or nobody to them.
+//! The caller's relationship to the patient: self, care provider, or none.
 
 use crate::model::{CommitmentId, Feature, PersonId, Role};
 use crate::refusal::Refusal;
 use crate::state::Step;
 
 impl Step<'_> {
-    /// Whether somebody asks in this person's name.
+    /// Whether the command is made on this person's behalf.
     pub fn asks_for(&self, person: Option<PersonId>) -> bool {
         self.presence.person.0.zip(person).is_some_and(|(named, person)| {
             let now = |id| self.state.people.person(id).map_or(id, |(now, _)| now);
@@ -13,14 +13,15 @@ impl Step<'_> {
         })
     }
 
-    /// Whether a citizen asks about what is their own, whoever arranged it for them.
+    /// Whether the caller is a citizen acting for this person, regardless of who created the
+    /// record.
     pub fn is_their_own(&self, person: Option<PersonId>) -> bool {
         let citizen = self.author.is_some_and(|author| author.role == Role::Citizen);
         citizen && self.asks_for(person)
     }
 
-    /// Whether the person is with a desk of an institution that covers them: shifts change, and
-    /// people bring to a counter what they booked elsewhere.
+    /// Whether the person is present at a desk of an institution that covers them. Any such desk
+    /// may act, because shifts change and patients bring bookings made elsewhere.
     pub fn is_at_own_desk(&self, person: Option<PersonId>) -> bool {
         let covers = || {
             let office = self.state.facilities.get(self.presence.facility.0?.0.into())?;
@@ -33,16 +34,16 @@ impl Step<'_> {
             && covers().is_some()
     }
 
-    /// Refuses whoever names one person and asks about another: a mistyped number would put one's
-    /// papers with the other's.
+    /// Rejects a command made on behalf of one person about another's record, so that a mistyped ID
+    /// cannot mix up two patients.
     pub fn judge_named(&self, person: Option<PersonId>) -> Result<(), Refusal> {
         let other = self.presence.person.0.is_some() && person.is_some() && !self.asks_for(person);
         if other { Err(Refusal::OtherPerson) } else { Ok(()) }
     }
 
-    /// Whether who asks can bring this person's word about what is asked for by a bare number.
-    /// Anybody can guess one, so they name the person, took one of the places that it is about, or
-    /// answer for the register.
+    /// Checks that the caller may relay this person's decision about a record identified only by
+    /// its ID. IDs are guessable, so the caller must name the person, own one of the affected
+    /// commitments, or be an operator.
     pub fn judge_word(
         &self,
         person: Option<PersonId>,

@@ -1,4 +1,4 @@
-//! Whose tokens were ended, and when.
+//! Token revocations by caller.
 
 use crate::bound::Bound;
 use crate::digest::{Digest, stamp};
@@ -7,31 +7,31 @@ use crate::model::{Author, Moment};
 use crate::refusal::Refusal;
 use imbl::{OrdMap, OrdSet};
 
-/// How many that are over each new one clears away: more than come, so that it stays small.
+/// Expired revocations evicted per insertion. It exceeds one, so that the table stays small.
 const CLEARED: usize = 2;
 
-/// The authors whose tokens were ended while such tokens may still be about.
+/// The callers whose tokens were revoked, retained while such tokens may still be unexpired.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Logins {
     ended: OrdMap<Author, Moment>,
-    /// The same, oldest first. Derived.
+    /// The same entries, oldest first. Derived.
     order: OrdSet<(Moment, Author)>,
-    /// The sum of the records' stamps. Derived.
+    /// The sum of the record hashes. Derived.
     digest: Digest,
 }
 
 impl Logins {
-    /// Tokens that this author was given before this moment are worth nothing.
+    /// Returns the time before which all tokens issued to `author` are revoked.
     pub fn ended(&self, author: Author) -> Option<Moment> {
         self.ended.get(&author).copied()
     }
 
-    /// All of them, by author.
+    /// Iterates over all revocations, by caller.
     pub fn iter(&self) -> impl Iterator<Item = (Author, Moment)> {
         self.ended.iter().map(|(author, moment)| (*author, *moment))
     }
 
-    /// Ends an author's tokens at this moment.
+    /// Revokes all tokens issued to `author` before `now`.
     pub fn end(&mut self, author: Author, now: Moment) -> Result<(), Refusal> {
         let over = |at: Moment| now.seconds_since(at) >= LOGIN_SECONDS;
         let full = self.ended.len() >= LOGINS_ENDED_MAX && !self.ended.contains_key(&author);
@@ -49,7 +49,7 @@ impl Logins {
         Ok(())
     }
 
-    /// Enters an author's record in place of the one there was.
+    /// Inserts or replaces a caller's revocation.
     pub fn insert(&mut self, author: Author, at: Moment) {
         self.remove(author);
         self.ended.insert(author, at);
@@ -72,7 +72,7 @@ impl Logins {
         self.iter().fold(Digest::default(), |sum, one| sum.plus(stamp(0, &one)))
     }
 
-    /// Whether each record is where the oldest are looked for, and nothing else is.
+    /// Whether the eviction order contains exactly the stored revocations.
     pub fn is_filed(&self) -> bool {
         self.ended.len() == self.order.len()
             && self.iter().all(|(author, at)| self.order.contains(&(at, author)))

@@ -1,4 +1,4 @@
-//! The register of people: what leads to whom, and who answers for them.
+//! The register of people: their identifier tokens, affiliations and credentials.
 
 pub(crate) mod belonging;
 pub(crate) mod logins;
@@ -15,42 +15,42 @@ use crate::refusal::Refusal;
 use core::num::NonZeroU128;
 use imbl::{OrdMap, OrdSet};
 
-/// Everybody the ledger knows, and what institutions say of them.
+/// All person records and their indexes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct People {
     records: PersistentMap<Person>,
-    /// For every link, the first halves of its token and of its person's number: a step from one
-    /// to the other that is confirmed by the person's own record. Derived.
+    /// One key per identifier token: the first half of the token, then the first half of the
+    /// person's ID. A match must be verified against the person's record. Derived.
     index: PersistentMap<()>,
-    /// Each representative with whom they act for. Derived.
+    /// Pairs of (representative, represented person). Derived.
     pub(super) representing: OrdSet<(PersonId, PersonId)>,
-    /// Where each institution's feed stands.
+    /// The position of each institution's affiliation feed.
     pub feeds: OrdMap<InstitutionCode, Feed>,
-    /// Credentials that are void before their time: what a revocation list tells, by the day from
-    /// which it need not.
+    /// The revocation list: credentials invalidated early, sorted by the day on which they expire
+    /// anyway.
     voided: OrdSet<(Day, PersonId, u16)>,
     voided_digest: Digest,
 }
 
-/// Where an institution's feed of affiliations stands.
+/// The position of an institution's affiliation feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
 pub struct Feed {
-    /// The number of the last command that was taken.
+    /// The sequence number of the last applied batch.
     pub sequence: u64,
-    /// When it was.
+    /// The time at which that batch was applied.
     pub heard: Moment,
-    /// Lines that changed something, since the beginning.
+    /// The total number of lines that changed something.
     pub changed: u64,
 }
 
 impl People {
-    /// Somebody, and what they were found to be the same as.
+    /// Returns a person's current ID, following merges, and their record.
     pub fn person(&self, id: PersonId) -> Result<(PersonId, &Person), Refusal> {
         let mut id = id;
         loop {
             let person = self.records.get(id.key()).ok_or(Refusal::UnknownPerson)?;
             match person.merged_into() {
-                // One step: a merge lets everybody who led to the one lead to the other.
+                // At most one hop, because a merge also redirects the duplicate's own duplicates.
                 Some(into) => id = into,
                 None if person.standing == Standing::Erased => return Err(Refusal::PersonErased),
                 None => return Ok((id, person)),
@@ -58,19 +58,18 @@ impl People {
         }
     }
 
-    /// The record under this very number.
+    /// Returns the record stored under this ID, without following merges.
     pub fn record(&self, id: PersonId) -> Option<&Person> {
         self.records.get(id.key())
     }
 
-    /// The numbers under which places were taken for somebody: their own, and those of whoever was
-    /// found to be the same.
+    /// Returns a person's ID and the IDs of the duplicates merged into them.
     pub fn numbers_of(&self, id: PersonId) -> impl Iterator<Item = PersonId> + use<'_> {
         let merged = self.record(id).map_or(&[][..], |record| record.merged_from());
         core::iter::once(id).chain(merged.iter().copied())
     }
 
-    /// All records from this number on.
+    /// Iterates over records starting at `key`.
     pub fn iter_from(&self, key: u128) -> impl Iterator<Item = (PersonId, &Person)> {
         let records = self.records.iter_from(key);
         records.filter_map(|(key, person)| Some((PersonId(NonZeroU128::new(key)?), person)))
@@ -80,7 +79,7 @@ impl People {
         self.records.len()
     }
 
-    /// To whom a link leads.
+    /// Returns the person that an identifier token belongs to.
     pub fn find(&self, link: &Link) -> Option<PersonId> {
         let (first, half) = (half(&link.token), u128::from(u64::MAX));
         let index = self.index.iter_from(first).take_while(|(key, ())| key & !half == first);
@@ -97,7 +96,7 @@ impl People {
         None
     }
 
-    /// Whether there is room for one more person.
+    /// Checks that the limit on people allows one more.
     pub const fn room(&self) -> Result<(), Refusal> {
         if self.records.len() >= PEOPLE_MAX {
             return Err(Refusal::CatalogueFull { bound: Bound::People });
@@ -105,7 +104,7 @@ impl People {
         Ok(())
     }
 
-    /// Enters a person under a number that is free.
+    /// Inserts a person under an unused ID.
     pub fn insert(&mut self, id: PersonId, person: Person) {
         for link in person.links() {
             self.lead(step_of(link, id));
@@ -114,27 +113,26 @@ impl People {
         self.records.insert(id.key(), person);
     }
 
-    /// Changes everything but what leads to a person.
+    /// Updates a person's record. The closure must not change their identifier tokens.
     pub fn update<R>(&mut self, id: PersonId, change: impl FnOnce(&mut Person) -> R) -> Option<R> {
         self.records.update(id.key(), change)
     }
 
-    /// One more way to a person; it must lead to nobody yet.
+    /// Adds an identifier token to a person. It must not belong to anyone yet.
     pub fn link(&mut self, id: PersonId, link: Link) {
         let added = self.records.update(id.key(), |person| person.add_link(link));
         assert!(added.is_some(), "a link leads to a person who is registered");
         self.lead(step_of(&link, id));
     }
 
-    /// One step of the index. Numbers and tokens come from outside: where several of them begin
-    /// alike, one step serves all.
+    /// Adds an index key. IDs and tokens are external input, so several tokens may share a key.
     fn lead(&mut self, step: u128) {
         if self.index.get(step).is_none() {
             self.index.insert(step, ());
         }
     }
 
-    /// Whether a step of the index leads to anybody.
+    /// Whether any identifier token still uses this index key.
     fn leads(&self, step: u128) -> bool {
         let first = step << 64;
         let people = self.records.iter_from(first).take_while(|(key, _)| key >> 64 == first >> 64);
@@ -143,7 +141,7 @@ impl People {
             .any(|link| half(&link.token) >> 64 == step >> 64)
     }
 
-    /// Whether a person has room for so many more links.
+    /// Checks that a person can have `more` additional identifier tokens.
     pub fn room_for_links(person: &Person, more: usize) -> Result<(), Refusal> {
         if person.links().count() + more > LINKS_PER_PERSON_MAX {
             return Err(Refusal::OutOfBounds { bound: Bound::Links });
@@ -151,7 +149,7 @@ impl People {
         Ok(())
     }
 
-    /// Takes away all that leads to a person, and gives it back.
+    /// Removes and returns all of a person's identifier tokens.
     pub fn unlink(&mut self, id: PersonId) -> alloc::vec::Vec<Link> {
         let links = self.records.update(id.key(), |person| {
             let links: alloc::vec::Vec<Link> = person.links().copied().collect();
@@ -168,7 +166,7 @@ impl People {
         links
     }
 
-    /// Takes one way to a person away; says whether there was one.
+    /// Removes one identifier token from a person. Returns whether they had it.
     pub fn unlink_one(&mut self, id: PersonId, link: &Link) -> bool {
         let leads = self.record(id).is_some_and(|person| person.links().any(|one| one == link));
         if leads {
@@ -178,19 +176,19 @@ impl People {
         leads
     }
 
-    /// Takes a step out of the index, unless another link needs it.
+    /// Removes an index key, unless another token still uses it.
     fn mislead(&mut self, step: u128) {
         if !self.leads(step) {
             self.index.remove(step);
         }
     }
 
-    /// Credentials that are void before their time, by the day from which they would be anyway.
+    /// Returns the credentials that were invalidated early, sorted by expiry day.
     pub fn voided(&self) -> impl Iterator<Item = (Day, PersonId, u16)> {
         self.voided.iter().copied()
     }
 
-    /// A credential that is void before its time is listed until it would have run out.
+    /// Adds a credential to the revocation list until its expiry day.
     pub fn void(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
         if self.voided.insert(entry).is_none() {
@@ -198,7 +196,7 @@ impl People {
         }
     }
 
-    /// A credential that was void for a while is good again.
+    /// Removes a credential from the revocation list.
     pub fn unvoid(&mut self, id: PersonId, generation: u16, until: Day) {
         let entry = (until, id, generation);
         if self.voided.remove(&entry).is_some() {
@@ -206,7 +204,7 @@ impl People {
         }
     }
 
-    /// Takes those off the list that have run out, a few at a time.
+    /// Evicts a few expired credentials from the revocation list.
     pub fn forget_voided(&mut self, today: Day) {
         for _ in 0..4 {
             match self.voided.get_min().copied() {
@@ -233,7 +231,7 @@ impl People {
         feeds.chain([stamp(2, &voided)]).fold(records, Digest::plus)
     }
 
-    /// Whether the index says what the records say.
+    /// Whether the index matches the records.
     pub fn is_sound(&self) -> bool {
         let mut steps = 0;
         let known = self.records.iter_from(0).all(|(key, person)| {
@@ -244,14 +242,14 @@ impl People {
                 })
             })
         });
-        // Several links may begin alike: then one step serves them all.
+        // Tokens with the same prefix share one index key.
         known && self.index.len() <= steps
     }
 }
 
-/// What is said of a credential.
+/// Credential checks.
 impl Person {
-    /// Whether a credential of this generation is good on a day.
+    /// Whether the credential of this generation is valid on `day`.
     #[must_use]
     pub fn credential_holds(&self, generation: u16, day: Day) -> bool {
         self.credential.is_some_and(|held| {
@@ -262,12 +260,12 @@ impl Person {
     }
 }
 
-/// The first half of a token, as the first key that begins with it.
+/// Returns the smallest index key that starts with the first half of `token`.
 const fn half(token: &[u8; 16]) -> u128 {
     u128::from_be_bytes(*token) & !(u64::MAX as u128)
 }
 
-/// The step from a link to its person.
+/// Returns the index key for a token and its person.
 const fn step_of(link: &Link, person: PersonId) -> u128 {
     half(&link.token) | (person.key() >> 64)
 }

@@ -1,5 +1,5 @@
-//! Who acts for whom. It is kept with the represented person, under the numbers of the day on which
-//! it was recorded, and read through merges.
+//! Representations. Each is stored in the represented person's record with the IDs in use at the
+//! time, and resolved through merges when read.
 
 use crate::model::{Day, PersonId, Representation};
 use crate::state::People;
@@ -7,17 +7,18 @@ use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
 impl People {
-    /// Who acts for somebody on a day.
+    /// Returns a person's representatives on `day`.
     pub fn representatives(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
         self.recorded_for(id).filter_map(move |one| self.in_force(one, day))
     }
 
-    /// For whom somebody acts on a day.
+    /// Returns the people that a person represents on `day`.
     pub fn represented(&self, id: PersonId, day: Day) -> impl Iterator<Item = Representation> {
         self.recorded_of(id).filter_map(move |one| self.in_force(one, day))
     }
 
-    /// By what one acts for the other on a day. A merge may leave two: the one that allows more.
+    /// Returns the representation between two people on `day`. If a merge left two, returns the
+    /// broader one.
     pub fn representation(
         &self,
         person: PersonId,
@@ -30,7 +31,7 @@ impl People {
         theirs.min_by_key(|one| (one.kind as u8, core::cmp::Reverse(one.until)))
     }
 
-    /// Records one; none of the same two may be there.
+    /// Adds a representation. None may exist yet for the same pair.
     pub fn represent(&mut self, new: Representation) {
         self.representing.insert((new.representative, new.person));
         self.update(new.person, |person| {
@@ -38,7 +39,8 @@ impl People {
         });
     }
 
-    /// Of those that name somebody on either side, keeps what is in force and wanted.
+    /// Among the representations that involve a person in either role, retains those that are in
+    /// force and match `keep`.
     pub fn retain_representations(
         &mut self,
         id: PersonId,
@@ -73,7 +75,8 @@ impl People {
         })
     }
 
-    /// The same under today's numbers, unless it has run out or one of the two has died.
+    /// Returns the representation with current IDs, or `None` if it has expired or either person
+    /// has died.
     fn in_force(&self, recorded: &Representation, day: Day) -> Option<Representation> {
         let living = |id| self.person(id).ok().filter(|(_, one)| !one.has_died()).map(|(id, _)| id);
         let (person, representative) = (living(recorded.person)?, living(recorded.representative)?);

@@ -1,5 +1,4 @@
-//! Whose a place is while its ward thinks an invitation over: who comes after gets what is left
-//! beside it.
+//! Reserves capacity for pending invitations. Lower-priority requests get only the remainder.
 
 use crate::model::{
     Feature, Moment, Offer, OfferKind, PersonId, Place, Referral, ReferralId, Role, Turn,
@@ -7,20 +6,20 @@ use crate::model::{
 use crate::refusal::Refusal;
 use crate::state::{State, Step};
 
-/// Somebody who wants a place, by whose turn it is.
+/// A request for a place, with its queue priority.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Comer {
-    /// For whom.
+    /// The patient, if known.
     pub person: Option<PersonId>,
-    /// Their turn.
+    /// The request's queue priority.
     pub turn: Turn,
-    /// The referral that looks for it, if one does.
+    /// The referral that makes the request, if any.
     pub referral: Option<ReferralId>,
 }
 
 impl State {
-    /// Refuses a place of which no more is left, beside `taken` that the same command takes, than
-    /// those were invited to who go before.
+    /// Rejects a place if its free capacity is needed for higher-priority invitations and the
+    /// `taken` places of the current command.
     pub fn beyond_invited(
         &self,
         place: Place,
@@ -42,8 +41,8 @@ impl State {
         if invited == 0 || free() > taken + invited { Ok(()) } else { Err(Refusal::Taken) }
     }
 
-    /// How many others have an open invitation to a place and go before. None for who was invited
-    /// there too: among these its ward decides.
+    /// Counts the open invitations to a place that have higher priority. Returns zero if the
+    /// requester is invited too, because the ward then chooses among them.
     fn invited_before(&self, place: Place, now: Moment, comer: &Comer) -> usize {
         if !self.level.supports(Feature::PlaceProtection) || self.referrals.asked.is_empty() {
             return 0;
@@ -68,8 +67,9 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Who wants a place for a referral, or `otherwise` by a turn of their own. None for a facility
-    /// that takes one itself: it knows whom it was asked for.
+    /// Returns the requester, with the referral's priority or else `otherwise`. Returns `None` for
+    /// a facility or operator acting without a referral, since a facility knows its own
+    /// invitations.
     pub fn comer(
         &self,
         referral: Option<ReferralId>,

@@ -1,4 +1,4 @@
-//! Referrals, and where each is looked for.
+//! The table of referrals and its indexes.
 
 pub(crate) mod invited;
 pub(crate) mod offers;
@@ -18,27 +18,27 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use imbl::OrdSet;
 
-/// All referrals, and the orders in which they are read. Everything but the records is derived.
+/// All referrals and their indexes, which are derived from the records.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Referrals {
     pub records: PersistentArray<Referral, 1>,
     pub next: u64,
-    /// Numbers that were lost with a former incarnation. Derived.
+    /// The ID ranges lost in restorations. Derived.
     pub lost: Vec<Range<u64>>,
-    /// Those that search, by what they compete for, and whose turn it is.
+    /// Searching referrals, by service class and priority.
     pub queue: OrdSet<(ServiceClass, Turn, ReferralId)>,
-    /// Open ones by person.
+    /// Open referrals by person.
     pub people: OrdSet<(PersonId, ReferralId)>,
-    /// Open ones by stage, and since when they are there.
+    /// Open referrals by stage and the time at which they entered it.
     pub stages: OrdSet<(u8, Moment, ReferralId)>,
-    /// Open ones whose clock ran out, by how much they press, and by when it did.
+    /// Escalated referrals, by urgency and escalation time.
     pub worklist: OrdSet<(Triage, Moment, ReferralId)>,
     /// Services with open offers.
     pub asked: OrdSet<(ServiceId, ReferralId)>,
 }
 
 impl Referrals {
-    /// A referral that is remembered.
+    /// Returns an open or recently closed referral.
     pub fn known(&self, id: ReferralId) -> Result<&Referral, Refusal> {
         match self.records.get(id.0) {
             Some(referral) => Ok(referral),
@@ -50,7 +50,7 @@ impl Referrals {
         }
     }
 
-    /// A referral that is not over.
+    /// Returns an open referral.
     pub fn open(&self, id: ReferralId) -> Result<&Referral, Refusal> {
         let referral = self.known(id)?;
         match referral.stage {
@@ -66,20 +66,20 @@ impl Referrals {
         same.filter_map(|(_, id)| Some((*id, self.records.get(id.0)?)))
     }
 
-    /// Enters a referral where it is looked for.
+    /// Inserts and indexes a referral.
     pub fn insert(&mut self, id: ReferralId, referral: Referral) {
         self.file(id, &referral, true);
         self.records.insert(id.0, referral);
     }
 
-    /// Takes a referral away.
+    /// Removes a referral and its index entries.
     fn remove(&mut self, id: ReferralId) {
         if let Some(referral) = self.records.remove(id.0) {
             self.file(id, &referral, false);
         }
     }
 
-    /// Files a referral where it is looked for, or takes it out of there.
+    /// Adds a referral to the indexes or, if `filed` is false, removes it.
     fn file(&mut self, id: ReferralId, referral: &Referral, filed: bool) {
         if !referral.stage.is_open() {
             return;
@@ -99,7 +99,7 @@ impl Referrals {
         }
     }
 
-    /// Whether the orders say what the records say.
+    /// Whether the indexes match the records.
     pub fn is_sound(&self) -> bool {
         let mut fresh = Self::default();
         for (number, referral) in self.records.iter_from(0) {
@@ -122,13 +122,13 @@ fn put<K: Ord + Clone>(order: &mut OrdSet<K>, key: K, filed: bool) {
 }
 
 impl State {
-    /// The times of the policy in force, or the usual ones.
+    /// Returns the current policy's time limits, or the defaults.
     pub fn referral_times(&self) -> Arc<ReferralTimes> {
         let policy = self.permissions.policy();
         policy.map_or_else(|| Arc::new(ReferralTimes::usual()), |(_, one)| one.referral.clone())
     }
 
-    /// The times that hold for a referral from this origin.
+    /// Returns the time limits for a referral from this origin.
     pub fn clocks(&self, origin: Option<FacilityId>) -> Clocks {
         let times = self.referral_times();
         let origin = origin.and_then(|id| self.facilities.get(u64::from(id.0)));
@@ -140,13 +140,13 @@ impl State {
         }
     }
 
-    /// Enters a new referral, or one of a checkpoint; its clock is set.
+    /// Inserts a new or restored referral and starts its timer.
     pub fn enter_referral(&mut self, id: ReferralId, referral: Referral) {
         self.deadlines.insert((referral.deadline, Due::Referral(id)));
         self.referrals.insert(id, referral);
     }
 
-    /// Changes a referral, files it anew and sets its clock.
+    /// Changes a referral, then updates its indexes and timer.
     pub fn change_referral<R>(
         &mut self,
         id: ReferralId,
@@ -169,7 +169,7 @@ impl State {
         result
     }
 
-    /// Everything about one person is about another from now on.
+    /// Reassigns one person's open referrals to another.
     pub fn hand_referrals_over(&mut self, from: PersonId, into: PersonId) {
         let open: Vec<_> = self.referrals.of(from).map(|(id, _)| id).collect();
         for id in open {
@@ -179,7 +179,7 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Records a step of a referral, at the facility it concerns; else at its origin.
+    /// Emits a referral event for the facility `at`, or else for the referral's origin.
     pub fn referred(&mut self, id: ReferralId, at: Option<FacilityId>, step: Referred) {
         let known = self.state.referrals.records.get(id.0);
         let (person, origin) = known.map_or((None, None), |known| (known.person, known.origin));
@@ -191,7 +191,7 @@ impl Step<'_> {
         self.state.services.get(u64::from(id.0)).map(|service| service.facility)
     }
 
-    /// Lets a commitment name the referral that lives from it, or none.
+    /// Sets or clears a commitment's link to its referral.
     pub fn attach(&mut self, commitment: CommitmentId, referral: Option<ReferralId>) {
         self.state.commitments.update(commitment.0, |commitment| {
             if commitment.referral() != referral {
@@ -200,7 +200,7 @@ impl Step<'_> {
         });
     }
 
-    /// Forgets a referral that has been over for long enough.
+    /// Evicts a closed referral.
     pub fn forget_referral(&mut self, id: ReferralId) {
         if let Some(referral) = self.state.referrals.records.get(id.0) {
             self.state.deadlines.remove(&(referral.deadline, Due::Referral(id)));

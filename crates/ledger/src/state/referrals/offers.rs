@@ -1,4 +1,4 @@
-//! What becomes of offers, and of the word of those who were asked.
+//! Ending offers, and tracking the reliability of the services that received them.
 
 use crate::events::referral::Referred;
 use crate::limits::PASSED_MAX;
@@ -10,8 +10,8 @@ use crate::state::Step;
 use alloc::vec::Vec;
 
 impl Referral {
-    /// An offer has this answer from now on. Without an open one it is searched again, within the
-    /// same time.
+    /// Sets an offer's outcome. If no open offer remains, the search resumes without resetting its
+    /// timer.
     pub(crate) fn answered(&mut self, number: u32, answer: OfferAnswer) {
         if let Some(offer) = self.offers.iter_mut().find(|offer| offer.number == number) {
             offer.answer = answer;
@@ -23,7 +23,7 @@ impl Referral {
         }
     }
 
-    /// A service is not offered again in this search.
+    /// Excludes a service from further offers in this search.
     pub(crate) fn pass(&mut self, service: ServiceId) {
         if !self.passed.contains(&service) {
             if self.passed.len() >= PASSED_MAX {
@@ -35,23 +35,25 @@ impl Referral {
 }
 
 impl Step<'_> {
-    /// Nobody answered an offer in time. Whose place was kept, its hold ends with it.
+    /// Handles an offer's timeout. A held place is released with it.
     pub fn offer_due(&mut self, id: ReferralId, offer: &Offer) {
         match offer.kind {
             OfferKind::Held(hold) => self.end(hold, Ending::Expired),
-            // Who said yes and got no patient may be asked again at once.
+            // A service that accepted but got no patient may be invited again immediately.
             _ if offer.answer == OfferAnswer::Agreed => {
                 self.over(id, offer, OfferAnswer::Ended, false);
             }
             OfferKind::Invited | OfferKind::Notified(_) => {
-                // It is not kept, so what the place says now is what its silence contradicts.
+                // The place was not held, so the missing answer is compared with its current
+                // availability.
                 let free = self.state.room(offer.place, self.moment, 0, false).is_ok();
                 self.silent(id, offer, free);
             }
         }
     }
 
-    /// A facility says yes to what it cannot have now: it was not silent, and may say it again.
+    /// Records that a facility accepted an offer that cannot be booked now. It does not count as
+    /// unanswered, and the facility may accept again.
     pub fn agrees(&mut self, id: ReferralId, number: u32) {
         if !self.state.level.supports(Feature::PlaceProtection) {
             return;
@@ -64,8 +66,8 @@ impl Step<'_> {
         });
     }
 
-    /// An open offer is void: nothing can come of it now, and nobody is to blame. Others are asked
-    /// before it is made again.
+    /// Ends an open offer that can no longer succeed, without penalising the service. Other
+    /// services are tried before this one again.
     pub fn offer_void(&mut self, id: ReferralId, number: u32) {
         let referral = self.state.referrals.records.get(id.0);
         if let Some(offer) = referral.and_then(|referral| referral.offer(number)).copied() {
@@ -79,7 +81,7 @@ impl Step<'_> {
         self.state.change_referral(id, |referral| referral.pass(offer.service));
     }
 
-    /// An offer is over, otherwise than by a facility's refusal.
+    /// Ends an offer for any reason other than the facility declining it.
     pub fn over(&mut self, id: ReferralId, offer: &Offer, answer: OfferAnswer, broken: bool) {
         let (number, service) = (offer.number, offer.service);
         self.state.change_referral(id, |referral| referral.answered(number, answer));
@@ -91,7 +93,7 @@ impl Step<'_> {
         self.referred(id, facility, ended);
     }
 
-    /// A service refuses an offer. Its place is given back.
+    /// Declines an offer and releases its place.
     pub fn refuse(&mut self, id: ReferralId, offer: &Offer, reason: RefusalReason) {
         let free = match offer.kind {
             OfferKind::Held(_) | OfferKind::Notified(_) => true,
@@ -112,13 +114,13 @@ impl Step<'_> {
         }
     }
 
-    /// A service did other than it had said.
+    /// Increments a service's unreliability count.
     pub fn break_word(&mut self, service: ServiceId) {
         let now = self.moment;
         self.state.services.update(u64::from(service.0), |service| service.trust.break_at(now));
     }
 
-    /// Ends all open offers but one, which took the place.
+    /// Ends all open offers other than `except`.
     pub fn end_others(&mut self, id: ReferralId, except: Option<u32>, answer: OfferAnswer) {
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         let others = referral.open_offers().filter(|offer| Some(offer.number) != except);

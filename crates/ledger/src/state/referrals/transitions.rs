@@ -1,4 +1,4 @@
-//! What happens to a referral because something else did: time passed, or its place was lost.
+//! Referral transitions caused by timeouts and by changes to the referral's commitment.
 
 use crate::events::referral::Referred;
 use crate::limits::ARRIVAL_MARGIN_SECONDS;
@@ -10,12 +10,12 @@ use crate::state::Step;
 use alloc::vec::Vec;
 
 impl Referral {
-    /// The offer that gave it its place.
+    /// Returns the accepted offer.
     pub(crate) fn accepted_offer(&mut self) -> Option<&mut Offer> {
         self.offers.iter_mut().find(|offer| offer.answer == OfferAnswer::Accepted)
     }
 
-    /// A search begins again: whatever place there was is gone.
+    /// Restarts the search after the place was lost.
     pub(crate) fn search_again(&mut self, now: Moment) {
         self.stage = Stage::Searching;
         self.since = now;
@@ -26,8 +26,8 @@ impl Referral {
 }
 
 impl Step<'_> {
-    /// A referral's clock ran out. This is the last column of the table in
-    /// [`crate::words::Referral`]'s file.
+    /// Handles a referral's timer. It implements the last column of the table in
+    /// [`crate::words::Referral`]'s module.
     pub fn referral_due(&mut self, id: ReferralId) {
         let Some(referral) = self.state.referrals.records.get(id.0) else {
             unreachable!("a deadline belongs to a referral that is remembered")
@@ -40,7 +40,7 @@ impl Step<'_> {
             (Stage::Offered, _) if !due.is_empty() => {
                 due.into_iter().for_each(|offer| self.offer_due(id, &offer));
             }
-            // Somebody is there: whoever must act is reminded until they do.
+            // An arrived patient's referral never expires; its owner is reminded until they act.
             (Stage::Arrived | Stage::Admitted, _) | (_, None) => self.escalate(id),
             (Stage::ReturnOwed | Stage::Returned, Some(_)) => {
                 self.close_referral(id, CloseReason::Unreturned);
@@ -58,7 +58,7 @@ impl Step<'_> {
         self.referred(id, None, Referred::Escalated { stage });
     }
 
-    /// Until when a booking's patient should be there.
+    /// Returns the time by which a booking's patient should arrive.
     pub fn expected(&self, booking: &Commitment) -> Moment {
         match booking.place {
             Place::Bed(_) => booking.deadline,
@@ -68,13 +68,13 @@ impl Step<'_> {
         }
     }
 
-    /// The commitment of a referral ended: [`Step::end`] says so of every one that names a
-    /// referral. `was` is how it stood before.
+    /// Updates a referral whose commitment ended. [`Step::end`] calls this for every commitment
+    /// that has a referral. `was` is the commitment before it ended.
     pub fn place_ended(&mut self, commitment: CommitmentId, was: &Commitment) {
         let Some(id) = was.referral() else { return };
         let Some(referral) = self.state.referrals.records.get(id.0) else { return };
         if referral.commitment != Some(commitment) {
-            // Whoever ended it had let go of it before.
+            // The referral was detached before the commitment ended.
             return;
         }
         let Some(Status::Ended(ending)) =
@@ -83,8 +83,7 @@ impl Step<'_> {
             unreachable!("what ended has an ending")
         };
         let held = referral.offer_of(commitment).copied();
-        // While a bed still waits for its patient nobody can say that they did not come: it is
-        // taken back.
+        // A no-show reported before the arrival deadline counts as the ward taking the bed back.
         let absent =
             ending == Ending::NoShow && (was.overdue || matches!(was.place, Place::Slot(_)));
         match (referral.stage, ending) {
@@ -96,15 +95,16 @@ impl Step<'_> {
                 self.close_referral(id, CloseReason::Unreturned);
             }
             (Stage::Returned, _) => self.owe_return(id),
-            // Whoever did not come is not sent for again: who needs a place still asks for one.
+            // A no-show is not searched for again. If a place is still needed, a new referral is
+            // requested.
             _ if absent => self.close_referral(id, CloseReason::NoShow),
             (_, Ending::Unreported) => self.unreported(id, commitment),
             _ => self.reopen(id, commitment, was, ending),
         }
     }
 
-    /// Where the facility was silent, it did not keep its word; where somebody else gave the hold
-    /// up, or the person's permission was what it waited for, it did nothing wrong.
+    /// Ends the offer whose hold ended. The facility is penalised only if it did not answer, not if
+    /// the hold was released or was waiting for consent.
     fn hold_ended(&mut self, id: ReferralId, offer: &Offer, was: &Commitment, ending: Ending) {
         match given_up(was, ending) {
             OfferAnswer::Ended
@@ -116,10 +116,10 @@ impl Step<'_> {
         }
     }
 
-    /// A booking ended before its patient was there: back to searching. Where it was cancelled, or
-    /// its patient called absent while it waited for them, nobody is asked again in this search,
-    /// whoever did it; nor where they gave up what needed no right but their institution's answer,
-    /// for it would be found again at once. A facility that takes back room it had breaks its word.
+    /// Resumes the search after a booking ended before the patient arrived. The service is skipped
+    /// if the booking was cancelled or marked as a no-show, or if the patient withdrew a booking
+    /// that needed no legal basis, since it would be found again immediately. A facility that
+    /// cancels a booking within its capacity is penalised.
     fn reopen(
         &mut self,
         id: ReferralId,
@@ -146,7 +146,7 @@ impl Step<'_> {
         self.referred(id, None, Referred::Reopened { commitment, ending });
     }
 
-    /// The patient left: with an origin elsewhere, they are to be returned there.
+    /// Handles a discharge. A patient referred from another facility must be referred back.
     fn discharged(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.came_from_elsewhere(id, booking) {
             self.owe_return(id);
@@ -155,8 +155,8 @@ impl Step<'_> {
         }
     }
 
-    /// Nobody said whether the patient of a visit came. Most did: so a return is owed, and it stays
-    /// on the worklist, where it has been since the visit. Nothing more is searched for.
+    /// Handles a visit whose outcome was never reported. Most patients attend, so the return is
+    /// owed and the referral stays on the worklist. The search does not resume.
     fn unreported(&mut self, id: ReferralId, booking: CommitmentId) {
         if self.came_from_elsewhere(id, booking) {
             self.owe_return(id);
@@ -166,7 +166,7 @@ impl Step<'_> {
         }
     }
 
-    /// Whether a booking is elsewhere than at the facility that referred its patient, if one did.
+    /// Whether the referral has an origin that differs from the booking's facility.
     fn came_from_elsewhere(&self, id: ReferralId, booking: CommitmentId) -> bool {
         let origin = self.state.referrals.records.get(id.0).and_then(|known| known.origin);
         let now = |facility| self.state.survivor(facility);
@@ -187,8 +187,8 @@ impl Step<'_> {
         }
     }
 
-    /// Closes a referral: its offers end, its hold is released, its booking cancelled, or a no-show
-    /// where time decided. Who has arrived stays where they are.
+    /// Closes a referral. Its offers end, its hold is released, and its booking is cancelled or,
+    /// after a timeout, marked as a no-show. An arrived patient keeps their place.
     pub fn close_referral(&mut self, id: ReferralId, reason: CloseReason) {
         let now = self.moment;
         let commitment = self.state.change_referral(id, |referral| referral.commitment.take());
@@ -199,7 +199,7 @@ impl Step<'_> {
         });
         self.referred(id, None, Referred::Closed { reason });
         let Some(commitment) = commitment else { return };
-        // What has ended names it on, so that a mistaken end can be corrected.
+        // An ended commitment keeps its link to the referral, so that a mistake can be corrected.
         let ended = self.state.known(commitment).is_ok_and(|known| !known.status.is_live());
         if !ended || !self.state.level.supports(Feature::Corrections) {
             self.attach(commitment, None);
@@ -213,14 +213,14 @@ impl Step<'_> {
         }
     }
 
-    /// The patient of a booking is there.
+    /// Advances a booking's referral when the patient arrives.
     pub fn reached(&mut self, commitment: CommitmentId) {
         let known = self.state.commitments.get(commitment.0);
         let Some(id) = known.and_then(Commitment::referral) else { return };
         let now = self.moment;
         let referral = self.state.referrals.records.get(id.0);
         if referral.is_some_and(|referral| referral.stage == Stage::Returned) {
-            // Whoever is back at the origin is followed no further, whatever is said of the visit.
+            // Arrival at the origin completes the referral, whatever the visit's outcome.
             return self.close_referral(id, CloseReason::Returned);
         }
         let arrived = self.state.change_referral(id, |referral| {
@@ -237,8 +237,8 @@ impl Step<'_> {
         }
     }
 
-    /// A booking is moved: its referral lives from the new one, and the patient is on the way
-    /// again.
+    /// Moves a referral to the booking that replaces its current one. The patient counts as
+    /// travelling again.
     pub fn moved(&mut self, from: CommitmentId, to: CommitmentId) {
         self.keep_modality(from, to);
         let known = self.state.commitments.get(from.0);
@@ -252,7 +252,7 @@ impl Step<'_> {
         let stage = self.state.change_referral(id, |referral| {
             if referral.stage != Stage::Returned {
                 referral.stage = Stage::Accepted;
-                // Whoever has the patient now is who accepted them, and will owe the return.
+                // The new service counts as the accepting one and will owe the return.
                 if let Some(offer) = referral.accepted_offer() {
                     (offer.service, offer.place, offer.basis) = (service, place, basis);
                     offer.kind = offer.kind.kept_by(to);
@@ -268,7 +268,8 @@ impl Step<'_> {
     }
 }
 
-/// What becomes of an offer whose place was given up: whether it was for want of its person's word.
+/// Returns the outcome of an offer whose place was given up: declined if consent was lacking,
+/// otherwise ended.
 fn given_up(was: &Commitment, ending: Ending) -> OfferAnswer {
     match (ending, was.basis().map(|basis| basis.kind)) {
         (Ending::Withdrawn, Some(BasisKind::Consent | BasisKind::ConsentRequest))

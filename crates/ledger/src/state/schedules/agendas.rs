@@ -1,4 +1,4 @@
-//! An agenda's life: it is published, gains and loses rows, and is withdrawn or forgotten.
+//! The lifecycle of an agenda: publishing, resizing, withdrawal and eviction.
 
 use crate::collections::derived::Derived;
 use crate::events::Happening;
@@ -8,7 +8,7 @@ use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 
 impl State {
-    /// Takes an agenda away; nothing may be committed there.
+    /// Removes an agenda, which must have no live commitments.
     pub fn withdraw(&mut self, id: AgendaId) {
         let Some(agenda) = self.agendas.remove(u64::from(id.0)) else { return };
         assert!(agenda.taken.live().is_empty(), "an agenda with live commitments was taken away");
@@ -22,7 +22,7 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Makes an agenda of a shape that was judged, and gives it its number.
+    /// Creates an agenda from a validated shape and returns its ID.
     pub fn publish(
         &mut self,
         (service, facility): (ServiceId, FacilityId),
@@ -59,8 +59,8 @@ impl Step<'_> {
         id
     }
 
-    /// Publishes a weekly agenda again, with more rows or fewer. Says whether it could: one row
-    /// must be left, and nobody may be booked in those that go.
+    /// Changes the number of rows of a weekly agenda. Returns `false` if no row would remain or a
+    /// removed row has commitments.
     pub fn set_rows(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
             let (before, end) = (agenda.slots().end, rows.checked_mul(agenda.shape.columns)?);
@@ -82,8 +82,8 @@ impl Step<'_> {
         true
     }
 
-    /// Slots that are long over end one booking at a time that nobody reported on, and then go.
-    /// Their holds expired long before.
+    /// Handles an agenda's eviction timer. Each call ends one unreported booking or, once there are
+    /// none, evicts the past slots. Their holds expired long before.
     pub(crate) fn agenda_due(&mut self, id: AgendaId) {
         let Some(agenda) = self.state.agendas.get(u64::from(id.0)) else {
             unreachable!("a deadline belongs to an agenda that is there")

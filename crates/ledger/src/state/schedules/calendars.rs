@@ -1,4 +1,4 @@
-//! The calendars that have an address: one at most for each person and each service.
+//! Calendar feeds: at most one per person and one per service.
 
 use crate::digest::{Digest, stamp};
 use crate::model::{Calendar, CalendarOwner, ServiceId};
@@ -8,9 +8,9 @@ use imbl::{OrdMap, OrdSet};
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calendars {
     shared: OrdMap<CalendarOwner, Calendar>,
-    /// The same by the hashes of their secrets. Derived.
+    /// Index by the hash of the secret. Derived.
     hashes: OrdSet<([u8; 32], CalendarOwner)>,
-    /// The sum of the records' stamps. Derived.
+    /// The sum of the record hashes. Derived.
     digest: Digest,
 }
 

@@ -1,5 +1,5 @@
-//! Writing what happens at a service with appointments. Each event says all of its change, so acts
-//! and a restoration from the journal write by the same code.
+//! Applying scheduling events. Each event describes its whole change, so operations and journal
+//! replay share this code.
 
 use crate::model::{Agenda, AgendaId, CommitmentId, FacilityId, Service, ServiceId, SlotList};
 use crate::state::{State, Step};
@@ -8,9 +8,8 @@ use alloc::sync::Arc;
 use core::ops::Range;
 
 impl State {
-    /// A service with appointments that takes part. Refusals, in order:
-    /// [`Refusal::UnknownService`], [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`],
-    /// [`Refusal::WrongKind`].
+    /// Returns an open appointment service. Rejections, in order: [`Refusal::UnknownService`],
+    /// [`Refusal::FacilityClosed`], [`Refusal::ServiceClosed`], [`Refusal::WrongKind`].
     pub fn clinic(&self, id: ServiceId) -> Result<&Service, Refusal> {
         let service = self.open_service(id)?;
         if service.profile.kind.is_bed() { Err(Refusal::WrongKind) } else { Ok(service) }
@@ -18,7 +17,7 @@ impl State {
 }
 
 impl Step<'_> {
-    /// Makes it so, and records it. Says whether what it is about is known.
+    /// Applies and emits a scheduling event. Returns whether its target exists.
     pub fn scheduled(&mut self, what: Scheduled) -> bool {
         let revision = self.revision;
         let facility = match &what {

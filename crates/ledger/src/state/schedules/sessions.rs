@@ -1,4 +1,4 @@
-//! Who books, what is overbooked, and who came.
+//! Quotas, overbooking and attendance of sessions.
 
 use crate::Scheduled;
 use crate::limits::REASON_BYTES_MAX;
@@ -11,14 +11,15 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
-    /// What somebody who works at this facility is to quotas.
+    /// Returns the quota-related properties of a caller who works at `office`.
     pub fn booker(&self, author: Option<Author>, office: Option<FacilityId>) -> Booker {
         let is_public = author.is_none_or(|author| author.role == Role::Citizen);
         let counter = office.filter(|_| !is_public && self.level.supports(Feature::Quotas));
         Booker { is_public, counter, follows: false }
     }
 
-    /// The declared reason of one more commitment here, if it takes an overbooked place.
+    /// Returns the overcapacity reason to record if the next commitment here takes an overbooked
+    /// place.
     pub fn overbooked(&self, place: Place) -> Option<Text<REASON_BYTES_MAX>> {
         let Place::Slot(slot) = place else { return None };
         let agenda = self.agenda_of(slot).ok()?;
@@ -26,7 +27,7 @@ impl State {
         is_full.then(|| Text::new("sobrecupo por inasistencias").unwrap_or_default())
     }
 
-    /// Counts a visit that took place or was missed, or with -1 takes that back.
+    /// Counts a completed or missed visit. With `by` = -1, undoes that.
     pub fn count_visit(&mut self, slot: SlotId, ending: Ending, by: i16) {
         if !self.level.supports(Feature::Quotas)
             || !matches!(ending, Ending::Fulfilled | Ending::NoShow)
@@ -52,14 +53,14 @@ impl State {
 }
 
 impl Step<'_> {
-    /// What whoever asks is to quotas.
+    /// Returns the quota-related properties of the caller.
     pub fn booker(&self) -> Booker {
         self.state.booker(self.author, self.presence.facility.0)
     }
 
-    /// Gives the agendas of a service the sessions at their time, overbooked as far as the no-shows
-    /// until now allow. Where only more days were opened, `rolled` is the first new agenda: older
-    /// ones keep their sessions, and weekly ones gain those of their new rows.
+    /// Assigns sessions to a service's agendas, with the overbooking that its no-show rate allows.
+    /// If only the horizon advanced, `rolled` is the first new agenda: older agendas keep their
+    /// sessions, and weekly ones gain those of their new rows.
     pub fn set_sessions(
         &mut self,
         id: ServiceId,
@@ -96,8 +97,8 @@ impl Step<'_> {
     }
 }
 
-/// The sessions that apply to an agenda, out of each practitioner's. If two overlap, which takes a
-/// change of practitioner within one row, the earlier one applies.
+/// Selects the sessions that apply to an agenda from each practitioner's list. Two can overlap only
+/// if the practitioner changes within a row; the earlier one then applies.
 fn sessions_of(agenda: &Agenda, lanes: &[&[Session]]) -> Vec<Session> {
     let (start, end) = (agenda.shape.start, agenda.shape.end());
     let mut list = Vec::new();
@@ -123,8 +124,9 @@ fn has_slots(agenda: &Agenda, session: &Session) -> bool {
     !agenda.between(session.from, session.until).is_empty()
 }
 
-/// The overbooking that a session of a weekly agenda gets. Another rate has its extra places in
-/// other slots, so where one is taken the session keeps its rate, or has none if that is too high.
+/// Returns the overbooking rate for a session of a weekly agenda. A different rate moves the extra
+/// places to other slots, so a session with an occupied extra place keeps its rate, or gets zero if
+/// that exceeds `wanted`.
 fn rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     let slots = agenda.between(session.from, session.until);
     let taken = agenda.taken.counts_from(slots.start).iter();
@@ -136,7 +138,8 @@ fn rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     had.map(|had| had.overbooking).filter(|had| *had <= wanted).unwrap_or(0)
 }
 
-/// The sessions of a weekly agenda that are over by a moment and before these, and then these.
+/// Returns a weekly agenda's existing sessions that end by `over` and before `next`, followed by
+/// `next`.
 fn continued(agenda: &Agenda, over: Moment, next: Vec<Session>) -> Vec<Session> {
     let over = next.first().map_or(over, |first| first.from.min(over));
     let known = agenda.sessions.0.iter().flat_map(|all| &all.list).flat_map(|one| one.each());

@@ -1,4 +1,4 @@
-//! Finding somebody on a waiting list, and whether they still wait.
+//! Looking up waiting-list entries and checking whether they are still valid.
 
 use crate::model::{
     CommitmentId, Deed, Ending, Feature, Moment, PersonId, Place, Role, Service, ServiceId,
@@ -8,7 +8,7 @@ use crate::state::{State, Step};
 use crate::{Refusal, Scheduled};
 
 impl State {
-    /// Somebody on the list of a service, under this number or else under another of theirs.
+    /// Returns a person's entry on a service's waiting list, under this ID or any other of theirs.
     pub fn waiter<'a>(&self, service: &'a Service, person: PersonId) -> Option<&'a Waiter> {
         let under = |number| service.waiters().iter().find(|one| one.person == number);
         under(person).or_else(|| {
@@ -18,28 +18,28 @@ impl State {
         })
     }
 
-    /// The hold that somebody who waits can take now.
+    /// Returns the hold that a waiting patient can accept now.
     pub fn held_for(&self, waiter: &Waiter, now: Moment) -> Option<CommitmentId> {
         let hold = self.commitments.get(waiter.hold?.0)?;
         waiter.hold.filter(|_| hold.status == Status::Held && hold.deadline > now)
     }
 
-    /// Whether somebody neither took their last offer nor gave it back.
+    /// Whether a waiting patient neither accepted nor released their last offer.
     pub fn was_silent(&self, waiter: &Waiter) -> bool {
         let status = |hold: CommitmentId| self.commitments.get(hold.0).map(|known| known.status);
         waiter.hold.is_some_and(|hold| status(hold) != Some(Status::Ended(Ending::Released)))
     }
 
-    /// Nobody waits for what they could not be given.
+    /// Checks that the person could book at this service, which is required to wait for it.
     pub fn may_wait(&self, id: ServiceId, person: PersonId, now: Moment) -> Result<(), Refusal> {
         let patient = self.patient(Some(person), now)?;
         self.living(Some(person))?;
         let Some(patient) = patient else { return Ok(()) };
-        // No slot is known yet, so the service is named as that of a bed is.
+        // No slot is known yet, so `Place::Bed` is used only to identify the service.
         patient.permit(&self.wish(Place::Bed(id), Deed::Book, now, 0)?).map(drop)
     }
 
-    /// Whether nothing is held for somebody, and nothing more can be.
+    /// Whether a waiting-list entry has no hold and cannot get another one.
     pub fn waits_in_vain(&self, id: ServiceId, waiter: &Waiter, now: Moment) -> bool {
         let gone = match self.people.person(waiter.person) {
             Ok((_, person)) => person.has_died(),
@@ -56,7 +56,8 @@ impl State {
 }
 
 impl Step<'_> {
-    /// An entry is for its person to change, for who entered it, the facility and the operators.
+    /// Checks that the caller may change an entry: the patient, its author, the facility or an
+    /// operator.
     pub fn judge_waiter(&self, service: &Service, waiter: &Waiter) -> Result<(), Refusal> {
         let here = self.presence.facility.0.is_none_or(|office| office == service.facility);
         let may = self.author.is_some_and(|mine| {
@@ -68,8 +69,8 @@ impl Step<'_> {
         if may { Ok(()) } else { Err(Refusal::NotYours) }
     }
 
-    /// Who takes the place that was offered to them waits no longer, unless it was closed since.
-    /// Any other hold counts as a direct booking.
+    /// Removes a patient from the waiting list when they confirm the offered slot, unless it was
+    /// blocked since. Any other hold counts as a direct booking.
     pub fn taken_by_waiter(&mut self, hold: CommitmentId, place: Place) {
         let Place::Slot(slot) = place else { return };
         if self.state.agenda_of(slot).is_ok_and(|agenda| agenda.blocked.contains(&slot.index)) {

@@ -12,8 +12,9 @@ use crate::state::{State, Step};
 use alloc::vec::Vec;
 
 impl State {
-    /// The patient's single visits that answer the need of their entry, as (start, booking, whether
-    /// its slot is closed). A visit that was imminent when they joined is for an earlier need.
+    /// Returns the patient's single visits that meet the need of their entry, as (start, booking,
+    /// whether its slot is blocked). A visit that was imminent when they joined is for an earlier
+    /// need.
     fn visits_of_waiter(
         &self,
         service: ServiceId,
@@ -34,7 +35,7 @@ impl State {
         })
     }
 
-    /// The moment before which a slot must start to be of use to a waiting patient.
+    /// Returns the time before which a slot must start to be useful to a waiting patient.
     pub fn wanted_until(&self, service: ServiceId, waiter: &Waiter) -> Moment {
         let open = self.visits_of_waiter(service, waiter).filter(|(.., is_closed)| !is_closed);
         open.map(|(start, ..)| start).fold(waiter.latest, Moment::min)

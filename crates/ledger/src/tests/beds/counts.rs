@@ -1,4 +1,4 @@
-//! When beds were counted, and counts by people who know no numbers of cupo's.
+//! The time of a bed count, and manual counts without commitment numbers.
 
 use crate::tests::check;
 

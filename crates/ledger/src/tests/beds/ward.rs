@@ -1,4 +1,4 @@
-//! The reconciling report, case by case. The property over whole stories is in `ward_property`.
+//! Reconciliation of ward reports, case by case. The property test is in `ward_property`.
 
 use crate::tests::check;
 use crate::tests::script::Script;
@@ -67,20 +67,20 @@ fn a_report_is_held_against_what_was_said_of_arrivals() {
         2 f1 arrive 0 => ok
     ";
     let said = |report: &str| contradicted(&alloc::format!("{told}\n{report}"));
-    // One is there and one is on the way.
+    // One patient has arrived and one is expected.
     assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), None);
-    // Who is there is not counted; or is, and no bed is taken.
+    // The arrived patient is not included, or is included but no bed is occupied.
     assert_eq!(
         said("3 f1 report OCIMB000011/icu #2 total=4 free=3 through=2 except=1 => ok"),
         Some(1)
     );
     assert_eq!(said("3 f1 report OCIMB000011/icu #2 total=4 free=4 through=2 => ok"), Some(1));
-    // The other was taken in and nobody said so, or a bed is called taken that is empty.
+    // The overdue patient was admitted without a record, or an empty bed is reported as occupied.
     assert_eq!(said("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok"), Some(1));
-    // A bed is set aside for them, and the others are taken by whoever walked in.
+    // A bed is set aside for the overdue patient, and walk-ins occupy the others.
     let aside = "101 f1 report OCIMB000011/icu #2 total=4 free=1 available=0 through=2 => ok";
     assert_eq!(said(aside), None);
-    // The next report speaks for itself.
+    // The next report resets the count.
     let both = "101 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 => ok
         102 f1 arrive 1 => ok
         103 f1 report OCIMB000011/icu #3 total=4 free=1 through=2 => ok";

@@ -1,7 +1,7 @@
-//! Whole stories of a ward and the ledger: the ward learns late, counts some commitments and not
-//! others, reports late, twice, out of order, loses its line, admits people nobody told cupo about,
-//! lets patients go on its own, and opens and closes beds. The ward here is written from the
-//! contract, not from the code.
+//! A property test of a simulated ward against the ledger. The ward learns of commitments late and
+//! counts only some of them; its reports are late, repeated or reordered; it loses its connection,
+//! admits and discharges patients without informing cupo, and opens and closes beds. The model is
+//! written from the contract, not from the code.
 
 use crate::model::*;
 use crate::operations::*;
@@ -11,36 +11,37 @@ use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 use proptest::prelude::*;
 
-/// Beds that an operator vouches for, and the fewest and the most the ward ever has.
+/// The confirmed number of beds, followed by the ward's minimum and maximum.
 const BEDS: u32 = 5;
 const BEDS_LEAST: usize = 3;
 const BEDS_MOST: usize = 8;
 const WARD: ServiceId = ServiceId(0);
 
-/// One thing that happens next.
+/// One random step.
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    /// A desk takes a place, for as long as that or as a booking.
+    /// A desk holds a bed for `seconds`, or books it.
     Take { seconds: u32 },
-    /// The holder, or the ward, ends one of the live commitments, or takes it a step further.
+    /// The holder or the ward advances or ends one of the live commitments.
     Move { which: usize, how: u8 },
-    /// The ward's line brings it the next notification.
+    /// The ward receives its next notification.
     Hear,
-    /// The patient of a commitment turns up, perhaps before the ward heard of it.
+    /// A commitment's patient turns up, perhaps before the ward was notified.
     TurnUp { which: usize },
-    /// Somebody nobody told cupo about is put into a free bed, or leaves it.
+    /// A patient unknown to cupo occupies or leaves a bed.
     Outsider { comes: bool },
-    /// The ward opens one bed more, or closes a free one; no operator hears of either.
+    /// The ward opens one more bed or closes a free one, without informing an operator.
     Resize { opens: bool },
     /// The ward counts its beds and sends a report.
     Count,
-    /// A report that is under way arrives: the oldest, or one out of order; perhaps it is repeated.
+    /// A report in flight reaches the ledger: usually the oldest, sometimes reordered or
+    /// duplicated.
     Arrive { which: usize, again: bool },
     /// Time passes.
     Wait { seconds: u64 },
 }
 
-/// What is in one of the ward's beds.
+/// The occupant of one of the ward's beds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Bed {
     Free,
@@ -48,7 +49,7 @@ enum Bed {
     Outsider,
 }
 
-/// What the ward said, and what was true when it counted.
+/// A report, and the true state at the time of the count.
 #[derive(Clone, Debug)]
 struct Counted {
     report: Report,
@@ -60,17 +61,18 @@ struct Story {
     ledger: Ledger,
     now: Moment,
     beds: Vec<Bed>,
-    /// Notifications under way to the ward: a number, and whether it was granted or ended.
+    /// Notifications in flight to the ward: a commitment number, and `true` if granted or `false`
+    /// if ended.
     line: VecDeque<(u64, bool)>,
-    /// The newest number the ward has heard of, in any way.
+    /// The highest commitment number that the ward knows of.
     heard: u64,
-    /// Numbers whose end the ward has heard of.
+    /// The commitment numbers that the ward knows to have ended.
     ended: BTreeSet<u64>,
     sent: VecDeque<Counted>,
     sequence: u64,
-    /// The newest report that the ledger believed.
+    /// The newest report that the ledger accepted.
     believed: Counted,
-    /// Beds given back by acknowledgements since.
+    /// Beds returned by acknowledgement since that report.
     returned: u32,
     events: Vec<Event>,
 }
@@ -162,8 +164,8 @@ impl Story {
         }
     }
 
-    /// A grant is right when the beds that the ward counted free, and gave back since, are more
-    /// than the live commitments for which it had no bed when it counted.
+    /// Requests a bed. A grant is correct only if the beds reported free, plus those returned
+    /// since, exceed the live commitments that had no bed at the time of the count.
     fn take(&mut self, seconds: u32) {
         self.apply(Act::Tick);
         let without_bed =
@@ -204,8 +206,8 @@ impl Story {
         self.apply(act);
     }
 
-    /// The ward puts a bed aside for what was granted, when it has one, and sets it free when it
-    /// hears of the end; where its last report counted that bed as taken, it says so at once.
+    /// Delivers a notification. On a grant the ward sets a free bed aside; on an end it frees the
+    /// bed and sends an acknowledgement.
     fn hear(&mut self) {
         let Some((number, granted)) = self.line.pop_front() else { return };
         if granted {
@@ -237,7 +239,7 @@ impl Story {
             return;
         }
         let number = live[which % live.len()];
-        // A patient's papers name the commitment: the ward may know 7 and not yet 5.
+        // The patient's paperwork names the commitment, so the ward may know 7 before 5.
         self.heard = self.heard.max(number);
         self.assign(number);
     }
@@ -280,12 +282,12 @@ impl Story {
         }
     }
 
-    /// Beds of the ward that nobody vouches for: none is given away for them.
+    /// Returns the ward's beds beyond the confirmed number, which are never granted.
     fn beyond(&self) -> usize {
         self.beds.len().saturating_sub(BEDS as usize)
     }
 
-    /// The line comes back, everything is heard, and the ward counts once more: nothing is leaked.
+    /// Delivers all notifications and a final report, then checks that no bed has leaked.
     fn settle(&mut self) {
         while !self.line.is_empty() {
             self.hear();
@@ -340,7 +342,7 @@ fn step(outsiders: bool) -> impl Strategy<Value = Step> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
-    /// A bed is never given twice, and leaked at most until the next report, whatever happens.
+    /// A bed is never granted twice, and leaks at most until the next report.
     #[test]
     fn a_bed_is_never_given_twice(steps in proptest::collection::vec(step(true), 1..120)) {
         let mut story = Story::new();
@@ -348,8 +350,7 @@ proptest! {
         story.settle();
     }
 
-    /// Where nobody is admitted behind cupo's back, there are never more commitments than beds that
-    /// an operator vouches for.
+    /// Without admissions unknown to cupo, commitments never exceed the confirmed beds.
     #[test]
     fn commitments_never_exceed_the_beds(steps in proptest::collection::vec(step(false), 1..120)) {
         let mut story = Story::new();

@@ -1,4 +1,4 @@
-//! What was entered of a booking by mistake is taken back, and so is what followed.
+//! Undoing a mistaken booking status and its side effects.
 
 use crate::Happening;
 use crate::model::{CommitmentId, Moment, ReferralId, Stage, Status};
@@ -90,7 +90,7 @@ fn a_bed_is_theirs_again_as_its_ward_counts() {
     assert!(booking.deadline < Moment::MAX, "its bed waits no longer than another");
 }
 
-/// Somebody who is followed from elsewhere, and is sought for twice.
+/// A patient with two referrals, one of which has an origin and is accepted.
 const FOLLOWED: &str = "
     0 o1 level 3 => ok
     0 - register 1 registered => person 1
@@ -130,7 +130,7 @@ fn who_has_another_place_keeps_that() {
         ",
         [Stage::Accepted, Stage::Searching],
     );
-    // An offer that nobody has accepted is given up for it.
+    // The correction ends an offer that was not accepted yet.
     follow(
         "
         4 f2 noshow 0 => ok

@@ -1,11 +1,11 @@
-//! Nobody has two places of one kind, and nobody in danger is kept from one by another.
+//! A patient has at most one place of each kind, and another place never blocks an emergency.
 
 use crate::model::{CloseReason, CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;
 use crate::tests::referrals::lifecycle::steps;
 use alloc::format;
 
-/// A person with a place that can wait, and a referral in an emergency.
+/// A patient with a held place for a non-urgent referral. The tests add an emergency referral.
 const WAITS: &str = "
     0 o1 policy consent:all:all emergency:all:all unaffiliated=IMB => policy 1
     0 - register 1 registered => person 1

@@ -1,11 +1,11 @@
-//! Two patients in two full wards change places, both or neither.
+//! Atomically exchanging the beds of two patients in full wards.
 
 use crate::Happening;
 use crate::model::{CommitmentId, Status};
 use crate::tests::check;
 use crate::tests::recovery::restoring::check_restored;
 
-/// Two who lie in the only beds of two wards.
+/// Two patients who occupy the last beds of two wards.
 const FULL: &str = "
     0 o1 level 4 => ok
     0 - register 1 registered => person 1

@@ -1,4 +1,4 @@
-//! One hold of a kind for a person at a time.
+//! A person has at most one hold of each kind at a time.
 
 use crate::model::CommitmentId;
 use crate::tests::check;

@@ -1,4 +1,4 @@
-//! Hold, confirm, release, extend, cancel, transfer and the life of a booking.
+//! The lifecycle of holds and bookings: hold, confirm, release, extend, cancel and transfer.
 
 use crate::Happening;
 use crate::model::{CommitmentId, Ending, Status};

@@ -1,4 +1,4 @@
-//! What ends a person's need ends all that was sought for it.
+//! When a patient's need ends, all referrals and holds for it end too.
 
 use crate::model::{CommitmentId, Ending, ReferralId, Stage, Status};
 use crate::tests::check;
@@ -7,7 +7,7 @@ use crate::tests::script::Script;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Somebody for whom several look for a bed, and one for a visit.
+/// A patient with several referrals and holds for a bed, and one of each for a visit.
 const SOUGHT: &str = "
     0 - register 1 registered => person 1
     0 - register 2 registered => person 2
@@ -38,7 +38,7 @@ fn who_lies_in_a_bed_is_looked_for_no_longer() {
     let script = check(&format!("0 o1 level 2 => ok\n{SOUGHT}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [elsewhere, elsewhere, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [RELEASED, Some(Status::Held)]);
-    // The first level goes on looking.
+    // At the first feature level, the searches continue.
     let script = check(&format!("{SOUGHT}\n4 f2 arrive 2 => ok"));
     assert_eq!(stages(&script), [Offered, Searching, Searching, Searching]);
     assert_eq!(statuses(&script, [0, 1]), [Some(Status::Held); 2]);
@@ -61,7 +61,7 @@ fn who_is_moved_by_another_way_is_looked_for_no_longer() {
     assert_eq!(stages(&script)[1], Stage::Searching, "a need for other care goes on");
 }
 
-/// Whoever was on the way elsewhere is expected there no longer; their own referral goes on.
+/// Arriving in one bed cancels the bed booked elsewhere. The arrival's own referral continues.
 #[test]
 fn a_bed_elsewhere_is_given_back() {
     let script = check(

@@ -1,4 +1,5 @@
-//! A teleconsultation is stranded and moves with all its sides, and a freed slot goes to who waits.
+//! Stranding and moving all participants of a teleconsultation, and offering freed slots to the
+//! waiting list.
 
 use crate::model::{AgendaId, CommitmentId, Modality, Place, SlotId};
 use crate::tests::schedules::publishing;
@@ -104,7 +105,7 @@ fn a_slot_that_is_given_up_goes_down_the_list_before_anybody_can_book_it() {
         )
     };
     check(6, &table("2 d2 book 0-2 => granted 1 at 0"));
-    // It is too late in the day for the first.
+    // The slot is after the first patient's time window.
     let passed_on = "
         2 d2 book 0-2 => Taken
         3 c2 release 1 => ok

@@ -1,4 +1,4 @@
-//! Permission: given, asked for, withdrawn, run out.
+//! Granting, requesting, revoking and expiry of consent.
 
 use crate::Happening;
 use crate::model::{BasisKind, CommitmentId, InstitutionCode};
@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Person 1 is of IMS; the agenda is of IMB.
+/// Person 1 is covered by IMS; the agenda belongs to IMB.
 const LAW: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1
@@ -20,7 +20,7 @@ fn law(table: &str) -> Script {
     check(&[LAW, table].concat())
 }
 
-/// Who crosses institutions on somebody's word can be seen by them.
+/// The patient must be able to see who booked across institutions on their consent.
 #[test]
 fn nobody_in_particular_crosses_institutions() {
     law("
@@ -34,7 +34,7 @@ fn nobody_in_particular_crosses_institutions() {
     ");
 }
 
-/// A look that the law refuses is an event, even of somebody who does not say who they are.
+/// A disclosure without a legal basis is journalled, even for an anonymous caller.
 #[test]
 fn a_refused_look_is_remembered() {
     let script = law("
@@ -136,7 +136,7 @@ fn a_withdrawal_binds_at_its_revision() {
         0 c1 revoke 1 bookings=release => kept 1 released 0 undecided 0
         0 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0
     ");
-    // Of two places granted together one would stand by another permission; both are over.
+    // One member of the group has another consent, but the whole group ends.
     law("
         0 c1 grant 1 until=3601 => consent 0
         0 c1 grant 1 => consent 1
@@ -169,7 +169,7 @@ fn who_says_nothing_is_asked_and_then_policy_decides() {
         "599 o1 policy consent:all:all undecided=keep replaces=1 => policy 2
          600 c1 decide 0 keep => NothingToDecide
          600 f3 arrive 0 => ok",
-        // What is permitted anew before the time is over is not given up.
+        // A new consent before the deadline keeps the booking.
         "599 c1 grant 1 => consent 1
          600 f3 arrive 0 => ok",
         "1 c1 grant 1 => consent 1
@@ -221,15 +221,15 @@ fn a_place_is_kept_while_its_person_is_asked() {
         "2 c1 answer 0 no => kept 0 released 2 undecided 0
          2 d1 confirm 0 => AlreadyEnded
          3 d1 hold 0-0 person=1 => NeedsPermission",
-        // The places wait as long as the answer does, and no longer.
+        // The holds expire with the consent request.
         "60 c1 answer 0 yes until=9000 => UnknownConsentRequest
          60 d1 confirm 0 => Expired",
-        // The hold is over, the question is not.
+        // The request stays open after the hold ends.
         "2 d1 release 0 => ok
          3 c1 answer 0 yes until=7201 => consent 0
          3 d1 book 0-0 person=1 => granted 2 at 0
          3 d1 book 0-2 person=1 => PermissionTooShort",
-        // A permission given otherwise is as good; the question then decides nothing more.
+        // A separately given consent also works; the request then has no effect.
         "2 c1 grant 1 => consent 0
          2 d1 extend 0 for=600 => granted 0 at 0,0
          3 c1 answer 0 no => kept 0 released 0 undecided 0
@@ -240,8 +240,8 @@ fn a_place_is_kept_while_its_person_is_asked() {
     for case in cases {
         law(&[asked, case].concat());
     }
-    // Where nobody says for how long, a place is kept until the answer is due; and where there is
-    // nothing to ask, for five minutes.
+    // Without a duration, a hold lasts until the request's deadline, or five minutes if there is no
+    // request.
     law("
         0 o1 policy asking:hold:all consent:all:all answer=900 replaces=1 => policy 2
         0 d1 hold 0-0 person=1 ask=yes for=0 => granted 0 at 0
@@ -250,7 +250,7 @@ fn a_place_is_kept_while_its_person_is_asked() {
         899 c1 answer 0 yes until=90000 => consent 0
         899 d1 confirm 0 => ok
     ");
-    // Whatever answer is taken lets a bed be booked for as long as it is held.
+    // Any accepted answer lasts long enough to confirm the bed until its hold expires.
     law("
         0 o1 policy asking:hold:all consent:all:all answer=7200 replaces=1 => policy 2
         0 d1 hold OCIMB000011/icu person=1 ask=yes for=7200 => granted 0 at 0
@@ -259,7 +259,7 @@ fn a_place_is_kept_while_its_person_is_asked() {
         600 c1 answer 0 yes until=21601 => consent 0
         7199 d1 confirm 0 => ok
     ");
-    // A person's word is no right where policy does not say so yet.
+    // A consent is not a sufficient basis unless the policy accepts it.
     law("
         0 o1 policy asking:hold:all consent:book:booking order:hold:all replaces=1 => policy 2
         0 d1 hold 0-0 + 0-1 person=1 ask=yes for=600 => granted 0 at 0,0
@@ -272,7 +272,7 @@ fn a_place_is_kept_while_its_person_is_asked() {
         0 c1 answer 1 yes until=90000 => consent 1
         0 d1 confirm 2 => ok
     ");
-    // The permission that answers a question is for what was asked alone.
+    // The consent from a request covers only what was requested.
     law("
         0 d1 hold 0-0 person=1 ask=yes => granted 0 at 0
         0 c1 answer 0 yes until=90000 => consent 0
@@ -285,8 +285,8 @@ fn a_place_is_kept_while_its_person_is_asked() {
     ");
 }
 
-/// What rests on a permission is seen to in one command when it is withdrawn, so no way leads to
-/// more of it than is bounded: neither a transfer, nor a confirmation, nor a withdrawal.
+/// A revocation handles all dependents in one command, so no transfer, confirmation or revocation
+/// may exceed their limit.
 #[test]
 fn only_so_much_rests_on_one_permission() {
     let mut table = String::from(
@@ -317,8 +317,8 @@ fn only_so_much_rests_on_one_permission() {
     law(&table);
 }
 
-/// Whoever asks and gives the place back keeps nobody else from asking; only questions for which a
-/// place is kept count. One person has so many who was known as several.
+/// Only requests that still have a hold count towards the limit. The test reaches the limit by
+/// merging several people into one.
 #[test]
 fn questions_that_nobody_waits_for_make_room() {
     let mut table = String::from(

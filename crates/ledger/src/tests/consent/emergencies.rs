@@ -1,4 +1,4 @@
-//! Care that cannot wait: one rule turns it on, somebody answers for it.
+//! Emergency care: one policy rule enables it, and the caller must justify it.
 
 use crate::model::{CommitmentId, JustificationId, PersonId};
 use crate::tests::check;
@@ -11,7 +11,7 @@ const LAW: &str = "
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
 ";
 
-/// What is longer away than a day can wait for an answer, be it called as urgent as it may.
+/// An appointment more than a day away needs consent, whatever its triage level.
 #[test]
 fn an_emergency_is_no_appointment_for_another_day() {
     let table = "
@@ -60,13 +60,13 @@ fn an_emergency_is_somebodys_word_and_is_justified_afterwards() {
     let mut script = script;
     assert_eq!(script.line("600 d1 tick"), "ok");
     assert_eq!(owed(&script), [(1, true)]);
-    // Late is better than never.
+    // An overdue justification is still accepted.
     assert_eq!(script.line("900 d1 justify 1"), "ok");
     assert_eq!(owed(&script), []);
 }
 
-/// Where there was no emergency, what rests on it has lost its right, as when a permission is
-/// withdrawn.
+/// Commitments that depend on an emergency declared in error lose their basis, as after a revoked
+/// consent.
 #[test]
 fn an_emergency_that_was_none_carries_nothing() {
     let mistaken = "
@@ -74,35 +74,35 @@ fn an_emergency_that_was_none_carries_nothing() {
         0 d1 book OCIMB000011/icu person=1 triage=red => granted 0 at 0
     ";
     let cases = [
-        // Its person is asked, and what they say counts.
+        // The patient is asked and decides.
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          1 d1 justify 0 => UnknownJustification
          2 f1 arrive 0 => NeedsPermission
          2 d1 transfer 0 0-0 => NeedsPermission
          3 c1 decide 0 keep => kept 1 released 0 undecided 0
          4 f1 arrive 0 => ok",
-        // They say nothing, and policy decides.
+        // The patient does not answer, so the policy decides.
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          601 f1 arrive 0 => AlreadyEnded",
-        // Another right carries it, be it there already or given in time.
+        // Another basis takes over, whether it already exists or is given in time.
         "1 c1 grant 1 => consent 0
          2 d1 justify 0 error => kept 1 released 0 undecided 0
          3 f1 arrive 0 => ok",
         "1 d1 justify 0 error => kept 0 released 0 undecided 1
          2 c1 grant 1 => consent 0
          601 f1 arrive 0 => ok",
-        // It follows its patient to another place.
+        // The loss of the basis also affects a transferred booking.
         "1 d1 transfer 0 0-0 => granted 1 at 0
          2 d1 justify 0 error => kept 0 released 0 undecided 1
          3 f3 arrive 1 => NeedsPermission",
-        // A hold is given up at once, and who has arrived stays.
+        // A hold is released immediately, and an arrived patient stays.
         "1 d1 hold 0-0 + 0-1 person=1 triage=red for=600 => granted 1 at 0,0
          2 d1 justify 1 error => kept 0 released 2 undecided 0
          2 d1 confirm 1 => AlreadyEnded
          3 f1 arrive 0 => ok
          4 d1 justify 0 error => kept 1 released 0 undecided 0
          5 f1 discharge 0 => ok",
-        // Who has arrived is not moved on to a third institution by what was no emergency.
+        // An arrived patient cannot be transferred to a third institution on the false emergency.
         "1 f1 arrive 0 => ok
          1 - institution SSA => ok
          1 o1 facility OCSSA000018 icu:beds=4! => facility 3
@@ -117,7 +117,7 @@ fn an_emergency_that_was_none_carries_nothing() {
     }
 }
 
-/// The booking is on its person's list, under whatever number it was made.
+/// The booking is listed for its patient, whichever of their IDs it was made with.
 #[test]
 fn who_is_asked_finds_what_they_are_asked_about() {
     let table = "

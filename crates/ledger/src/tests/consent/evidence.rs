@@ -13,7 +13,7 @@ const SETUP: &str = "
     0 - feed IMS 1 1:active:0:never => fed 1 unknown 0
 ";
 
-/// Runs a table in which `STATEMENT` stands for the options of a staff statement.
+/// Runs a table in which `STATEMENT` is replaced by the options of a staff statement.
 #[track_caller]
 fn run(table: &str) -> Script {
     check(&[SETUP, table].concat().replace("STATEMENT", "via=counter witness=1 evidence=statement"))

@@ -1,4 +1,4 @@
-//! Judicial orders: two officers, a scope, an end.
+//! Judicial orders: countersignature, scope and ending.
 
 use crate::model::OrderId;
 use crate::tests::check;
@@ -71,8 +71,8 @@ fn an_order_that_runs_out_unsigned_never_counts() {
     );
 }
 
-/// Court and case lead to whoever had themselves erased: they can be taken away even of an order
-/// that nobody ended in time, once.
+/// The court and case number could identify an erased person, so even an expired order can be ended
+/// once to redact them.
 #[test]
 fn an_order_about_somebody_erased_can_be_ended_when_it_has_run_out() {
     let table = "
@@ -89,8 +89,8 @@ fn an_order_about_somebody_erased_can_be_ended_when_it_has_run_out() {
     assert!(orders.all(|(_, order)| order.issuer.is_empty() && order.case.is_empty()));
 }
 
-/// Whatever is decided for a person looks through the orders about them: there are never more than
-/// are looked through quickly, however many have ended, and however people are merged.
+/// Every decision scans the person's orders, so their number is limited, including ended orders and
+/// after merges.
 #[test]
 fn only_so_many_orders_are_about_one_person() {
     let mut table = String::from(LAW);

@@ -1,6 +1,6 @@
-//! Random people, permissions, orders, policies and commitments of three institutions in any order.
-//! What is lawful is decided a second time here, from plain lists and the law's own words; the
-//! ledger must grant, confirm and receive exactly where that says so.
+//! A model test with random people, consents, orders, policies and commitments at three
+//! institutions. An independent model decides what is lawful; the ledger must grant, confirm and
+//! admit in exactly those cases.
 
 use crate::Ledger;
 use crate::model::{BasisKind, CommitmentId, Status};
@@ -15,7 +15,7 @@ use proptest::prelude::*;
 const PLACES: [(&str, &str); 3] =
     [("IMB", "OCIMB000011/icu"), ("IMS", "OCIMS000015/icu"), ("SSA", "OCSSA000018/icu")];
 
-/// How long a booked bed waits for its patient, in seconds: what permits it must last as long.
+/// Seconds for which a booked bed waits for its patient. The legal basis must last that long.
 const WAITS: u64 = 60;
 
 const SETUP: [&str; 10] = [
@@ -31,7 +31,7 @@ const SETUP: [&str; 10] = [
     "0 o1 policy consent:all:all order:all:all unaffiliated=IMB",
 ];
 
-/// One thing that happens next. Numbers choose among what there is.
+/// One random step. Its indexes select among the existing records.
 #[derive(Clone, Copy, Debug)]
 enum Turn {
     Grant { person: usize, place: usize, until: u64 },
@@ -75,35 +75,35 @@ fn turn() -> impl Strategy<Value = Turn> {
     ]
 }
 
-/// A permission or an order, as its text says it.
+/// The model's consent or judicial order.
 struct Paper {
     person: usize,
-    /// Where; beyond the last place for everywhere.
+    /// The index of its institution; one past the last means all.
     place: usize,
     until: u64,
     signed: bool,
     over: bool,
 }
 
-/// Who a commitment is for, and where.
+/// The model's commitment: its patient and place.
 struct Taken {
     person: usize,
     place: usize,
-    /// Whether its person said that it stands, or policy did.
+    /// Whether it was kept by the patient's decision or the policy's default.
     kept: bool,
 }
 
-/// What the law knows.
+/// The reference model of the legal rules.
 struct Law {
     now: u64,
-    /// To whom each person leads.
+    /// The person that each person resolves to after merges.
     leads: [usize; 4],
-    /// Which institutions answer for each person.
+    /// Each person's coverage by each institution.
     own: [[Option<bool>; 3]; 4],
     consents: Vec<Paper>,
     orders: Vec<Paper>,
     taken: Vec<Taken>,
-    /// Whether a consent and an order suffice, and from when.
+    /// Whether the policy accepts consents and orders, and from when.
     consent: bool,
     order: bool,
     starts: u64,
@@ -112,7 +112,7 @@ struct Law {
 }
 
 impl Law {
-    /// Whether something is lawful now, by a right that lasts so many seconds more.
+    /// Whether an action is lawful now, on a basis that lasts another `lasts` seconds.
     fn permits(&self, person: usize, place: usize, lasts: u64) -> bool {
         let person = self.leads[person];
         let own = self.own[person];
@@ -173,7 +173,7 @@ impl Story {
         self.script.ledger.commitment(CommitmentId(which as u64)).map(|c| c.status)
     }
 
-    /// The law's word and the ledger's must be one.
+    /// Asserts that the ledger's outcome agrees with the model.
     fn judged(&self, answer: &str, expected: bool, what: &str) {
         let law = ["NeedsPermission", "PermissionTooShort", "NotYetLawful", "NotCountersigned"];
         let refused = law.contains(&answer);
@@ -218,7 +218,7 @@ impl Story {
             }
             Turn::EndOrder { which } => {
                 let Some(at) = which.checked_rem(law.orders.len()) else { return };
-                // One that has run out cannot be ended: what rests on it is refused at the door.
+                // An expired order cannot be ended; its bookings are rejected on arrival.
                 law.orders[at].over |= law.now < law.orders[at].until;
                 self.say(&format!("o1 end-order {at}"));
                 self.policy_decides();
@@ -270,7 +270,7 @@ impl Story {
                     PLACES[place].1,
                     person + 1
                 ));
-                // Who has a hold is granted no other, whatever the law says of it.
+                // A second hold is rejected regardless of the legal basis.
                 if answer == "HoldsAnother" {
                     return assert!(!book, "a booking is not refused for a hold");
                 }
@@ -298,7 +298,7 @@ impl Story {
                 if booked {
                     self.judged(&answer, lawful, "receiving");
                     assert!(!lawful || answer == "ok", "{answer}");
-                    // Where something else permits it, it rests on that.
+                    // The booking may have moved to another basis.
                     self.policy_decides();
                 }
             }
@@ -311,8 +311,8 @@ impl Story {
         }
     }
 
-    /// Which bookings stand by their person's word, or by policy's where they said nothing: only
-    /// those of which a right was withdrawn may.
+    /// Copies from the ledger which bookings are marked as kept, and checks that this happens only
+    /// after a revocation.
     fn policy_decides(&mut self) {
         let withdrawn = self.law.consents.iter().chain(&self.law.orders).any(|paper| paper.over);
         for (number, taken) in self.law.taken.iter_mut().enumerate() {
@@ -323,8 +323,8 @@ impl Story {
         }
     }
 
-    /// Nothing live rests on what was withdrawn but what waits for its person's word, and who is
-    /// there already.
+    /// Checks that no live commitment depends on a revoked basis, unless it is undecided or its
+    /// patient has arrived.
     fn nothing_rests_on_what_was_withdrawn(&self) {
         for (id, commitment) in self.script.ledger.commitments_from(CommitmentId(0)) {
             let waits = commitment.rare.as_deref().is_some_and(|rare| rare.undecided.is_some());

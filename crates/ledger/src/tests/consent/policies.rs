@@ -1,4 +1,4 @@
-//! Policy: data that begins on a date.
+//! Policy versions and their effective dates.
 
 use crate::tests::check;
 
@@ -85,7 +85,7 @@ fn a_policy_binds_what_is_under_way() {
         10 d1 hold 0-2 person=7 => UnknownPerson
         ",
     );
-    // Who was booked while policy did not ask for whom is received.
+    // A patient booked before the policy required a person is still admitted.
     check(
         "
         0 d1 book OCIMB000011/icu => granted 0 at 0

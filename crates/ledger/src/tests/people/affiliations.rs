@@ -1,4 +1,4 @@
-//! Institutions say for whom they answer, and where that spares a permission.
+//! Affiliation feeds, and when coverage makes consent unnecessary.
 
 use crate::model::CommitmentId;
 use crate::tests::check;
@@ -58,8 +58,8 @@ fn ones_own_institution_asks_for_nothing() {
     );
 }
 
-/// Whoever booked at their own institution is asked in time what becomes of an appointment on a day
-/// on which it answers for them no longer: as somebody who withdrew a permission.
+/// An appointment after the patient's coverage ends awaits their decision, as it does after a
+/// revoked consent.
 #[test]
 fn an_appointment_beyond_an_affiliation_waits_for_its_persons_word() {
     let booked = "
@@ -85,12 +85,12 @@ fn an_appointment_beyond_an_affiliation_waits_for_its_persons_word() {
             "2 c1 decide 1 release => kept 0 released 1 undecided 0",
             "601 f3 arrive 1 => AlreadyEnded",
         ),
-        // What is permitted meanwhile is what it rests on, and can be withdrawn.
+        // A consent given in the meantime becomes the booking's basis, and can be revoked.
         (
             "2 c1 grant 1 until=never => consent 0",
             "90000 c1 revoke 0 bookings=release => kept 0 released 1 undecided 0",
         ),
-        // Silence takes nothing, and permits nothing: somebody may still be asked at the door.
+        // Without an answer the booking stays but has no basis, so consent is needed on arrival.
         ("", "100000 f3 arrive 1 => NeedsPermission"),
     ];
     for (said, then) in cases {

@@ -1,4 +1,4 @@
-//! Credentials: cohorts, generations, and the list of those that are void.
+//! Credentials: enrolment cohorts, generations and the revocation list.
 
 use crate::tests::check;
 use crate::{Event, Happening};
@@ -43,8 +43,8 @@ fn a_credential_goes_from_one_state_to_the_next() {
     );
 }
 
-/// A newborn gets a national identifier: whether it is linked first or merged later, they end up
-/// registered.
+/// A newborn becomes registered on getting a national identifier, whether it is linked first or
+/// merged later.
 #[test]
 fn whoever_gets_a_national_identifier_is_registered_by_it() {
     let script = check(
@@ -66,7 +66,7 @@ fn whoever_gets_a_national_identifier_is_registered_by_it() {
     assert_eq!(script.events.iter().filter(registered).count(), 2);
 }
 
-/// The generations that are listed as void after a table.
+/// Checks the generations on the revocation list after running a table.
 #[track_caller]
 fn voided(table: &str, expected: &[u16]) {
     let script = check(&[LAW, table].concat());
@@ -84,7 +84,7 @@ fn the_list_names_what_is_void_before_its_time() {
         ("11 o1 credential 1 replace => ok\n12 o1 credential 1 revoke => ok", &[1, 2]),
         ("11 - erase 1 => ok", &[1]),
         ("11 - register 3 registered => person 3\n11 - same 1 3 => person 3", &[1]),
-        // What has run out by itself need not be listed: from the third day on it is gone.
+        // An expired credential need not be listed, so it is gone from the third day on.
         ("11 o1 credential 1 replace => ok\n108000 o1 credential 1 renew => ok", &[]),
         ("108000 - erase 1 => ok", &[]),
     ];

@@ -1,4 +1,4 @@
-//! What identifies a patient follows the booking, sealed.
+//! Envelopes, which carry a patient's encrypted identity with the booking.
 
 use crate::model::{CommitmentId, FacilityId};
 use crate::tests::check;
@@ -7,8 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Cancellation does not wait for a booking to end: what says who it is for is gone at once, of
-/// everybody they were merged from too, and of nobody else; and nothing more can be attached.
+/// Erasure immediately destroys the envelopes of the person and their merged duplicates, and no
+/// others. No new envelope can be attached.
 #[test]
 fn who_is_erased_leaves_no_envelope() {
     let script = check(
@@ -41,8 +41,8 @@ fn who_is_erased_leaves_no_envelope() {
     assert_eq!(kept, [2]);
 }
 
-/// A visit is cancelled and its agenda withdrawn before the envelope has gone: nobody can say any
-/// more where it was for, and it goes all the same.
+/// The envelope is destroyed even though its facility can no longer be determined, because the
+/// agenda was withdrawn first.
 #[test]
 fn an_envelope_goes_even_when_its_agenda_has() {
     let script = check(
@@ -59,8 +59,8 @@ fn an_envelope_goes_even_when_its_agenda_has() {
     assert!(script.ledger.envelope(CommitmentId(0)).is_none());
 }
 
-/// Until there is a policy nothing suffices for showing who somebody is to another institution, and
-/// who is in no register belongs to none.
+/// Without a policy, nothing permits disclosure to another institution, and an unregistered person
+/// belongs to none.
 #[test]
 fn without_a_policy_an_envelope_goes_to_its_persons_institution_alone() {
     check(
@@ -124,14 +124,13 @@ fn an_envelope_follows_a_booking_and_a_permission() {
     let kept =
         |script: &crate::tests::script::Script| script.ledger.envelope(CommitmentId(1)).is_some();
     assert!(kept(&script));
-    // It goes with the booking's last trace.
+    // The envelope is destroyed when the booking is evicted.
     let mut script = script;
     assert_eq!(script.line("703 - tick"), "ok");
     assert!(!kept(&script));
 }
 
-/// An agenda goes once nobody is committed to it, while what ended there is remembered a little
-/// longer: its envelope is destroyed then all the same.
+/// An ended booking can outlive its agenda. Its envelope is still destroyed on eviction.
 #[test]
 fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
     let booked = "
@@ -146,7 +145,7 @@ fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
         "1 d1 cancel 0 => ok
          1 f3 withdraw 0 => ok
          601 - tick => ok",
-        // Nobody says what became of it: it ends with its agenda, three days later.
+        // No outcome is reported, so the booking ends with its agenda three days later.
         "273600 - tick => ok
          274300 - tick => ok",
     ];
@@ -159,8 +158,8 @@ fn an_envelope_outlives_its_agenda_and_is_destroyed_in_its_turn() {
     }
 }
 
-/// An envelope that its facility could not open is refused. A new key is for what is new; what was
-/// sealed to those before still opens, until there are too many of them.
+/// An envelope that the facility could not decrypt is rejected. Older keys stay valid until there
+/// are too many.
 #[test]
 fn an_envelope_is_sealed_to_a_key_that_its_facility_published() {
     let keys = |numbers: core::ops::RangeInclusive<u8>| {

@@ -1,4 +1,4 @@
-//! Tokens that were ended: by whom, until when it is remembered, and what it leaves.
+//! Token revocation: who may revoke, how long it is retained, and its effect on the digest.
 
 use crate::limits::LOGIN_SECONDS;
 use crate::model::{Author, Moment, Role};
@@ -31,7 +31,7 @@ fn everybody_ends_their_own_tokens_and_an_operator_anybodys() {
     let ledger = &script.ledger;
     assert_eq!(ended(ledger, Role::Desk, 1), Some(5));
     assert_eq!(ended(ledger, Role::Citizen, 7), Some(3));
-    // The same number in another role is somebody else.
+    // The same principal in another role is a different caller.
     assert_eq!(ended(ledger, Role::Facility, 1), None);
     let told = |event: &&crate::Event| matches!(event.happening, Happening::LoginsEnded { .. });
     assert_eq!(script.events.iter().filter(told).count(), 4);

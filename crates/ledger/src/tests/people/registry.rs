@@ -1,4 +1,4 @@
-//! The register: who is entered, linked, merged and erased.
+//! Registering, linking, merging and erasing people.
 
 use crate::model::{CommitmentId, PersonId};
 use crate::tests::check;
@@ -43,8 +43,8 @@ fn links_and_numbers_that_begin_alike_are_kept_apart() {
     );
 }
 
-/// Somebody's identifier was mistyped, and led to another: it leads nowhere again, and then to whom
-/// it names. The older of two keys' tokens leaves in the same way.
+/// A token linked to the wrong person can be unlinked and then linked correctly. A token of a
+/// rotated key is removed in the same way.
 #[test]
 fn a_wrong_link_is_taken_away() {
     let script = check(
@@ -123,8 +123,8 @@ fn a_merge_keeps_affiliations_permissions_and_what_rests_on_them() {
     );
 }
 
-/// What is done after a merge is filed under who they are, whichever of their numbers was named: so
-/// they see all of it.
+/// Records created after a merge use the surviving ID, whichever ID was given, so the person sees
+/// all of them.
 #[test]
 fn what_comes_after_a_merge_is_filed_under_who_they_are() {
     let script = check(
@@ -151,8 +151,8 @@ fn what_comes_after_a_merge_is_filed_under_who_they_are() {
     assert_eq!(script.events.iter().find_map(denied), Some(1));
 }
 
-/// However long a chain of merges is, everybody leads straight to its end: what a command costs is
-/// bounded by how many were merged, not by in which order.
+/// Every duplicate points directly to the surviving record, so lookup cost does not depend on the
+/// order of merges.
 #[test]
 fn nobody_is_more_than_a_step_from_who_they_are() {
     let mut table = String::from("0 - register 1 unidentified => person 1\n");

@@ -1,11 +1,12 @@
-//! Acting for another.
+//! Acting on behalf of another person.
 
 use crate::tests::recovery::restoring::check_restored;
 use crate::tests::script::Script;
 use alloc::format;
 use alloc::string::String;
 
-/// Person 1 is of IMS, and 2 their parent for ten days; the agenda is of IMB.
+/// Person 1 is covered by IMS, and person 2 represents them as a parent for ten days. The agenda
+/// belongs to IMB.
 const FAMILY: &str = "
     0 o1 policy consent:all:all asking:hold:all => policy 1
     0 - register 1 registered => person 1

@@ -1,13 +1,13 @@
-//! A restored ledger: nothing of the lost part is mistaken for what happens from then on.
+//! A restored ledger never confuses lost data with new data.
 
 use crate::model::{CommitmentId, Feature, Moment, ReferralId, Revision};
 use crate::tests::check;
 use crate::tests::script::{BEGINNING, INCARNATION, Script};
 
-/// The first number of the new incarnation.
+/// The first ID of the new incarnation.
 const FIRST: u64 = 5_000_000;
 
-/// Two bookings, then a copy; what came after it is lost, and the cluster is founded again at 100.
+/// Makes some bookings, then starts a new incarnation at second 100, as if restored from a backup.
 fn restored() -> Script {
     let mut script = check(
         "
@@ -38,7 +38,7 @@ fn numbers_go_on_behind_a_gap() {
     says(&mut script, &[("101 d1 book 0-2 id=101.1", "granted 5000000 at 0")]);
     let booked = script.ledger.commitment(CommitmentId(FIRST)).expect("it was booked");
     assert!(booked.fencing >= Revision(FIRST), "a fencing number is a revision");
-    // What may have been given in the lost part is no one's; what never was is neither.
+    // IDs in the lost range are unknown, as are those not assigned yet.
     for number in [3, FIRST - 1, FIRST + 1] {
         let line = alloc::format!("102 d1 cancel {number}");
         assert_eq!(script.line(&line), "UnknownCommitment");
@@ -56,10 +56,10 @@ fn requests_of_the_former_incarnation_are_answered_or_refused() {
     says(
         &mut script,
         &[
-            // A retry of what came over has its answer.
+            // A retry of a recovered request gets its cached outcome.
             ("101 d1 book OCIMB000011/icu id=1.1", "granted 0 at 0"),
             ("101 d1 book 0-1 stream=1/1", "granted 2 at 0"),
-            // Whether these were carried out, nobody here knows.
+            // It is unknown whether these were applied.
             ("101 d1 book 0-2 id=50.1", "RequestTooOld"),
             ("101 d1 book 0-2 stream=1/2", "RequestTooOld"),
             ("101 d1 book 0-2 stream=2/1", "RequestTooOld"),
@@ -77,7 +77,7 @@ fn a_ward_counts_anew_before_its_beds_are_given() {
             ("101 d1 hold OCIMB000011/icu", "NeverReported"),
             ("101 f1 heartbeat OCIMB000011 incarnation=8", "NeverReported"),
             ("101 f1 report OCIMB000011/icu #2 total=4 free=1 through=1", "OtherIncarnation"),
-            // It counted somebody who was sent there in the lost part: its number 2 is nobody's now.
+            // The report includes commitment 2, which was lost. That number is not reused.
             ("102 f1 report OCIMB000011/icu #2 total=4 free=1 through=2 incarnation=8", "ok"),
             ("103 d1 hold OCIMB000011/icu", "granted 5000000 at 0"),
             ("103 d1 hold OCIMB000011/icu", "Taken"),

@@ -1,4 +1,5 @@
-//! What a journal tells is done again on an older copy: after every table, and in one of its own.
+//! Journal replay onto an older copy of the state. It is checked after every table, and in a
+//! dedicated test.
 
 use crate::model::{AgendaId, CommitmentId, Place, Status};
 use crate::tests::check;
@@ -6,8 +7,9 @@ use crate::{Event, Happening, Ledger};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// From a copy and from what happened since, everything that was taken comes back once, in a sound
-/// ledger that goes on; but for what stands at a place that the journal does not describe.
+/// Checks that replaying `events` onto `copy` recovers every live commitment exactly once and
+/// leaves a consistent, working ledger. Commitments at places that the journal does not describe
+/// are exempt.
 pub fn check_redone(copy: &Ledger, events: &[Event], truth: &Ledger) {
     let mut redone = copy.clone();
     let left = redone.redo(events, truth.revision());

@@ -1,4 +1,4 @@
-//! A ledger is its records: whatever is derived comes back from them.
+//! A ledger can be rebuilt from its records, including all derived state.
 
 use crate::model::{
     AgendaId, CommitmentId, ConsentId, ConsentRequestId, FacilityId, JustificationId, OrderId,
@@ -7,7 +7,7 @@ use crate::model::{
 use crate::{Act, Command, Ledger, Restorer};
 use alloc::vec::Vec;
 
-/// The ledger of this one's records.
+/// Rebuilds a ledger from this one's records.
 pub fn restored(ledger: &Ledger) -> Ledger {
     let mut records = Restorer::new(&ledger.meta());
     for (code, institution) in ledger.institutions() {
@@ -65,7 +65,7 @@ fn permissions(ledger: &Ledger, records: &mut Restorer) {
     }
 }
 
-/// A ledger that was restored is the same, and does the same when next something falls due.
+/// Checks that a rebuilt ledger equals the original and fires its next timers identically.
 pub fn check_restored(ledger: &Ledger) {
     let (mut one, mut other) = (ledger.clone(), restored(ledger));
     assert_eq!(other.violation(), None);

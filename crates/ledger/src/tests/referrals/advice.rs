@@ -1,4 +1,4 @@
-//! What was found beforehand, as a referral is asked for.
+//! Search results that are computed in advance and sent with a referral request.
 
 use super::lifecycle::steps;
 use crate::tests::check;
@@ -18,7 +18,7 @@ fn who_asks_is_answered_with_a_place() {
         ",
     );
     assert_eq!(steps(&script, 0), "Requested Triaged Decided Offered Accepted");
-    // Nobody in particular searched, as when the cluster's worker does.
+    // The decision has no author, as when the cluster's worker searches.
     let found: Vec<_> = script.events.iter().filter(|event| is_decided(event)).collect();
     assert!(found.len() == 3 && found.iter().all(|event| event.author.is_none()), "{found:?}");
 }

@@ -1,4 +1,4 @@
-//! Referrals: from the request to the return, and every way out.
+//! The lifecycle of a referral, from the request to the return, and all early exits.
 
 use crate::limits::REFERRALS_MAX;
 use crate::model::{
@@ -13,7 +13,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Two triaged referrals of a desk that look for an intensive-care bed.
+/// Two triaged referrals by one desk, both searching for an intensive-care bed.
 const TWO: &str = "
     1 d1 refer icu from=OCIMB000023 triage=yellow => referral 0 Searching round 0
     1 d1 refer icu triage=green => referral 1 Searching round 0
@@ -24,7 +24,7 @@ pub fn told(table: &str) -> Script {
     check(&format!("{TWO}{table}"))
 }
 
-/// The steps of a referral, by name.
+/// Returns the names of a referral's events.
 pub fn steps(script: &Script, id: u64) -> String {
     let steps = script.events.iter().filter_map(|event| match &event.happening {
         Happening::Referral { referral, step, .. } if referral.0 == id => Some(step),
@@ -321,7 +321,7 @@ fn a_place_that_is_lost_is_searched_for_again() {
         9 f2 accept 0 3 => referral 0 Accepted round 8 by 2
         ",
     );
-    // The desk may cancel; the facility had said that there was room.
+    // Only the facility's cancellation counts against it, because it had reported a free bed.
     let trust = script.ledger.service(script.service("OCIMS000015/icu")).map(|s| s.trust);
     assert_eq!(trust.map(|trust| trust.broken), Some(1));
     let expected = "Requested Triaged Decided Offered Accepted Reopened Decided Offered Accepted \
@@ -344,7 +344,7 @@ fn whoever_did_not_come_is_not_sent_for_again() {
     assert_eq!(closed, Some(Stage::Closed(CloseReason::NoShow)));
 }
 
-/// A facility that says so a moment after it was told has taken its bed back, and nothing else.
+/// A no-show reported before the arrival deadline only takes the bed back.
 #[test]
 fn nobody_is_absent_while_their_bed_waits_for_them() {
     let script = check(
@@ -471,7 +471,7 @@ fn whoever_misses_their_visit_at_the_origin_is_not_returned() {
     assert_eq!(closed, Some(Stage::Closed(CloseReason::Unreturned)));
 }
 
-/// Nobody says what became of the visit, and no clock makes it one that never was.
+/// The visit's outcome is never reported, but no timeout may change the close reason.
 #[test]
 fn whoever_came_to_their_visit_at_the_origin_is_returned() {
     let script = check(

@@ -1,4 +1,4 @@
-//! Offers: one at a time, several at once, and without asking.
+//! Offers: held one at a time, by invitation, and by emergency notification.
 
 use super::lifecycle::{steps, told};
 use crate::limits::OFFERS_MAX;
@@ -12,7 +12,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// What became of a referral's offers.
+/// Returns the outcomes of a referral's offers.
 fn answers(script: &Script, id: u64) -> Vec<OfferAnswer> {
     let referral = script.ledger.referral(ReferralId(id)).expect("it is remembered");
     referral.offers.iter().map(|offer| offer.answer).collect()
@@ -66,7 +66,7 @@ fn a_facility_may_take_somebody_beyond_its_beds_and_says_why() {
     assert_eq!((booking.status, why), (Status::Booked, Some("sismo")));
 }
 
-/// While a ward thinks an invitation over, its last bed is not given to who comes after.
+/// While an invitation is open, a ward's last bed is not given to a lower-priority request.
 #[test]
 fn nobody_overtakes_who_was_invited() {
     check(
@@ -110,7 +110,7 @@ fn the_last_place_of_a_slot_is_thought_over_too() {
     );
 }
 
-/// A ward that says yes and is told that somebody else has the bed was not silent.
+/// A ward whose acceptance fails because the bed was taken does not count as unresponsive.
 #[test]
 fn a_yes_that_comes_to_nothing_costs_no_trust() {
     for (level, answer, broken) in [(1, OfferAnswer::Unanswered, 1), (2, OfferAnswer::Ended, 0)] {
@@ -221,7 +221,7 @@ fn who_is_in_danger_is_taken_in_and_the_facility_is_told() {
     assert_eq!(steps(&script, 0), expected);
     let over = script.ledger.commitment(CommitmentId(2)).and_then(|booking| booking.rare.clone());
     assert!(over.is_some_and(|rare| rare.overcapacity.is_some()));
-    // Why the emergency left no time is owed by who declared it.
+    // The caller who declared the emergency must justify it.
     let owed: Vec<_> =
         script.ledger.justifications_from(crate::model::JustificationId(0)).collect();
     assert_eq!(owed.iter().map(|(_, owed)| owed.author.principal).collect::<Vec<_>>(), [1]);
@@ -246,7 +246,7 @@ fn a_service_that_takes_whatever_fits_accepts_at_once() {
     assert_eq!(answers(&script, 1), [Ended, Ended]);
 }
 
-/// The world's policy where a person's permission is asked for.
+/// A policy that allows holding a place while consent is requested, and one referral.
 const ASKING: &str = "
     0 o1 policy consent:all:all asking:hold:all unaffiliated=IMS answer=100 => policy 1
     0 - register 1 registered => person 1
@@ -317,7 +317,7 @@ fn a_person_who_says_no_or_nothing_breaks_nobodys_word() {
     }
 }
 
-/// A visit in an hour, and a permission that ends before.
+/// A referral for a visit in an hour, and a consent that ends before it.
 const SHORT: &str = "
     0 - register 1 registered => person 1
     0 c1 grant 1 until=3000 => consent 0
@@ -356,8 +356,8 @@ fn a_service_that_would_take_anybody_and_cannot_is_not_asked_again_at_once() {
     );
 }
 
-/// Whoever is invited is told by what right they may accept. Who may not is left out, and that it
-/// was tried is remembered.
+/// Each invitation names the legal basis for accepting it. A place without one is left out, and the
+/// attempt is journalled.
 #[test]
 fn every_invitation_names_its_right() {
     let script = check(

@@ -1,4 +1,4 @@
-//! Queues: whose turn it is, and that nobody waits for ever.
+//! Queue order and freedom from starvation.
 
 use super::lifecycle::told;
 use crate::model::referrals::times::QUEUE_HEAD_START;
@@ -27,7 +27,7 @@ fn who_is_next_is_known_and_by_how_many_one_is_preceded() {
         ",
     );
     assert_eq!(queue(&script, "OCIMB000011/icu"), [2, 0, 4, 1]);
-    // Who was passed over is not asked again.
+    // A service that declined is skipped for that referral.
     assert_eq!(queue(&script, "OCIMS000015/icu"), [2, 0, 1]);
     assert_eq!(queue(&script, "OCIMB000011/ward"), [3]);
     assert_eq!(queue(&script, "OCIMB000023/tele"), [5]);
@@ -53,7 +53,7 @@ fn who_can_wait_is_overtaken_for_two_weeks_and_never_goes_before_somebody_in_dan
     assert_eq!(queue(&script, "OCIMB000023/tele"), [6, 5, 3, 2, 4]);
 }
 
-/// The levels of triage by the words of tables.
+/// The triage levels by their names in test tables.
 const LEVELS: [(&str, Triage); 5] = [
     ("red", Triage::Red),
     ("orange", Triage::Orange),
@@ -65,9 +65,9 @@ const LEVELS: [(&str, Triage); 5] = [
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
-    /// Within a level it is first come, first served; the more urgent go before those who came with
-    /// them, and those in danger before everybody; and nobody who can wait is overtaken by another
-    /// who can and asked two weeks later.
+    /// Each level is first come, first served. More urgent requests go before simultaneous ones,
+    /// and emergencies before all others. A non-emergency is never overtaken by another one made
+    /// two weeks later.
     #[test]
     fn nobody_starves(arrivals in proptest::collection::vec((0_u64..200_000, 0_usize..5), 2..12)) {
         let (mut now, mut lines) = (0, String::new());

@@ -1,5 +1,5 @@
-//! Random referrals, offers, answers, ways, visits, permissions and the passing of time, in any
-//! order. Nobody is accepted twice, no place leaks, and when time goes on every referral ends.
+//! A property test with random referrals, offers, answers, transport, visits, consents and delays.
+//! No referral is accepted twice, no place leaks, and every referral eventually ends.
 
 use crate::model::{OfferAnswer, Place, Referral, ReferralId, Stage, Status};
 use crate::tests::recovery::restoring::check_restored;
@@ -32,10 +32,10 @@ const SETUP: [&str; 14] = [
 const PLACES: [&str; 6] = ["OCIMB000011/icu", "OCIMS000015/icu", "0-0", "0-20", "1-3", "1-30"];
 const LEVELS: [&str; 5] = ["red", "orange", "yellow", "green", "blue"];
 
-/// The desk that refers, and takes no place by itself.
+/// The desk that makes referrals. It never books directly.
 const DESK: u64 = 1;
 
-/// One thing that happens next: what, to which referral, how, and how much later.
+/// One random step: its kind, its referral, a variant selector and the delay before it.
 #[derive(Clone, Copy, Debug)]
 struct Deed {
     what: u8,
@@ -63,7 +63,7 @@ impl Story {
         self.script.line(&format!("{} {line}", self.now))
     }
 
-    /// One of the referrals that are remembered, with what a caller would know of it.
+    /// Picks one of the retained referrals.
     fn pick(&self, whom: usize) -> Option<(u64, Referral)> {
         let known: Vec<_> = self.script.ledger.referrals_from(ReferralId(0)).collect();
         let (id, referral) = known.get(whom % known.len().max(1))?;
@@ -91,8 +91,8 @@ impl Story {
         self.say(&line);
     }
 
-    /// Everybody who is there is seen to, and time goes on: then every referral ends, within the
-    /// time that the policy gives, and nothing is left of it.
+    /// Completes the visits of all arrived patients and advances time. Then checks that every
+    /// referral has ended and left no commitment behind.
     fn settle(&mut self) {
         let open = |ledger: &Ledger| {
             ledger.referrals_from(ReferralId(0)).filter(|(_, r)| r.stage.is_open()).count()
@@ -117,7 +117,7 @@ impl Story {
         }
         assert_eq!(open(&self.script.ledger), 0, "somebody is in limbo");
         let commitments = self.script.ledger.commitments_from(crate::model::CommitmentId(0));
-        // Who is there stays; what was taken for a referral and not reached is given back.
+        // Arrived patients may stay. All other commitments made for referrals must have ended.
         let leaked = commitments.filter(|(_, c)| {
             let referred = c.author.is_some_and(|author| author.principal == DESK);
             c.referral().is_some() || referred && matches!(c.status, Status::Held | Status::Booked)
@@ -127,7 +127,7 @@ impl Story {
     }
 }
 
-/// The deed that is usual next, whatever that is.
+/// The step kind that selects the usual next step for the referral's stage.
 const ONWARD: u8 = 32;
 
 const fn onward(stage: Stage, how: usize) -> u8 {
@@ -147,8 +147,8 @@ const fn onward(stage: Stage, how: usize) -> u8 {
     choices[how / 3 % 2]
 }
 
-/// What is said of a referral: by who knows its round and its newest offer, or now and then by who
-/// does not.
+/// Builds the table line for a step. It usually names the current round and newest offer, and
+/// sometimes stale ones.
 fn line(deed: Deed, now: u64, id: u64, referral: &Referral, level: &str) -> String {
     let how = deed.how;
     let round = if how.is_multiple_of(11) { 0 } else { referral.round };
@@ -187,7 +187,7 @@ fn line(deed: Deed, now: u64, id: u64, referral: &Referral, level: &str) -> Stri
     }
 }
 
-/// Between one request or loss of a place and the next, nobody is accepted twice.
+/// Checks that a referral is accepted at most once between losses of its place.
 fn check_acceptances(events: &[Event]) {
     let mut accepted: BTreeMap<ReferralId, u32> = BTreeMap::new();
     for event in events {
@@ -205,7 +205,7 @@ fn check_acceptances(events: &[Event]) {
 
 fn deeds() -> impl Strategy<Value = Vec<Deed>> {
     let later = prop_oneof![60 => 0_u64..3, 30 => 10_u64..100, 3 => 1_000_u64..9_000];
-    // Requests are frequent enough that the rest has somebody to be about.
+    // Requests must be frequent enough that the other steps have referrals to act on.
     let what = prop_oneof![1 => Just(0_u8), 3 => 0_u8..ONWARD, 4 => Just(ONWARD)];
     let deed = (what, any::<usize>(), 0_usize..10_000, later);
     let deed = deed.prop_map(|(what, whom, how, later)| Deed { what, whom, how, later });
@@ -215,7 +215,7 @@ fn deeds() -> impl Strategy<Value = Vec<Deed>> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(192))]
 
-    /// Every invariant is checked after every step; the ends are checked here.
+    /// All invariants are checked after every step; this test also checks the final state.
     #[test]
     fn every_referral_ends_and_nobody_is_placed_twice(deeds in deeds()) {
         let mut story = Story::new();
@@ -232,7 +232,7 @@ proptest! {
     }
 }
 
-/// The stories reach what they are about.
+/// Checks the coverage of the generated scenarios.
 #[test]
 fn the_stories_reach_every_stage() {
     use proptest::strategy::ValueTree;

@@ -1,4 +1,4 @@
-//! Somebody who waits for an answer, or for their place, gets worse.
+//! Raising the urgency of a referral that is waiting for an answer or already has a place.
 
 use super::lifecycle::{steps, told};
 use crate::model::{
@@ -49,7 +49,7 @@ fn nobody_in_danger_loses_the_place_that_is_kept_for_them() {
     let offer = script.ledger.referral(ReferralId(1)).expect("it is open").offers[0];
     assert_eq!(offer.kind, OfferKind::Notified(CommitmentId(0)), "its facility is told");
     assert_eq!(steps(&script, 1), "Requested Triaged Decided Offered Triaged Offered Accepted");
-    // Whoever expects a patient hears how they are.
+    // The facility that expects the patient is notified of the new level.
     let heard = script.events.iter().rev().find_map(|event| match &event.happening {
         Happening::Referral { step: Referred::Triaged { .. }, .. } => event.facility,
         _ => None,
@@ -75,7 +75,7 @@ fn a_nearer_place_replaces_the_one_that_was_kept_in_one_commit() {
     assert_eq!(answers, [OfferAnswer::Lost, OfferAnswer::Accepted]);
 }
 
-/// A policy by which an emergency permits a bed, and a person who is asked for their permission.
+/// A policy that accepts emergencies and consent requests, and a citizen's triaged self-referral.
 const ASKED: &str = "
     0 o1 policy emergency:all:all asking:hold:all unaffiliated=IMS answer=600 => policy 1
     0 - register 1 registered => person 1
@@ -86,7 +86,7 @@ const ASKED: &str = "
 #[test]
 fn an_emergency_is_the_word_of_who_says_that_it_is_one() {
     for (offered, declared) in [
-        // A permission was waited for, which an emergency does without.
+        // Consent was pending, but an emergency does not need it.
         (
             "2 - offer 0 OCIMB000011/icu round=1 => referral 0 Offered round 2 by 0",
             "Accepted round 4",
@@ -191,7 +191,7 @@ fn whose_time_is_over_is_listed_by_how_much_they_press() {
     let late: Vec<_> =
         script.ledger.escalated().map(|(id, known)| (id.0, known.escalated)).collect();
     assert_eq!(late.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 0]);
-    // Getting worse has a clock of its own, and who must act is told again.
+    // Higher urgency restarts the timer, so the referral escalates again.
     assert!(late[0].1 > late[2].1);
     assert_eq!(steps(&script, 1), "Requested Triaged Escalated Triaged Escalated");
 }
@@ -207,7 +207,7 @@ fn who_was_mistaken_about_an_arrival_says_it_again() {
         ",
     );
     let referral = script.ledger.referral(ReferralId(0)).expect("it is open");
-    // The bed waits for as long as it would have without either word.
+    // The bed keeps its default arrival deadline.
     let usual = u64::from(crate::limits::ARRIVAL_SECONDS_DEFAULT);
     let expected = Moment::from_seconds(BEGINNING + 2 + usual);
     assert_eq!((referral.stage, referral.expected), (Stage::Departed, expected));

@@ -1,4 +1,4 @@
-//! Confirming an appointment, waiting for one, and series.
+//! Attendance confirmation, waiting lists and series.
 
 use super::publishing::check;
 use crate::limits::{WAITER_OFFERS_MAX, WAITERS_MAX};

@@ -1,4 +1,4 @@
-//! Hours, and what becomes of slots and bookings when they change.
+//! Schedules, and what happens to slots and bookings when they change.
 
 use crate::model::{AgendaId, Moment};
 use crate::tests::recovery::restoring::check_restored;
@@ -7,8 +7,8 @@ use crate::{Act, Command};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Runs a table at the level of hours, where `CARD` is the clinic. A checkpoint and the journal
-/// each give its service and its agendas back.
+/// Runs a table with schedules enabled; `CARD` expands to the clinic. Also checks that both a
+/// checkpoint and journal replay recover its service and agendas.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let script = crate::tests::check(&format!(
@@ -18,7 +18,7 @@ pub fn check(table: &str) -> Script {
     check_restored(&script.ledger);
     let Script { ledger: mut copy, events } = crate::tests::check("");
     copy.redo(&script.events[events.len()..], script.ledger.revision());
-    // What is only forgotten leaves no event: it goes with the next entry.
+    // Eviction emits no event, so apply a tick to trigger it.
     copy.apply(script.ledger.moment(), &[Command::natural(Act::Tick)], &mut Vec::new());
     let clinic = script.service("OCIMB000023/card");
     assert_eq!(copy.service(clinic), script.ledger.service(clinic));
@@ -26,7 +26,7 @@ pub fn check(table: &str) -> Script {
     script
 }
 
-/// The hours at which there is room, and how much.
+/// Returns the hour and free places of each available slot.
 pub fn free(script: &Script) -> Vec<(u64, u8)> {
     let agendas = script.ledger.agendas_from(AgendaId(0));
     let open = agendas.flat_map(|(_, agenda)| agenda.open(Moment::ZERO, Moment::MAX));

@@ -5,7 +5,7 @@ use crate::model::{Attendance, CommitmentId, Ending, Modality};
 use crate::tests::script::Script;
 use alloc::format;
 
-/// Runs a table at the level of quotas, where `HERE` is the clinic's own counter.
+/// Runs a table with quotas enabled. `HERE` expands to the clinic's own counter.
 #[track_caller]
 pub fn check(table: &str) -> Script {
     let table = table.replace("HERE", "office=OCIMB000023");

@@ -1,4 +1,4 @@
-//! Agendas, slots and the life of an appointment.
+//! Agendas, slots and the lifecycle of an appointment.
 
 use crate::model::{AgendaId, CommitmentId, Ending, Moment, Status};
 use crate::tests::check;
@@ -51,8 +51,8 @@ fn a_slot_has_room_until_it_begins() {
     );
 }
 
-/// A search goes by it: too late, and a free slot is passed over; too early, and every full clinic is
-/// looked through.
+/// Searches rely on this bound. If it is too late they miss a free slot; if too early they scan
+/// every full clinic.
 #[test]
 fn the_first_slot_with_room_is_known() {
     #[track_caller]
@@ -70,7 +70,7 @@ fn the_first_slot_with_room_is_known() {
     check_opens(&format!("{full}2 d1 cancel 1 => ok"), Some(1));
     check_opens("1 f3 block 1 0 2 => ok", Some(2));
     check_opens("1 f3 block 1 0 2 => ok\n2 f3 unblock 1 1 1 => ok", Some(1));
-    // The first has begun without anybody.
+    // The first slot has started without a booking.
     check_opens("1200 d1 book 1-1 => granted 0 at 0", Some(2));
     check_opens("9000 - register 1 registered => person 1", None);
 }
@@ -99,7 +99,7 @@ fn blocked_slots_keep_what_is_committed() {
     );
 }
 
-/// One mistyped number does not end an appointment of next month.
+/// A mistyped ID must not end next month's appointment.
 #[test]
 fn nobody_is_there_before_the_day() {
     let script = check(

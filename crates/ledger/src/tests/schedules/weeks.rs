@@ -1,4 +1,4 @@
-//! Weekly agendas. Hours 24, 192, 360 and 528 are one hour of four weeks in a row.
+//! Weekly agendas. Hours 24, 192, 360 and 528 are the same hour of four consecutive weeks.
 
 use super::publishing::free;
 use crate::model::{AgendaId, Quota};
@@ -7,13 +7,14 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Agenda 0 is the script's own: the first hours take its slots away.
+/// Runs a table at level 8. The first schedule replaces the slots of agenda 0 from the common
+/// setup.
 #[track_caller]
 fn check(table: &str) -> Script {
     super::quotas::check(&format!("0 o1 level 8 => ok\n{table}"))
 }
 
-/// The number, columns and rows of each agenda.
+/// Returns the ID, columns and rows of each agenda.
 fn shapes(script: &Script) -> Vec<(u32, u16, u16)> {
     let all = script.ledger.agendas_from(AgendaId(0));
     all.map(|(id, agenda)| (id.0, agenda.shape.columns, agenda.shape.rows)).collect()
@@ -103,7 +104,7 @@ fn quotas_of_equal_weeks_are_kept_once_and_new_ones_leave_the_old_weeks_alone() 
 
 #[test]
 fn a_week_keeps_the_overbooking_it_opened_with_and_taken_extra_places_never_move() {
-    // Twelve no-shows allow twelve extra places for a hundred.
+    // Twelve no-shows allow 12 % overbooking.
     let missed: String = (0..12)
         .map(|n| format!("3600 f3 book 0-0 HERE => granted {n} at 0\n3600 f3 noshow {n} => ok\n"))
         .collect();

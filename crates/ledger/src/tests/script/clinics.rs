@@ -1,4 +1,4 @@
-//! The verbs of clinics. Slots are given by the hours at which they begin: `hours SERVICE 1 2 3`.
+//! The table verbs for clinics. Slots are given by their start hours: `hours SERVICE 1 2 3`.
 //! `staff=7,8` gives these hours to each of the practitioners 7 and 8.
 
 use super::{BEGINNING, Script, number};

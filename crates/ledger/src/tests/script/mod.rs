@@ -1,11 +1,14 @@
-//! A table language for the ledger. A line is one entry with one command:
+//! A table language for testing the ledger. Each line is one log entry with one command:
 //!
 //! `<seconds> <author> <verb> <arguments> => <outcome>`
 //!
-//! Authors are `-`, or a role's letter and a number (`d1` desk, `f1` facility, `c1` citizen, `o1`
-//! operator); `named=1` says in whose name they ask, `office=CLUES` where they work. Places are `CLUES/service` for a bed and `agenda-index` for a slot; candidates are
-//! parted by `|`, legs by `+`. After every line all invariants are checked, and that a refused
-//! command changed nothing and left no event but the law's refusal.
+//! An author is `-`, or a role's letter and a number (`d1` desk, `f1` facility, `c1` citizen, `o1`
+//! operator). `named=1` is the person on whose behalf they act, and `office=CLUES` their facility.
+//! A place is `CLUES/service` for a bed and `agenda-index` for a slot. Candidates are separated by
+//! `|`, items by `+`.
+//!
+//! After every line, all invariants are checked. A rejected command must change nothing and emit no
+//! event other than a legal denial.
 
 mod clinics;
 mod people;
@@ -23,8 +26,8 @@ use alloc::vec::Vec;
 /// The cluster's incarnation in every table.
 pub const INCARNATION: u64 = 7;
 
-/// Two hospitals that have said that they have two free ICU beds and one, and a clinic with two
-/// services by agenda, one of which has three slots on the hour from second 3600 on.
+/// The common setup: two hospitals with two and one free ICU beds, and a clinic with two
+/// appointment services, one of which has three hourly slots from second 3600.
 pub const WORLD: &str = "
     0 o1 institution IMB => ok
     0 o1 institution IMS => ok
@@ -36,7 +39,7 @@ pub const WORLD: &str = "
     0 f3 publish OCIMB000023/card start=3600 step=3600 cols=3 cap=1 => agenda 0
 ";
 
-/// A ledger and the outcomes it gave.
+/// A ledger and the events that it emitted.
 pub struct Script {
     pub ledger: Ledger,
     pub events: Vec<Event>,
@@ -67,7 +70,7 @@ impl Script {
         }
     }
 
-    /// Applies one line and gives the outcome in brief.
+    /// Applies one line and returns its outcome in short form.
     pub fn line(&mut self, line: &str) -> String {
         let mut words = line.split_whitespace();
         let seconds = words.next().expect("a line begins with seconds");
@@ -97,10 +100,10 @@ impl Script {
     }
 
     fn apply(&mut self, moment: Moment, command: Command) -> String {
-        // Time passes on its own first, so that what a refused command leaves can be compared.
+        // Fire the timers first, so that the effect of a rejected command can be isolated.
         self.ledger.apply(moment, &[Command::natural(Act::Tick)], &mut self.events);
         let (before, events) = (self.ledger.clone(), self.events.len());
-        // A facility's yes is remembered, whatever is answered.
+        // A facility's acceptance is recorded even if the command is rejected.
         let heard = matches!(command.act, Act::AnswerOffer(_));
         let applied = self.ledger.apply(moment, &[command], &mut self.events);
         if let Outcome::Refused(refusal) = &applied[0].outcome {
@@ -124,7 +127,7 @@ impl Script {
         let option = |name: &str, default: u64| options.get(name).map_or(default, |n| number(n));
         let small = |name: &str, default: u64| u32::try_from(option(name, default)).unwrap();
         let commitment = || CommitmentId(number(words[1]));
-        // A holder knows the fencing number; a table names it only where it is the wrong one.
+        // The fencing token defaults to the correct one; a table sets it only to test a mismatch.
         let known = |id| self.ledger.commitment(id).map_or(Revision::ZERO, |c| c.fencing);
         let fencing =
             || options.get("f").map_or_else(|| known(commitment()), |f| Revision(number(f)));
@@ -275,7 +278,7 @@ impl Script {
         Leg { candidates: candidates.map(|place| self.place(place)).collect() }
     }
 
-    /// The place a text names.
+    /// Parses a place.
     pub fn place(&self, text: &str) -> Place {
         match text.split_once('-') {
             Some((agenda, index)) if !text.contains('/') => Place::Slot(SlotId {
@@ -290,7 +293,7 @@ impl Script {
         self.ledger.resolve(&Clues::parse(text).unwrap()).unwrap_or(FacilityId(999))
     }
 
-    /// The service a text names.
+    /// Resolves `CLUES/code` to a service.
     pub fn service(&self, text: &str) -> ServiceId {
         let (clues, code) = text.split_once('/').expect("a service is CLUES/code");
         let facility = self.ledger.facility(self.facility(clues));
@@ -300,7 +303,7 @@ impl Script {
     }
 }
 
-/// Tables begin here, well after 1970, so that ids can be older than it.
+/// The start time of all tables. It is well after 1970, so that request IDs can be older.
 pub const BEGINNING: u64 = 1_767_225_600;
 
 fn facility(words: &[&str], options: &BTreeMap<&str, &str>) -> PutFacility {
@@ -354,7 +357,8 @@ fn author(text: &str) -> Option<Author> {
     Some(Author { principal: number(&text[1..]), role })
 }
 
-/// `id=SECONDS.N` is a UUIDv7 made at that second; `stream=SECONDS/N` a command of a stream.
+/// Parses the request ID: `id=SECONDS.N` is a UUIDv7 created at that second, and `stream=SECONDS/N`
+/// a command of a stream.
 fn request(options: &BTreeMap<&str, &str>) -> RequestId {
     if let Some(id) = options.get("id") {
         let (seconds, rest) = id.split_once('.').unwrap_or((id, "0"));
@@ -378,7 +382,8 @@ fn number(text: &str) -> u64 {
     text.trim_start_matches('#').parse().unwrap_or_else(|_| panic!("no number: {text}"))
 }
 
-/// The digests of what a refused command must leave alone, the `referrals` among them or not.
+/// Returns the digests of everything that a rejected command must not change, optionally including
+/// the referrals.
 fn tables(ledger: &Ledger, referrals: bool) -> Vec<u64> {
     let mut sums = Vec::new();
     let mut push = |number, digest| sums.push(crate::digest::stamp(number, &digest));
@@ -404,7 +409,7 @@ fn stamp<T: crate::Digestible>(record: &T) -> u64 {
     crate::digest::stamp(0, record)
 }
 
-/// An outcome in a word or two.
+/// Formats an outcome in the tables' short form.
 pub fn brief(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Refused(Refusal::OutOfBounds { bound }) => format!("OutOfBounds {bound:?}"),

@@ -1,7 +1,7 @@
-//! The verbs of people and permission.
+//! The table verbs for people and consent.
 //!
-//! Days are counted from the tables' first day, moments in seconds from their beginning. Several
-//! purposes, deeds or institutions are parted by `+`; `all` is every one of them.
+//! Days and seconds are counted from the start of the tables. Several purposes, actions or
+//! institutions are separated by `+`; `all` means all of them.
 
 use super::{BEGINNING, number, referrals};
 use crate::Act;
@@ -14,7 +14,7 @@ use core::num::{NonZeroU8, NonZeroU128};
 
 pub type Options<'a> = BTreeMap<&'a str, &'a str>;
 
-/// The act of a verb about people or permission; none for any other verb.
+/// Parses a verb about people or consent. Returns `None` for any other verb.
 pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
     let numbered = || number(words[1]);
     let (channel, witness) = channel(options);
@@ -168,12 +168,12 @@ pub fn act(words: &[&str], options: &Options<'_>) -> Option<Act> {
     })
 }
 
-/// The person under a number.
+/// Parses a person ID.
 pub fn person(text: &str) -> PersonId {
     PersonId(NonZeroU128::new(u128::from(number(text))).unwrap())
 }
 
-/// How urgent a text says it is.
+/// Parses a triage level.
 pub fn triage(text: &str) -> Triage {
     match text {
         "red" => Triage::Red,
@@ -185,7 +185,7 @@ pub fn triage(text: &str) -> Triage {
 }
 
 fn link(text: &str) -> Link {
-    // Links with the same number before the point begin alike.
+    // Tokens with the same number before the dot share a prefix.
     let (first, rest) = text.split_once('.').unwrap_or((text, "0"));
     let token = (u128::from(number(first)) << 64 | u128::from(number(rest))).to_be_bytes();
     Link { version: NonZeroU8::MIN, token }
@@ -290,7 +290,8 @@ fn credential(text: &str, options: &Options<'_>) -> CredentialChange {
     }
 }
 
-/// Rules are `basis:deeds:purposes[:from[:until]]`, cohorts `born:first:last:opens`.
+/// Parses a policy. Rules are `basis:actions:purposes[:from[:until]]`, cohorts
+/// `born:first:last:opens`.
 fn policy(words: &[&str], options: &Options<'_>) -> Policy {
     let parts = || words.iter().map(|word| word.split(':').collect::<Vec<_>>());
     let small = |name: &str, default: u64| {

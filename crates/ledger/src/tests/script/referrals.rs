@@ -1,7 +1,8 @@
-//! The verbs of referrals.
+//! The table verbs for referrals.
 //!
-//! A need is `icu` or `ward` (beds), or `card` or `tele` (slots of the world's specialty). Triage
-//! and suggestions are colours; an offer is its referral's number and its own.
+//! A need is `icu` or `ward` (beds), or `card` or `tele` (slots of the common setup's specialty).
+//! Triage levels and suggestions are colours. An offer is given as its referral's ID and its own
+//! number.
 
 use super::people::{Options, institution, moment, person, triage};
 use super::{Script, number};
@@ -11,7 +12,7 @@ use crate::operations::*;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The act of a verb about referrals; none for any other verb.
+/// Parses a verb about referrals. Returns `None` for any other verb.
 pub fn act(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Act> {
     let id = || ReferralId(number(words[1]));
     let level = |name: &str| options.get(name).map(|text| triage(text));
@@ -100,7 +101,7 @@ pub fn act(script: &Script, words: &[&str], options: &Options<'_>) -> Option<Act
     })
 }
 
-/// What a search found, to be offered one by one, or to all at once, or told.
+/// Builds a search result in the mode named by `how`: `offer`, `invite` or `notify`.
 fn offering(how: &str, script: &Script, places: &[&str], options: &Options<'_>) -> Offering {
     let count = |name: &str| options.get(name).map_or(0, |text| number(text));
     let seconds = |name: &str| u32::try_from(count(name)).unwrap();
@@ -140,7 +141,7 @@ fn need(text: &str, options: &Options<'_>) -> Need {
     }
 }
 
-/// A decision with so many rows, none of which the ledger judges.
+/// Builds a decision record with this many rows, whose content the ledger ignores.
 pub fn decision(rows: usize) -> Decision {
     let row = |at: usize| Row {
         service: ServiceId(u32::try_from(at).unwrap()),
@@ -166,7 +167,7 @@ pub fn decision(rows: usize) -> Decision {
     }
 }
 
-/// The times of a table's policy: those it names, else the usual ones.
+/// Parses the referral time limits of a table's policy, with defaults for the rest.
 pub fn times(options: &Options<'_>) -> ReferralTimes {
     let usual = ReferralTimes::usual();
     let small = |name: &str, default: u32| {

@@ -1,6 +1,6 @@
-//! The sheet of a referral: NOM-004-SSA3-2012's note of referral and transfer (6.3, 7.3), and the
-//! part that is filled in when the patient goes back. It is a document of a Mexican record, and so
-//! in Spanish whatever the language of who prints it.
+//! The transfer form of a referral: the referral and transfer note of NOM-004-SSA3-2012 (6.3, 7.3),
+//! plus the counter-referral section. It is part of a Mexican clinical record, so it is always in
+//! Spanish.
 
 use super::note::{FORM, Note};
 use super::page::{Field, Paper};
@@ -11,36 +11,36 @@ use i18n::Language;
 use prost_types::Timestamp;
 use wire::v1;
 
-/// What a text of the note is left room for where nothing is said, in lines.
+/// The number of blank lines left for an empty text field of the note.
 const HAND_LINES: u32 = 2;
 
-/// An establishment of the sheet.
+/// The sending or receiving facility.
 #[derive(Clone, Debug, Default)]
 pub struct Party {
-    /// It.
+    /// The facility's record.
     pub facility: v1::Facility,
-    /// What its institution is called.
+    /// The display name of its institution.
     pub institution: String,
 }
 
-/// What a sheet is made of.
+/// The data of a transfer form.
 #[derive(Debug, Default)]
 pub struct Transfer {
     /// The referral.
     pub referral: v1::Referral,
-    /// Who sends; none when a citizen asked.
+    /// The sending facility; `None` if the patient made the request.
     pub sender: Option<Party>,
-    /// Who receives; none before a place is booked.
+    /// The receiving facility; `None` until a place is booked.
     pub receiver: Option<Party>,
-    /// The hold or booking it lives from.
+    /// The referral's hold or booking.
     pub booking: Option<v1::Commitment>,
-    /// What the physician says; without it the sheet leaves room for a hand.
+    /// The physician's note. Without it, the form has blank space for handwriting.
     pub note: Option<Note>,
-    /// When it is printed.
+    /// The time of printing.
     pub printed: Option<Timestamp>,
 }
 
-/// The pages of a sheet.
+/// Renders a transfer form.
 #[must_use]
 pub fn pages(sheet: &Transfer) -> Vec<Drawing> {
     let number = sheet.referral.id;
@@ -66,12 +66,12 @@ pub(super) fn field<'a>(label: &'a str, value: &'a str, parts: u32) -> Field<'a>
     Field { label, value, parts }
 }
 
-/// What people read of a cell; nothing where nothing is known.
+/// Returns a cell's Spanish display text, or an empty string if it has no value.
 pub(super) fn read(cell: &Cell) -> String {
     if *cell == Cell::Nothing { String::new() } else { cell.human(Language::Es) }
 }
 
-/// A time as the clocks of a place show it, with its zone.
+/// Formats a local time with its zone.
 fn local(time: Option<&Timestamp>, zone: &str) -> String {
     read(&tables::time(time, zone))
 }
@@ -148,7 +148,7 @@ fn place(paper: &mut Paper, sheet: &Transfer) {
     paper.row(&[field(label("transport"), says(sheet, "transport"), 12)]);
 }
 
-/// By what right a place at another institution is booked.
+/// Describes the legal basis of a booking at another institution.
 fn legal(basis: Option<&v1::Basis>, is_booked: bool) -> String {
     let Some(basis) = basis else {
         return if is_booked { "ninguno: no hizo falta al reservar".into() } else { String::new() };
@@ -166,7 +166,7 @@ fn says<'a>(sheet: &'a Transfer, key: &str) -> &'a str {
     sheet.note.as_ref().map_or("", |note| note.says(key))
 }
 
-/// What the form calls a field.
+/// Returns the printed label of a note field.
 fn label(key: &str) -> &'static str {
     FORM.iter().find(|part| part.key == key).map_or("", |part| part.label)
 }

@@ -1,4 +1,4 @@
-//! The sheet, as shapes on its pages.
+//! Tests of the transfer form's layout.
 
 use super::{Party, Transfer, pages};
 use crate::documents::note::{self, Note};
@@ -17,7 +17,7 @@ fn party(clues: &str, name: &str, zone: &str) -> Party {
     Party { facility, institution: "IMSS-Bienestar (IMB)".into() }
 }
 
-/// A sheet with everything in it, and a text of so many words in its note.
+/// Builds a complete form whose note texts repeat a phrase this many times.
 fn full(words: usize) -> Transfer {
     let mut table: toml::Table = note::sample().parse().expect("the sample is TOML");
     for key in ["reason", "diagnosis", "illness", "studies", "prognosis"] {
@@ -63,7 +63,7 @@ fn texts(pages: &[Drawing]) -> String {
     shapes.filter_map(text).collect::<Vec<_>>().join("\n")
 }
 
-/// The rectangle of a line of text, and of a box.
+/// Returns the bounding box of a shape.
 fn rectangle(shape: &Shape) -> [u32; 4] {
     match shape {
         Shape::Text { x, y, size, is_bold, text } => {
@@ -128,7 +128,7 @@ fn all_that_is_said_is_on_it() {
         assert!(said.contains(text), "{text} is not on the sheet");
     }
     assert_eq!(said.matches("tórpida").count(), 5 * 110);
-    // The same moment, by the clocks of either place.
+    // The same instant, in each facility's local time.
     assert!(said.contains("08:40:00 America/Mexico_City"), "{said}");
     assert!(said.contains("06:40:00 America/Tijuana"), "{said}");
 }

@@ -1,5 +1,5 @@
-//! Checkpoints: what is written comes back whole, in pieces that stay the same where nothing
-//! changed, and nothing else is taken for it.
+//! Tests that checkpoints restore exactly, that unchanged chunks keep their bytes, and that invalid
+//! checkpoints are rejected.
 
 pub(crate) mod people;
 pub(crate) mod referrals;
@@ -32,7 +32,8 @@ pub(super) fn restored(written: &Written) -> Result<Ledger, RestorationError> {
     restoration.finish()
 }
 
-/// Bookings, some ended, over several entries; with requests of every kind.
+/// Builds a ledger with bookings, some of them ended, over several entries and with every kind of
+/// request ID.
 fn nation() -> Nation {
     let mut nation = Nation::new(40);
     nation.book(6_000);

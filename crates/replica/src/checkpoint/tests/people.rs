@@ -1,5 +1,5 @@
-//! People and what permits what come back from a checkpoint as they were written, with all that
-//! follows from them: what leads to whom, whose papers are where, what rests on what, what is due.
+//! Tests that people and legal-basis records are restored from a checkpoint, along with the derived
+//! state: identifier links, per-person indexes, dependencies on a basis, and timers.
 
 use super::{restored, written};
 use crate::fixture::Nation;
@@ -17,7 +17,7 @@ use ledger::operations::{
 use ledger::{Act, Command, Outcome};
 use std::num::{NonZeroU8, NonZeroU128};
 
-/// Everything about people that a ledger keeps, at least once.
+/// Builds a ledger with at least one of every record about people.
 fn nation() -> Nation {
     let mut nation = Nation::new(4);
     nation.seconds += 10;
@@ -131,7 +131,8 @@ fn people_and_what_permits_what_come_back() {
     assert_eq!(back.undecided_of(person(2)).count(), 1);
     assert_eq!(written(&back).chunks, first.chunks);
 
-    // Whatever falls due later falls due alike: the answer, the person's word, the justification.
+    // Timers fire identically in both ledgers: for the consent request, the patient's decision and
+    // the justification.
     let (mut events, mut events_back) = (Vec::new(), Vec::new());
     for step in 1..=400 {
         let moment = Moment::from_seconds(nation.seconds + step * 900);
@@ -197,7 +198,7 @@ fn text<const MAX: usize>(text: &str) -> Text<MAX> {
     Text::new(text).expect("it is short")
 }
 
-/// Numbers as far apart as random ones are.
+/// Returns a person ID, spread like a random one.
 fn person(number: u64) -> PersonId {
     let spread = u128::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
     PersonId(NonZeroU128::new(spread).expect("an odd factor takes nothing to zero"))

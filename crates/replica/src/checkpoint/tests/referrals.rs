@@ -1,5 +1,5 @@
-//! Referrals come back from a checkpoint as they were written, at every stage, with all that
-//! follows from them: queues, worklists, who is asked, what is due.
+//! Tests that referrals at every stage are restored from a checkpoint, along with the derived
+//! state: queues, worklists, open offers and timers.
 
 use super::{restored, written};
 use crate::fixture::Nation;
@@ -17,7 +17,7 @@ use ledger::{Act, Command, Outcome};
 use std::num::NonZeroU128;
 use std::sync::Arc;
 
-/// The stages that the referrals are led to, each by its number.
+/// The target stage of each referral, indexed by its ID.
 const STAGES: [Stage; 13] = [
     Stage::Requested,
     Stage::Searching,
@@ -30,11 +30,11 @@ const STAGES: [Stage; 13] = [
     Stage::ReturnOwed,
     Stage::Returned,
     Stage::Closed(CloseReason::Withdrawn),
-    // One that was refused, and one that several were invited for.
+    // One whose offer was declined, and one with several invitations.
     Stage::Searching,
     Stage::Offered,
 ];
-/// Where they come from, and its agenda.
+/// The referring facility and its agenda.
 const ORIGIN: FacilityId = FacilityId(1);
 const AGENDA: AgendaId = AgendaId(1);
 
@@ -110,7 +110,7 @@ fn advance(nation: &mut Nation, number: u64, progress: Progress) {
     done(nation, Act::AdvanceReferral(AdvanceReferral { referral, progress }));
 }
 
-/// Leads a referral from its booking as far as its stage is.
+/// Advances a booked referral to its target stage.
 fn follow(nation: &mut Nation, number: u64) {
     let stage = STAGES[number as usize];
     let id = ReferralId(number);
@@ -138,7 +138,7 @@ fn follow(nation: &mut Nation, number: u64) {
     }
 }
 
-/// A referral at every stage, and a chunk's worth that search.
+/// Builds a ledger with a referral at every stage, and enough searching ones to fill a chunk.
 fn nation() -> Nation {
     let mut nation = Nation::new(4);
     for number in 0..STAGES.len() as u64 {
@@ -191,7 +191,7 @@ fn referrals_of_every_stage_come_back() {
     assert_eq!(first_of(&back), first_of(&nation.ledger));
     assert_eq!(written(&back).chunks, first.chunks);
 
-    // Whatever falls due later falls due alike: answers, worklists, arrivals, ends.
+    // Timers fire identically in both ledgers: for offers, worklists, arrivals and closing.
     let (mut events, mut events_back) = (Vec::new(), Vec::new());
     for step in 1..=400 {
         let moment = Moment::from_seconds(nation.seconds + step * 10_800);

@@ -1,9 +1,9 @@
-//! Random values of everything that is written, edges included.
+//! Generates random values of every encoded type, including edge cases.
 
 use std::vec::IntoIter;
 
-/// What values are drawn from: bytes, and zeros when they are used up, so that fewer bytes make
-/// smaller values.
+/// A source of random values, backed by bytes. It yields zeros once they run out, so shorter input
+/// gives smaller values.
 pub struct Draw(IntoIter<u8>);
 
 impl Draw {
@@ -11,7 +11,7 @@ impl Draw {
         Self(bytes.into_iter())
     }
 
-    /// One of a long row of draws, small ones and large ones, each the same for ever.
+    /// Returns the `number`-th generator of a fixed sequence, which includes short and long inputs.
     pub fn nth(number: u64) -> Self {
         let mut state = number;
         // splitmix64
@@ -28,7 +28,7 @@ impl Draw {
         [(); COUNT].map(|()| self.0.next().unwrap_or(0))
     }
 
-    /// A number from 0 to one less than this.
+    /// Returns a number in `0..end`.
     pub fn below(&mut self, end: usize) -> usize {
         usize::from(u16::from_le_bytes(self.bytes())) % end
     }
@@ -37,7 +37,7 @@ impl Draw {
         &choices[self.below(choices.len())]
     }
 
-    /// A number that this takes: zero, a small one, any, or the greatest.
+    /// Returns a number that `take` accepts: zero, a small one, a random one or the maximum.
     pub fn number<T>(&mut self, take: impl Fn(u64) -> Option<T>) -> T {
         let number = match self.below(4) {
             0 => 0,
@@ -50,16 +50,16 @@ impl Draw {
         taken.or_else(|| take(1)).expect("a small number is taken")
     }
 
-    /// As many bytes as this takes.
+    /// Returns 16 or 32 bytes, whichever `take` accepts.
     pub fn raw<T>(&mut self, take: impl Fn(&[u8]) -> Option<T>) -> T {
         let mut bytes = self.bytes::<32>();
-        // Some are a number that is not zero.
+        // Some of these types must not be zero.
         bytes[15] |= 1;
         let taken = [16, 32].into_iter().find_map(|length| take(&bytes[..length]));
         taken.expect("16 or 32 bytes are taken")
     }
 
-    /// Text that this takes: any characters, or a code.
+    /// Returns a text that `take` accepts: arbitrary characters, or a code.
     pub fn text<T>(&mut self, take: impl Fn(&str) -> Option<T>) -> T {
         let length = self.below(16);
         let any: String =

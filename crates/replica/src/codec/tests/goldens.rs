@@ -1,6 +1,6 @@
-//! Bytes that were written once and lie on disks since: they are read, and written again, alike for
-//! ever. The snapshots keep them; `INSTA_UPDATE=always` adds bytes for fields that none has yet,
-//! and never changes any.
+//! Golden bytes that released versions have written to disk, and that must always decode and
+//! re-encode identically. They are stored in snapshots. `INSTA_UPDATE=always` adds bytes for fields
+//! that are not covered yet, and never changes existing ones.
 
 use super::{Draw, Fields, Known, chunk, is_known, message_of, records};
 use crate::codec::message::Message;
@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::Path;
 
-/// The snapshots, each with the messages whose bytes it keeps.
+/// The snapshot files, each with the message types that it covers.
 const SNAPSHOTS: [(&str, &[&str]); 5] = [
     ("refusals", &["Refusal"]),
     ("outcomes", &["Answers"]),
@@ -24,7 +24,7 @@ const SNAPSHOTS: [(&str, &[&str]); 5] = [
     ("records", &["Chunk", "CheckpointMeta"]),
 ];
 
-/// What the bytes under a name are.
+/// Returns the message type of the golden with this name.
 fn message(messages: &[&'static str], name: &str) -> &'static str {
     match name {
         "entry" => "Entry",
@@ -36,7 +36,7 @@ fn message(messages: &[&'static str], name: &str) -> &'static str {
 /// Fields that no version writes yet.
 const UNWRITTEN: [&str; 1] = ["Command.format"];
 
-/// Reads bytes and writes again what was read.
+/// Decodes bytes and encodes the result again.
 fn again(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
     Ok(match message {
         "Refusal" => fields(&Refusal::read_fields(bytes)?),
@@ -53,7 +53,7 @@ fn again(message: &str, bytes: &[u8]) -> Result<Vec<u8>, DecodeError> {
     })
 }
 
-/// The bytes of any such message.
+/// Encodes a random message of this type.
 fn any(message: &str, draw: &mut Draw) -> Vec<u8> {
     match message {
         "Refusal" => fields(&Refusal::draw_fields(draw)),
@@ -72,14 +72,14 @@ fn fields(of: &impl Message) -> Vec<u8> {
     out
 }
 
-/// The names and bytes that a snapshot keeps: each has a line for its name, one for its bytes and
-/// one that spells its fields out.
+/// Returns the names and bytes in a snapshot. Each golden has three lines: its name, its bytes, and
+/// its fields as text.
 pub fn kept(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     let name = format!("src/codec/snapshots/replica__codec__codec_test__{snapshot}.snap");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     let text = std::fs::read_to_string(path).unwrap_or_default();
     let lines: Vec<&str> = text.lines().collect();
-    // What the snapshot says of itself comes first.
+    // Skip the snapshot's header.
     let goldens = lines.iter().skip(1).position(|line| *line == "---").map_or(0, |at| at + 2);
     let golden = |three: &[&str]| {
         let pairs = three[1].trim().as_bytes().chunks(2);
@@ -89,7 +89,7 @@ pub fn kept(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     lines[goldens..].chunks(3).map(golden).collect()
 }
 
-/// Every field that a message may have, and those of the messages in it.
+/// Collects every field that a message type can have, recursively.
 fn all_fields(message: &MessageDescriptor, into: &mut BTreeSet<String>) {
     for field in message.fields() {
         let is_new = into.insert(name(field.full_name()));
@@ -99,7 +99,7 @@ fn all_fields(message: &MessageDescriptor, into: &mut BTreeSet<String>) {
     }
 }
 
-/// The fields that a message has, and those of the messages in it.
+/// Collects the fields that are set in a value, recursively.
 fn present(value: &Value, into: &mut BTreeSet<String>) {
     match value {
         Value::Message(message) => message.fields().for_each(|(field, value)| {
@@ -115,13 +115,12 @@ fn name(full: &str) -> String {
     full.trim_start_matches("cupo.internal.v1.").to_owned()
 }
 
-/// Reads bytes as the published message: nothing is written that is not published, and nothing
-/// published is left out.
+/// Decodes bytes with the published schema, and asserts that it accounts for all of them.
 #[track_caller]
 pub fn published(name: &str, bytes: &[u8]) -> DynamicMessage {
     let message = DynamicMessage::decode(message_of(name), bytes)
         .expect("the published message reads what the codec writes");
-    // The message itself would print its whole description again and again.
+    // Print the bytes, because the message's `Debug` output repeats its whole descriptor.
     assert!(is_known(&Value::Message(message.clone())), "{name}: {}", hexadecimal(bytes));
     assert_eq!(
         prost::Message::encoded_len(&message),
@@ -139,8 +138,8 @@ fn hexadecimal(bytes: &[u8]) -> String {
     })
 }
 
-/// Reads everything that the snapshots keep, writes it again, and gives what they are to hold: the
-/// same, and something for each field that none has yet.
+/// Checks that every golden round-trips, and returns the expected snapshot contents: the existing
+/// goldens, plus new ones for uncovered fields.
 pub fn read_again() -> Vec<(&'static str, String)> {
     let mut seen = BTreeSet::from(UNWRITTEN.map(ToOwned::to_owned));
     let mut goldens = SNAPSHOTS.map(|(snapshot, messages)| (snapshot, messages, kept(snapshot)));
@@ -165,7 +164,7 @@ pub fn read_again() -> Vec<(&'static str, String)> {
     text.collect()
 }
 
-/// Adds bytes of a message until every field that it may have has been seen.
+/// Adds goldens of a message type until all its fields are covered.
 fn add_unseen(message: &str, seen: &mut BTreeSet<String>, kept: &mut Vec<(String, Vec<u8>)>) {
     let mut all = BTreeSet::new();
     all_fields(&message_of(message), &mut all);

@@ -1,5 +1,6 @@
-//! What the tests know of every word beside its bytes: how its type is published, and how one is
-//! drawn at random. The tables say it of nearly all; here are those that the codec writes by hand.
+//! Test support for each encoded type: its schema declaration, and how to generate a random value.
+//! The tables derive this for nearly all types. This file covers those with a hand-written
+//! encoding.
 
 use super::mode::{added, maybe, one};
 use super::{Draw, Published, Types};
@@ -15,25 +16,25 @@ use ledger::operations::{Advice, Offering, Terms};
 use ledger::{Act, Applied, Command, Done, Event, Happening, Meta, Outcome, Refusal};
 use std::sync::Arc;
 
-/// What a field holds.
+/// Schema and random-value support for the type of a field.
 pub trait Known: Sized {
-    /// The name of its type, once that is published.
+    /// Adds the type to the schema and returns its name there.
     fn publish(types: &mut Types) -> String;
 
-    /// Any one.
+    /// Generates a random value.
     fn draw(draw: &mut Draw) -> Self;
 }
 
-/// What a message holds.
+/// Schema and random-value support for the fields of a message.
 pub trait Fields: Sized {
-    /// Publishes them.
+    /// Adds the fields to the schema.
     fn publish_fields(fields: &mut Published<'_>);
 
-    /// Any ones.
+    /// Generates a message with random fields.
     fn draw_fields(draw: &mut Draw) -> Self;
 }
 
-/// The type of a number that takes some of 64 bits.
+/// Returns the protobuf type of an integer, based on the range that `take` accepts.
 pub fn number<T>(name: &str, take: impl Fn(u64) -> Option<T>) -> String {
     let kind = match name {
         "bool" => "bool",
@@ -44,7 +45,7 @@ pub fn number<T>(name: &str, take: impl Fn(u64) -> Option<T>) -> String {
     kind.to_owned()
 }
 
-/// Values with their types, and how each is drawn.
+/// Implements `Known` from a schema type and a generator for each type.
 macro_rules! known {
     ($($(@$parameter:ident)? $type:ty: $kind:expr, $draw:expr;)*) => {$(
         impl$(<$parameter: Known>)? Known for $type {
@@ -179,7 +180,8 @@ impl Fields for Event {
     }
 }
 
-/// Publishes everything, beginning with what lies on disks and goes between nodes as a whole.
+/// Builds the whole schema, starting from the top-level messages that are stored on disk or sent
+/// between nodes.
 pub fn publish(types: &mut Types) {
     const FORMAT: &str = "The format of this message: 1.";
     types.message("Entry", |fields| {

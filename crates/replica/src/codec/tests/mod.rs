@@ -1,4 +1,5 @@
-//! The codec against the published messages, against its own past, and against garbage.
+//! Tests the codec against the published schema, golden bytes from earlier releases, and arbitrary
+//! input.
 
 mod draw;
 mod goldens;
@@ -35,7 +36,7 @@ use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-/// The messages of stored bytes, as they are published.
+/// The published schema of stored messages.
 static PUBLISHED: LazyLock<DescriptorPool> = LazyLock::new(|| {
     let set =
         protox::compile([stored()], [stored().ancestors().nth(4).expect("it lies in proto/")]);
@@ -52,7 +53,7 @@ fn message_of(name: &str) -> MessageDescriptor {
     PUBLISHED.get_message_by_name(&name).expect("it is published")
 }
 
-/// Whether no field in a value is one that is not published.
+/// Returns whether a value has no fields that are unknown to the schema.
 fn is_known(value: &Value) -> bool {
     match value {
         Value::Message(message) => {
@@ -64,7 +65,7 @@ fn is_known(value: &Value) -> bool {
     }
 }
 
-/// Names, numbers and types in a published text, each under the message or list around it.
+/// Returns the field and enum declarations of a schema, each prefixed with its enclosing scopes.
 fn numbers(text: &str) -> BTreeSet<String> {
     let (mut around, mut numbers) = (Vec::new(), BTreeSet::new());
     for line in text.lines().map(str::trim).filter(|line| !line.starts_with("//")) {
@@ -79,8 +80,8 @@ fn numbers(text: &str) -> BTreeSet<String> {
     numbers
 }
 
-/// `CUPO_GENERATE=1 cargo test -p replica codec` writes them anew after a change of the tables,
-/// unless that takes away or changes what is published already.
+/// After changing the tables, regenerate the schema with `CUPO_GENERATE=1 cargo test -p replica
+/// codec`. This fails if it would remove or change a published declaration.
 #[test]
 fn published_messages_are_what_the_tables_say() {
     let mut types = Types::new();
@@ -116,7 +117,7 @@ fn records(chunk: &[u8]) -> Result<Vec<Record>, DecodeError> {
 
 const MOMENT: Moment = Moment::from_micros(1_790_000_000_123_456);
 
-/// The command nearly every command is: a booking of one place for a person.
+/// Returns the most common command: a booking of one place for a person.
 fn booking() -> Command {
     Command {
         request: RequestId::Unique(0x0198_f00d_cafe_7abc_8123_4567_89ab_cdef),
@@ -144,7 +145,7 @@ fn bytes_are_read_and_written_as_they_always_were() {
     }
 }
 
-/// A newer version's message, made of the published one and a field that is not published yet.
+/// Appends a field to an encoded message, as a newer version might.
 fn with(mut bytes: Vec<u8>, number: u32, content: &[u8]) -> Vec<u8> {
     prost::encoding::bytes::encode(number, &Bytes::copy_from_slice(content), &mut bytes);
     bytes
@@ -154,7 +155,7 @@ fn in_entry(command: Vec<u8>) -> Bytes {
     assemble_entry(MOMENT, &[command.into()])
 }
 
-/// The words that are written otherwise than their fields are named.
+/// Covers the types with a custom encoding.
 #[test]
 fn words_have_these_bytes() {
     #[track_caller]
@@ -254,7 +255,8 @@ fn fields_of_later_versions_are_passed_over_and_kept_in_the_log() {
     assert!(entry.windows(newer.len()).any(|window| window == newer));
 }
 
-/// The acts of the first release. Every later one came with a level, and so says which.
+/// The operation numbers of the first release. Every later operation must declare its feature
+/// level.
 const FIRST_ACTS: [RangeInclusive<u32>; 9] =
     [1..=1, 10..=22, 30..=32, 40..=50, 60..=66, 70..=78, 80..=80, 90..=93, 100..=106];
 
@@ -271,7 +273,7 @@ fn a_later_act_names_its_level() {
     }
 }
 
-/// Anything that is drawn like this.
+/// Returns a proptest strategy for the values that `draw` generates.
 fn any_of<T: Debug>(draw: fn(&mut Draw) -> T) -> impl Strategy<Value = T> {
     vec(any::<u8>(), 0..1_000).prop_map(move |bytes| draw(&mut Draw::new(bytes)))
 }
@@ -326,7 +328,8 @@ proptest! {
         let _ = records(&bytes);
     }
 
-    /// Bytes that begin well get further in, and what is read is something that can be written.
+    /// Nearly valid bytes reach deeper into the decoder. Any value that decodes must also
+    /// round-trip.
     #[test]
     fn a_changed_byte_is_read_or_refused(
         command in any_of(Command::draw),

@@ -1,8 +1,9 @@
-//! How a field stands in its message, as `field` writes it: in the published text, and drawn.
+//! Schema and random-value support for each field mode in `field`.
 
 use super::{Draw, Fields, Known, Published};
 
-/// From a word to its field, if it has it: nobody calls it, but the compiler learns the types.
+/// An accessor from a message to one of its fields. It is never called, and only lets the compiler
+/// infer the types.
 type Field<T, F> = fn(&T) -> Option<&F>;
 
 pub mod one {

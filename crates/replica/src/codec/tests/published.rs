@@ -1,11 +1,11 @@
-//! The published messages of stored bytes, written from the tables by which the codec writes them,
-//! with the words' own documentation.
+//! Generates the published schema of stored messages from the codec's tables and the types' doc
+//! comments.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::path::Path;
 
-/// What holds of all of them, and what a type does not say.
+/// The schema file's header, with the conventions that the types do not express.
 const HEAD: &str = "\
 // What lies in the replicated log, in the journal and in checkpoints, and what nodes answer each
 // other: `Entry`, `Events`, `Chunk` and `CheckpointMeta`, `Answers`.
@@ -37,14 +37,14 @@ syntax = \"proto3\";
 package cupo.internal.v1;
 ";
 
-/// Types whose words have another name in the ledger.
+/// Types whose schema name differs from their Rust name.
 const NAMES: [(&str, &str); 3] = [
     ("(ServiceCode, ServiceId)", "FacilityService"),
     ("Meta", "CheckpointMeta"),
     ("Status", "CommitmentStatus"),
 ];
 
-/// Choices that are not called by the last part of their type's name.
+/// Oneofs that are not named after the last word of their type's name.
 const CHOICES: [(&str, &str); 5] = [
     ("Done", "outcome"),
     ("Refusal", "reason"),
@@ -53,17 +53,17 @@ const CHOICES: [(&str, &str); 5] = [
     ("Record", ""),
 ];
 
-/// Fields that were published under another name than the ledger's.
+/// Fields whose schema name differs from their Rust name.
 const FIELDS: [(&str, &str); 1] = [("Meta.level", "format")];
 
-/// The types that are published, each under its name, as text.
+/// The schema being built: the text of each type, by name.
 pub struct Types {
     documentation: BTreeMap<String, String>,
     messages: BTreeMap<String, String>,
     lists: BTreeMap<String, String>,
 }
 
-/// The fields of one message, and the messages inside it.
+/// The fields and nested messages of the message being built.
 pub struct Published<'t> {
     pub types: &'t mut Types,
     fields: String,
@@ -81,7 +81,7 @@ impl Types {
         Self { documentation, messages: BTreeMap::new(), lists: BTreeMap::new() }
     }
 
-    /// The whole file.
+    /// Returns the text of the whole schema file.
     pub fn text(&self) -> String {
         let types = self.messages.values().chain(self.lists.values());
         types.fold(HEAD.to_owned(), |text, one| text + "\n" + one)
@@ -91,7 +91,7 @@ impl Types {
         self.messages.contains_key(kind)
     }
 
-    /// Publishes a message once, and gives its name.
+    /// Adds a message if it is not in the schema yet, and returns its name.
     pub fn message(&mut self, of: &str, publish: impl FnOnce(&mut Published<'_>)) -> String {
         let name = other_name(&NAMES, of).unwrap_or(of).to_owned();
         if !self.is_message(&name) {
@@ -103,14 +103,14 @@ impl Types {
         name
     }
 
-    /// Publishes the words of a list once, and gives its name.
+    /// Adds an enum if it is not in the schema yet, and returns its name.
     pub fn list<T: Debug>(&mut self, of: &str, from: impl Fn(u8) -> Option<T>) -> String {
         let name = other_name(&NAMES, of).unwrap_or(of).to_owned();
         if !self.lists.contains_key(&name) {
             let mut values = String::new();
             for number in 0..=u8::MAX {
                 let word = from(number).map(|word| format!("{word:?}"));
-                // Such words are published under their reason alone.
+                // These variants are named after their inner reason alone.
                 let inner = word
                     .as_deref()
                     .map(|word| word.trim_start_matches("Refused(").trim_start_matches("Ended("));
@@ -134,7 +134,7 @@ impl Types {
         name
     }
 
-    /// What a message holds, in braces.
+    /// Returns a message's body, in braces.
     fn body(&mut self, publish: impl FnOnce(&mut Published<'_>)) -> String {
         let mut body = Published { types: self, fields: String::new(), inner: String::new() };
         publish(&mut body);
@@ -145,7 +145,7 @@ impl Types {
         format!("{{\n{}{}}}\n", indented(&fields), indented(&inner))
     }
 
-    /// The documentation of a type, a variant or a field, as far as there is one.
+    /// Returns the doc comment of a type, variant or field as a protobuf comment, if it has one.
     fn comment(&self, path: &str) -> String {
         let (mut text, mut line) = (String::new(), "//".to_owned());
         let words = self.documentation.get(path).map_or("", String::as_str);
@@ -161,19 +161,19 @@ impl Types {
 }
 
 impl Published<'_> {
-    /// One field, by the path to its documentation.
+    /// Adds a field, with the doc comment found at `path`.
     pub fn field(&mut self, number: u32, path: &str, kind: &str) {
         let own = path.rsplit('.').next().unwrap_or(path);
         let name = snake(other_name(&FIELDS, path).unwrap_or(own));
         self.fields += &format!("{}{kind} {name} = {number};\n", self.types.comment(path));
     }
 
-    /// One field whose word has no documentation of its own.
+    /// Adds a field that has no doc comment in the source, with an explicit comment.
     pub fn said(&mut self, number: u32, name: &str, kind: &str, comment: &str) {
         self.fields += &format!("// {comment}\n{kind} {name} = {number};\n");
     }
 
-    /// One of several fields; of a checkpoint's records there are any number.
+    /// Adds a oneof. A checkpoint's records become repeated fields instead.
     pub fn choice(&mut self, of: &str, publish: impl FnOnce(&mut Published<'_>)) {
         let mut choice =
             Published { types: self.types, fields: String::new(), inner: String::new() };
@@ -191,7 +191,7 @@ impl Published<'_> {
         self.inner += &inner;
     }
 
-    /// One of several that has fields of its own.
+    /// Adds a oneof variant that has fields of its own.
     pub fn variant(&mut self, number: u32, path: &str, publish: impl FnOnce(&mut Published<'_>)) {
         let body = self.types.body(publish);
         let (of, name) = path.split_once('.').unwrap_or(("", path));
@@ -217,7 +217,7 @@ fn indented(text: &str) -> String {
     text.lines().map(line).collect()
 }
 
-/// `NoShow` as `no_show`, and `Closed(Died)` as `closed_died`.
+/// Converts `NoShow` to `no_show`, and `Closed(Died)` to `closed_died`.
 fn snake(name: &str) -> String {
     let mut snake = String::new();
     for c in name.chars().filter(|c| c.is_alphanumeric() || *c == '_') {
@@ -229,8 +229,8 @@ fn snake(name: &str) -> String {
     snake
 }
 
-/// Reads the first paragraph of what is said of types, variants and fields, under `Type`,
-/// `Type.Variant` and `Type.Variant.field`, from sources as `rustfmt` leaves them.
+/// Collects the first paragraph of each doc comment, keyed by `Type`, `Type.Variant` or
+/// `Type.Variant.field`. The sources must be formatted by `rustfmt`.
 fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
     for entry in std::fs::read_dir(folder).expect("the sources lie beside this crate's") {
         let path = entry.expect("its entries can be read").path();
@@ -254,7 +254,7 @@ fn read_documentation(folder: &Path, into: &mut BTreeMap<String, String>) {
             let visible = visible.trim_start_matches("pub ");
             let item = visible.trim_start_matches("struct ").trim_start_matches("enum ");
             let is_type = item.len() < visible.len();
-            // Lists that are handed to macros have numbers and modes before the name.
+            // Entries of macro tables have a number and a mode before the name.
             let item = item.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
             let before_type = item.split(": ").next().unwrap_or_default();
             let name = if before_type.len() < item.len() {

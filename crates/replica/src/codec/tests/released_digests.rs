@@ -1,7 +1,8 @@
-//! The digest of every stored act, outcome and record stays what a release computed.
+//! Checks that the digest of every stored operation, outcome and record still equals the one that a
+//! release computed.
 //!
 //! The codec's snapshots hold an example of every stored field, including those that no data set
-//! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/released/digests.txt`; it
+//! reaches. `CUPO_RELEASE=1` adds the digests of new examples to `tests/released/digests.txt`, and
 //! never changes a listed one.
 
 use super::goldens::kept;
@@ -13,7 +14,7 @@ use ledger::{Command, Digest, PersistentArray, Refusal};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// The digest of a table that holds only this value.
+/// Returns the digest of a table that holds only this value.
 macro_rules! digest {
     ($value:expr) => {{
         let mut table = PersistentArray::<_>::default();
@@ -44,7 +45,7 @@ fn every_stored_type_keeps_its_digest() {
     }
 }
 
-/// The digests of the values in one example of a snapshot.
+/// Returns the digests of the values in one snapshot example.
 fn digests(snapshot: &str, name: &str, bytes: &[u8]) -> Vec<Digest> {
     // The ledger recognises a retried request by this pair.
     let request = |command: Command| digest!((command.act, command.author));

@@ -1,4 +1,4 @@
-//! Events by what they name: everything about a person, and the whole story of a referral.
+//! Queries for events by subject: all events about a person, or all events of a referral.
 
 use super::error::HistoryError;
 use super::query::{HistoryToken, Range, read_events};
@@ -7,26 +7,26 @@ use super::{History, key};
 use ledger::Event;
 use ledger::model::{PersonId, ReferralId, Revision};
 
-/// A page of what names somebody or something.
+/// A page of events about one subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventPage {
-    /// What happened.
+    /// The events of this page.
     pub events: Vec<Event>,
-    /// Where the next page begins; nothing when there is none.
+    /// The token for the next page, if there is one.
     pub next: Option<HistoryToken>,
     /// The revision up to which the page is complete.
     pub revision: Revision,
-    /// The first revision that is kept: of what happened before nothing is told.
+    /// The first retained revision. Earlier events are not returned.
     pub first: Revision,
 }
 
 impl History {
-    /// Everything that names a person, newest first, as far as the index has come: under their own
-    /// number and under those in `also`, of whoever was found to be them. `limit` is from 1 to
-    /// [`PAGE_ENTRIES_MAX`](super::PAGE_ENTRIES_MAX), and brought within.
+    /// Returns the indexed events about a person, newest first, including those of the merged IDs
+    /// in `also`. `limit` is clamped to the range from 1 to
+    /// [`PAGE_ENTRIES_MAX`](super::PAGE_ENTRIES_MAX).
     ///
     /// # Errors
-    /// As [`History::query`].
+    /// Same as [`History::query`].
     pub fn seen(
         &self,
         person: PersonId,
@@ -38,11 +38,11 @@ impl History {
         self.events(key::seen_of(person), None, &also, after, limit)
     }
 
-    /// What happened to a referral, oldest first: whoever has been closed for long is forgotten by
-    /// the ledger and told of here. Bounds as in [`History::seen`].
+    /// Returns a referral's events, oldest first. This includes referrals that were closed long ago
+    /// and evicted from the ledger. `limit` works as in [`History::seen`].
     ///
     /// # Errors
-    /// As [`History::query`].
+    /// Same as [`History::query`].
     pub fn referral(
         &self,
         referral: ReferralId,

@@ -1,4 +1,4 @@
-//! Who was looked at is told, and what happened to a referral.
+//! Tests event queries by person, by referral, and for audit trails.
 
 use crate::history::tests::{World, catch_up, open};
 use crate::history::{HistoryError, HistoryToken, MemoryRoom, Trail, key};
@@ -48,7 +48,7 @@ fn a_merge_is_told_of_both() {
         assert_eq!((told.len(), told[0]), (2, &merged), "newest first: {told:?}");
     }
 
-    // Together they have one story, in which the merge is told once.
+    // Queried together, they have one history in which the merge appears once.
     let (mut found, mut after) = (Vec::new(), None);
     loop {
         let page = history.seen(into, &[duplicate], after.as_ref(), 1);

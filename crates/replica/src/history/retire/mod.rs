@@ -1,6 +1,6 @@
-//! Taking out of the index what the journal is about to lose, so that nothing outlives its time
-//! there; the journal's segment goes once nothing of it is left, and where the tree stood at its
-//! end goes into the journal's note.
+//! Prunes from the index the events that the journal is about to drop, so that none outlives its
+//! retention period. A journal segment is deleted once the index has nothing left of it, and the
+//! tree's state at its end becomes the journal's note.
 
 use super::Follower;
 use super::error::HistoryError;
@@ -12,38 +12,38 @@ use ledger::model::{Moment, Revision};
 use store::index::Change;
 use store::journal::{Batch, JournalReader};
 
-/// What has to be kept.
+/// The data that must be retained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retention {
-    /// Everything from this moment of the log on.
+    /// Retain everything from this log time onwards.
     pub from: Moment,
-    /// Everything behind this revision, whatever its moment: the newest durable checkpoint's, since
-    /// a restart writes the journal anew from there.
+    /// Retain everything after this revision, regardless of age. It is the newest durable
+    /// checkpoint's revision, because a restart rewrites the journal from there.
     pub behind: Revision,
 }
 
-/// What one step of retiring did.
+/// The result of one pruning step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Retired {
-    /// Nothing is old enough, or the index has not come so far.
+    /// Nothing is old enough, or the index has not reached the segment's end.
     Nothing,
-    /// Some of the oldest segment was taken out; so many events and entries.
+    /// Part of the oldest segment was pruned: this many events and entries.
     Part(usize),
-    /// Nothing is left of the segment that ends at this revision: the journal may lose it.
+    /// The index has nothing left of the oldest segment, so the journal may delete it.
     Segment {
-        /// Its last revision.
+        /// The segment's last revision.
         through: Revision,
-        /// What the journal has to note.
+        /// The note for the journal to store.
         note: Vec<u8>,
     },
 }
 
 impl Follower {
-    /// Takes some of the journal's oldest segment out of the index, if all of it is older than what
-    /// has to be kept.
+    /// Prunes part of the journal's oldest segment from the index, if the whole segment has
+    /// expired.
     ///
     /// # Errors
-    /// When the journal cannot be read or the index cannot be worked on; the next step tries again.
+    /// Fails if the journal cannot be read or an index operation fails. The next step retries.
     pub fn retire(
         &mut self,
         journal: &JournalReader,
@@ -81,14 +81,15 @@ impl Follower {
         if stump.mark.revision != segment.last {
             return Ok(Retired::Nothing);
         }
-        // What the journal loses can be taken out of the index only as long as it is there.
+        // Flush first, because the index can prune a segment only while the journal still has it.
         index.flush()?;
         Ok(Retired::Segment { through: Revision(segment.last), note: stump.encode() })
     }
 }
 
 impl Stump {
-    /// Takes in the batch that follows, whose rows are to go; says how much work that is.
+    /// Extends the pruned prefix by the next batch, and adds the removal of its rows to `changes`.
+    /// Returns the amount of work: its events plus one.
     fn bury(&mut self, batch: &Batch, changes: &mut Vec<Change>) -> Result<usize, HistoryError> {
         let (first, revision) = (batch.first, self.mark.revision);
         if first != revision + 1 {

@@ -1,5 +1,5 @@
-//! What the journal loses is lost to the history, and nothing else is: an index that gave it up is
-//! the one that is made of what is left.
+//! Tests that pruning removes from the history exactly what the journal drops: a pruned index
+//! equals one rebuilt from the pruned journal.
 
 use crate::history::tests::{World, catch_up, open};
 use crate::history::tree::tests::expected;
@@ -8,7 +8,7 @@ use ledger::model::{Moment, Revision};
 use std::sync::Arc;
 use store::index::{Change, Index, IndexError, Mark, MemoryIndex, Pair};
 
-/// A room whose index can be looked at from outside.
+/// Storage whose index the test can inspect.
 #[derive(Clone, Default)]
 struct Glass(Arc<MemoryIndex>);
 
@@ -45,7 +45,7 @@ impl Index for Glass {
 }
 
 impl Glass {
-    /// Every row.
+    /// Returns every row.
     fn rows(&self) -> Vec<Pair> {
         let mut rows: Vec<Pair> = Vec::new();
         loop {
@@ -61,7 +61,7 @@ impl Glass {
 
 const EVERYTHING_OLD: Retention = Retention { from: Moment::MAX, behind: Revision(u64::MAX) };
 
-/// Takes the oldest segment out of the index; nothing when it stays.
+/// Prunes the oldest segment from the index. Returns `None` if it is retained.
 fn retire(follower: &mut Follower, world: &World, kept: &Retention) -> Option<(u64, Vec<u8>)> {
     loop {
         match follower.retire(&world.reader(), kept).expect("the journal is whole") {
@@ -161,8 +161,8 @@ fn nothing_leaves_before_its_time() {
     }
 }
 
-/// An index that was thrown away, or that knows of segments which are gone, begins where the
-/// journal does; a journal that cannot say what went before leaves an index that knows as it is.
+/// An index that was discarded, or still holds pruned segments, restarts at the journal's start. If
+/// the journal's note is missing, an up-to-date index is left as it is.
 #[test]
 fn an_index_that_knows_too_much_or_nothing_begins_anew() {
     let mut world = World::busy();

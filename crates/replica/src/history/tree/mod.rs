@@ -1,6 +1,6 @@
-//! The Merkle tree over the journal's batches, kept in the index: one row for each leaf, with the
-//! subtrees it completes, and one for where the tree stands. In memory there is a frontier alone,
-//! and with the index the tree is rebuilt from the journal.
+//! The Merkle tree over the journal's batches, stored in the index: one row per leaf with the
+//! subtrees that it completes, and one for the tree's current state. Only the frontier is in
+//! memory. The tree is rebuilt from the journal along with the index.
 
 use super::error::HistoryError;
 use super::stump::Stump;
@@ -10,35 +10,35 @@ use ledger::model::{Moment, Revision};
 use store::index::{Change, Index, IndexError, Mark};
 use store::journal::Batch;
 
-/// A batch as a leaf.
+/// A journal batch as a leaf of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leaf {
-    /// Its place, from 0.
+    /// The leaf's index, counting from 0.
     pub number: u64,
-    /// Its first revision.
+    /// The batch's first revision.
     pub first: Revision,
-    /// Its last revision.
+    /// The batch's last revision.
     pub last: Revision,
-    /// The head of the chain after it.
+    /// The chain head after the batch.
     pub head: Hash,
-    /// Events in all batches up to it.
+    /// The total number of events up to and including this batch.
     pub events: u64,
-    /// The moment of the last of them.
+    /// The timestamp of the last of those events.
     pub moment: Moment,
-    /// The subtrees it completes, itself first.
+    /// The roots of the subtrees that this leaf completes, starting with its own hash.
     completed: Vec<Hash>,
 }
 
-/// Where the journal stands behind a batch: what a node signs.
+/// The journal's state after a batch, which is what a node signs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
     /// The last revision.
     pub revision: Revision,
-    /// Batches so far.
+    /// The number of batches so far.
     pub batches: u64,
-    /// Events so far.
+    /// The number of events so far.
     pub events: u64,
-    /// The moment of the last one.
+    /// The timestamp of the last event.
     pub moment: Moment,
     /// The head of the chain.
     pub chain: Hash,
@@ -82,7 +82,7 @@ fn hashes(bytes: &[u8]) -> Option<Vec<Hash>> {
     rest.is_empty().then(|| hashes.to_vec())
 }
 
-/// Where the tree stands, while a step of the follower adds to it.
+/// The tree's current state, which the follower extends during a step.
 pub(super) struct Trunk {
     frontier: Frontier,
     events: u64,
@@ -90,8 +90,8 @@ pub(super) struct Trunk {
 }
 
 impl Trunk {
-    /// The tree of an index; nothing when it has none for where it stands, as those of earlier
-    /// versions do.
+    /// Reads the tree's state from an index. Returns `None` if it has none, as in indexes written
+    /// by earlier versions.
     pub fn read(index: &dyn Index, mark: Mark) -> Result<Option<Self>, IndexError> {
         if mark == Mark::GENESIS {
             let (frontier, events, moment) = (Frontier::default(), 0, Moment::ZERO);
@@ -107,13 +107,13 @@ impl Trunk {
         Some(Self { frontier, events: at(1)?, moment: Moment::from_micros(at(2)?) })
     }
 
-    /// The tree from its foot on.
+    /// Returns the state of a tree that consists of only its pruned prefix.
     pub fn on(stump: &Stump) -> Self {
         let Stump { frontier, events, moment, .. } = stump.clone();
         Self { frontier, events, moment }
     }
 
-    /// The row that tells where the tree stands.
+    /// Returns the index change that stores this state.
     pub fn change(&self) -> Change {
         let numbers = [self.frontier.size(), self.events, self.moment.micros()];
         let mut value: Vec<u8> = numbers.iter().flat_map(|number| number.to_be_bytes()).collect();
@@ -121,7 +121,7 @@ impl Trunk {
         Change::Put { key: key::tree(), value }
     }
 
-    /// Adds a batch, whose row this is.
+    /// Adds a batch, and returns the index change that stores its leaf.
     pub fn grow(&mut self, batch: &Batch, events: u64, moment: Option<Moment>) -> Change {
         self.events += events;
         self.moment = moment.unwrap_or(self.moment);
@@ -142,7 +142,7 @@ impl Trunk {
     }
 }
 
-/// The tree as it is read: all answers of one are of one index.
+/// A read-only view of the tree. All its results come from the same index.
 pub struct Tree<'a> {
     index: &'a dyn Index,
     size: u64,
@@ -150,11 +150,11 @@ pub struct Tree<'a> {
 }
 
 impl History {
-    /// Reads the tree, as far as the index has come.
+    /// Calls `read` with the tree as indexed so far.
     ///
     /// # Errors
-    /// When there is no index at the moment or it cannot be read: then the follower's next step
-    /// throws it away.
+    /// Fails if the index is not open or cannot be read. In the latter case, the follower's next
+    /// step rebuilds it.
     pub fn tree<T>(
         &self,
         read: impl FnOnce(&Tree<'_>) -> Result<T, HistoryError>,
@@ -167,14 +167,14 @@ impl History {
 }
 
 impl<'a> Tree<'a> {
-    /// The tree of an index; nothing when it has none.
+    /// Returns the tree of an index, if it has one.
     pub(super) fn of(index: &'a dyn Index) -> Result<Option<Self>, HistoryError> {
         let trunk = Trunk::read(index, index.mark()?)?;
         let stump = Stump::read(index)?;
         Ok(trunk.map(|trunk| Self { index, size: trunk.frontier.size(), stump }))
     }
 
-    /// The first revision that it knows of: what is before was removed from the journal.
+    /// Returns the first retained revision. Earlier ones were pruned from the journal.
     #[must_use]
     pub const fn first(&self) -> Revision {
         self.stump.first()
@@ -184,16 +184,16 @@ impl<'a> Tree<'a> {
         HistoryError::Removed { first: self.first().0 }
     }
 
-    /// How many leaves there are, with those that were removed.
+    /// Returns the number of leaves, including pruned ones.
     #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
-    /// The leaf of this number; nothing when there are not so many.
+    /// Returns the leaf with this number, or `None` if it is out of range.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn leaf(&self, number: u64) -> Result<Option<Leaf>, HistoryError> {
         if number >= self.size {
             return Ok(None);
@@ -203,7 +203,7 @@ impl<'a> Tree<'a> {
         }
         let value = self.index.value(&key::leaf(number))?;
         if value.is_none() && number < Stump::read(self.index)?.frontier.size() {
-            // It was taken out since this reading began.
+            // The leaf was pruned after this read started.
             return Err(self.removed());
         }
         let leaf = value.and_then(|value| Leaf::decode(number, &value));
@@ -211,10 +211,10 @@ impl<'a> Tree<'a> {
         leaf.map(Some).ok_or_else(|| unusable().into())
     }
 
-    /// The leaf whose batch holds this revision; nothing when the tree does not go so far.
+    /// Returns the leaf whose batch contains `revision`, or `None` if the tree has not reached it.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn leaf_of(&self, revision: Revision) -> Result<Option<Leaf>, HistoryError> {
         if revision > Revision::ZERO && revision < self.first() {
             return Err(self.removed());
@@ -230,10 +230,10 @@ impl<'a> Tree<'a> {
         self.leaf(low)
     }
 
-    /// Where the journal stood after so many batches; nothing when there are not so many.
+    /// Returns the journal's state after `batches` batches, or `None` if there are fewer.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn standing(&self, batches: u64) -> Result<Option<Standing>, HistoryError> {
         let root = match self.frontier(batches)? {
             Some(frontier) => frontier.root(),
@@ -260,10 +260,11 @@ impl<'a> Tree<'a> {
         }))
     }
 
-    /// The tree of the first so many batches, as its peaks; nothing when there are not so many.
+    /// Returns the frontier of the tree over the first `batches` batches, or `None` if there are
+    /// fewer.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn frontier(&self, batches: u64) -> Result<Option<Frontier>, HistoryError> {
         if batches > self.size {
             return Ok(None);
@@ -279,21 +280,22 @@ impl<'a> Tree<'a> {
         Ok(Frontier::new(batches, peaks))
     }
 
-    /// Proves that a leaf is in the tree of the first so many batches; nothing when it is not.
+    /// Proves that a leaf is in the tree over the first `batches` batches. Returns `None` if it is
+    /// not.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn inclusion(&self, leaf: u64, batches: u64) -> Result<Option<Inclusion>, HistoryError> {
         if batches > self.size { Ok(None) } else { Inclusion::prove(self, leaf, batches) }
     }
 
-    /// Proves that the tree of `from` batches is the beginning of that of `to`; nothing when there
-    /// is nothing to prove.
+    /// Proves that the tree of `from` batches is a prefix of the tree of `to` batches. Returns
+    /// `None` if there is nothing to prove.
     ///
     /// # Errors
-    /// When it was removed, or the index cannot be read.
+    /// Fails if it was pruned, or the index cannot be read.
     pub fn consistency(&self, from: u64, to: u64) -> Result<Option<Consistency>, HistoryError> {
-        // Some could still be proven, which would only puzzle who asks for the others.
+        // A few pruned sizes could still be proven, but rejecting all of them is more predictable.
         if from > 0 && from < self.stump.frontier.size() {
             return Err(self.removed());
         }
@@ -304,7 +306,7 @@ impl<'a> Tree<'a> {
 impl Nodes for Tree<'_> {
     type Error = HistoryError;
 
-    /// A subtree lies with the leaf that completed it.
+    /// A subtree's root is stored with the leaf that completed it.
     fn node(&self, level: u32, index: u64) -> Result<Hash, HistoryError> {
         let number = ((index + 1) << level) - 1;
         if number < self.stump.frontier.size() {

@@ -1,11 +1,11 @@
-//! The tree says what the journal says, however it was made.
+//! Tests that the tree matches the journal, whether built incrementally or rebuilt.
 
 use crate::history::tests::{World, catch_up, open};
 use crate::history::{MemoryRoom, Standing};
 use audit::Frontier;
 use ledger::model::Revision;
 
-/// What the tree ought to say after each batch, from the journal alone.
+/// Returns the expected tree head after each batch, computed from the journal alone.
 pub(crate) fn expected(world: &World) -> Vec<Standing> {
     let mut tree = Frontier::default();
     let mut events = world.events.iter().peekable();
@@ -32,7 +32,7 @@ fn every_batch_is_a_leaf_and_every_leaf_is_proven() {
     let mut world = World::busy();
     let (history, mut follower) = open(MemoryRoom);
     catch_up(&mut follower, &world.reader());
-    // Some more, so that the tree is taken up again from the index.
+    // Add more batches in separate steps, so that the tree's state is reloaded from the index.
     for _ in 0..7 {
         world.book(10);
         catch_up(&mut follower, &world.reader());

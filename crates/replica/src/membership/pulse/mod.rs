@@ -1,5 +1,5 @@
-//! What nodes tell each other twice a second: clocks, digests, how far they are, and whether they
-//! are fit to lead; and what follows from it.
+//! Status gossip. Twice a second, nodes exchange their clocks, digests, progress and fitness to
+//! lead, and act on what they receive.
 
 mod remembered;
 
@@ -25,42 +25,43 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-/// What a node tells of itself.
+/// A node's status, as sent to its peers.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct PulseWord {
-    /// Its clock, in microseconds since 1970.
+    /// The sender's clock, in microseconds since 1970.
     #[prost(uint64, tag = "1")]
     pub clock: u64,
-    /// The last command it applied.
+    /// The revision of the sender's last applied command.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
-    /// The digests of its newest states.
+    /// The digests of the sender's newest states.
     #[prost(message, repeated, tag = "3")]
     pub digests: Vec<DigestWord>,
-    /// Whether it had better not lead: its disk is nearly full, or its clock is far off.
+    /// Whether the sender should not lead, because its disk is nearly full or its clock is skewed.
     #[prost(bool, tag = "4")]
     pub unfit: bool,
-    /// The highest feature level that it knows; the first release says nothing.
+    /// The highest feature level that the sender supports. The first release leaves it unset.
     #[prost(uint32, tag = "5")]
     pub level: u32,
-    /// How far it is, and since when it runs; the first release says nothing.
+    /// The sender's progress and start time. The first release leaves it unset.
     #[prost(message, optional, tag = "6")]
     pub life: Option<LifeWord>,
-    /// The last entry that who hears this is known to have held before it started.
+    /// The last entry that the receiver is known to have held before it last started.
     #[prost(uint64, tag = "7")]
     pub had: u64,
-    /// Fingerprints of its identity keys, by version.
+    /// The fingerprints of the sender's identity keys, by version.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
-    /// In a call: the start that `had` speaks of. Who is called may have started again since.
+    /// In a request: the receiver's start time that `had` refers to. The receiver may have
+    /// restarted since.
     #[prost(uint64, optional, tag = "9")]
     pub had_before: Option<u64>,
-    /// The recent failures of its background tasks.
+    /// The recent failures of the sender's background tasks.
     #[prost(message, repeated, tag = "10")]
     pub failures: Vec<TaskFailure>,
 }
 
-/// A state's digest.
+/// The digest of the state at one revision.
 #[derive(Clone, Copy, PartialEq, Message)]
 pub(crate) struct DigestWord {
     #[prost(uint64, tag = "1")]
@@ -69,45 +70,46 @@ pub(crate) struct DigestWord {
     pub digest: u64,
 }
 
-/// Tells and hears.
+/// Sends and receives status gossip.
 #[derive(Clone)]
 pub(crate) struct Pulse {
     pub core: Core,
     pub digests: Arc<Digests>,
     pub handover: Handover,
     pub interval: Duration,
-    /// This node's life: what it held when it began.
+    /// This process run, with the last entry that it held at startup.
     pub life: Life,
-    /// What each member said last.
+    /// The latest status of each member.
     pub heard: Arc<Mutex<BTreeMap<NodeId, Heard>>>,
 }
 
-/// What a member said of itself.
+/// The latest status that a member reported.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Heard {
-    /// The last command it had applied.
+    /// The revision of its last applied command.
     pub revision: Revision,
-    /// The highest feature level that it knows.
+    /// The highest feature level that it supports.
     pub level: FeatureLevel,
-    /// How far it is, and was before it started.
+    /// Its progress in the current and earlier process runs.
     life: Life,
-    /// Whether it had better not lead.
+    /// Whether it should not lead.
     unfit: bool,
-    /// The version of an identity key of its own that is not this node's.
+    /// The version of an identity key that differs from this node's, if any.
     other_key: Option<u32>,
     at: Instant,
 }
 
-/// Pulses after which a member that says nothing is not counted on to lead.
+/// The number of gossip intervals after which a silent member is no longer considered as a
+/// successor.
 const SILENT_PULSES: u32 = 4;
 
 impl Pulse {
-    /// Tells all members until this node stops; at once when the leader changes, because a new
-    /// leader stamps nothing before it knows a quorum's clocks.
+    /// Gossips with all members until this node stops. Sends immediately when the leader changes,
+    /// because a new leader cannot timestamp entries until it knows the time of a quorum.
     pub async fn run(mut self) {
         self.introduce().await;
         if !self.core.gate.is_introduced() {
-            // It must not go on: it stands for no election either.
+            // The startup check failed, so this node must stop and must not campaign.
             return;
         }
         let mut leader = None;
@@ -141,12 +143,12 @@ impl Pulse {
         }
     }
 
-    /// Whether that was said lately.
+    /// Returns whether this status was received recently.
     pub fn is_recent(&self, heard: &Heard) -> bool {
         heard.at.elapsed() < self.interval * SILENT_PULSES
     }
 
-    /// What this node tells of itself.
+    /// Returns this node's status.
     pub fn own(&self) -> PulseWord {
         let digests = self.digests.newest().into_iter();
         PulseWord {
@@ -169,10 +171,10 @@ impl Pulse {
         }
     }
 
-    /// Hears from all others what they remember of this node, before it takes part in agreement.
-    /// Who does not answer in time is not waited for.
+    /// Asks all peers for their last known state of this node, before it takes part in consensus.
+    /// Peers that do not respond in time are skipped.
     async fn introduce(&self) {
-        // Until agreement has begun it does not tell who belongs to it.
+        // Raft does not report its membership until it has started.
         if self.core.raft.with_raft_state(|_| ()).await.is_err() {
             return;
         }
@@ -184,13 +186,13 @@ impl Pulse {
         }
     }
 
-    /// Another node has told of itself, and is answered.
+    /// Handles a peer's gossip and returns this node's status.
     ///
     /// # Errors
-    /// [`PeerError::TooOld`] when it cannot go on from this cluster's log.
+    /// [`PeerError::TooOld`] if the peer does not support the cluster's feature level.
     pub fn answer(&self, from: NodeId, word: &PulseWord) -> Result<PulseWord, PeerError> {
         let had = self.hear(from, word);
-        // A disk from before this node joined names nobody whom it could have asked.
+        // Check here too, because a disk from before this node joined lists no peers to ask.
         if word.had_before == Some(self.life.started) {
             self.goes_on(word.had);
         }
@@ -201,14 +203,14 @@ impl Pulse {
         Ok(PulseWord { had, ..self.own() })
     }
 
-    /// Another node has told of itself. The last entry that it had before it started, as far as is
-    /// known here.
+    /// Records a peer's status. Returns the last entry that the peer is known to have held before
+    /// it last started.
     fn hear(&self, from: NodeId, word: &PulseWord) -> u64 {
         self.core.clocks.heard(from, Moment::from_micros(word.clock));
         self.core.tasks.failures().set_remote(from, &word.failures);
         let (revision, unfit) = (Revision(word.revision), word.unfit);
         let level = heard(word.level);
-        // What it acknowledges from now on says nothing of before.
+        // Entries that it acknowledges after its startup check say nothing about its earlier state.
         let begins = word.life.as_ref().filter(|life| !life.introduced);
         let acknowledged = begins.map_or(0, |life| self.acknowledged(from, life.term));
         let mut all = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
@@ -243,8 +245,8 @@ impl Pulse {
         life.before
     }
 
-    /// Stops this node if a majority has other identity keys: one CURP would become two people.
-    /// Says whether some differ, and no majority is known either way.
+    /// Stops this node if a majority has different identity keys, because one CURP would map to two
+    /// people. Returns whether some keys differ and this node is not known to be in the majority.
     fn judge_keys(&self, voters: &[NodeId]) -> bool {
         let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
         let said = voters.iter().filter_map(|id| Some((*id, heard.get(id)?.other_key)));
@@ -262,8 +264,9 @@ impl Pulse {
         in_doubt
     }
 
-    /// Up to which entry a node has told this one that it holds all; 0 where this one does not
-    /// lead, or no longer: who leads after it may have had the node remove some.
+    /// Returns the last entry that a node has acknowledged to this leader. Returns 0 if this node
+    /// does not lead or is in an older term, because a later leader may have truncated that node's
+    /// log.
     fn acknowledged(&self, id: NodeId, term: u64) -> u64 {
         let metrics = self.core.metrics.borrow();
         if metrics.current_term < term {
@@ -274,12 +277,12 @@ impl Pulse {
         log.map_or(0, |log| log.index)
     }
 
-    /// What is remembered of a member.
+    /// Returns what this node remembers of a member's process runs.
     fn life_of(&self, id: NodeId) -> Option<Life> {
         self.heard.lock().unwrap_or_else(PoisonError::into_inner).get(&id).map(|heard| heard.life)
     }
 
-    /// Tells a member, and hears it. False when this node must not go on.
+    /// Exchanges gossip with a member. Returns false if this node must stop.
     async fn tell(&self, member: &Member) -> bool {
         let life = self.life_of(member.id);
         let (had, had_before) = (life.map_or(0, |it| it.before), life.map(|it| it.started));
@@ -291,7 +294,8 @@ impl Pulse {
         self.goes_on(answer.had)
     }
 
-    /// Stops this node if it began with less than it `had` before. False when it does.
+    /// Stops this node if it started with fewer entries than it `had` before. Returns false in that
+    /// case.
     fn goes_on(&self, had: u64) -> bool {
         let (node, holds) = (self.core.node, self.life.held);
         let goes_on = had <= holds;
@@ -301,8 +305,8 @@ impl Pulse {
         goes_on
     }
 
-    /// A node whose clock is far from the others' does not stand for election, nor lead on. One
-    /// whose disk is nearly full leaves that to those that have room, while there are such.
+    /// Keeps an unfit node from leading. A node with a skewed clock neither campaigns nor stays
+    /// leader. One with a nearly full disk defers to nodes with free space, if there are any.
     fn judge_fitness(&self) {
         let voters = members::voters(&self.core.metrics.borrow());
         let (off, full) = (self.core.clocks.is_off(&voters), self.core.gate.is_full());
@@ -319,7 +323,7 @@ impl Pulse {
         }
     }
 
-    /// Those of them that said not long ago that nothing keeps them from leading.
+    /// Returns the nodes that recently reported being fit to lead.
     fn fit(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
         let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
         nodes.retain(|id| heard.get(id).is_some_and(|it| !it.unfit && self.is_recent(it)));

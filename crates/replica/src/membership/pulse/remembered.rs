@@ -1,55 +1,56 @@
-//! What nodes remember of each other beyond a restart. A node whose disk was put back to an older
-//! copy does not know what it had acknowledged, and might vote for a leader that lacks it; the
-//! others know. They remember it as long as they run.
+//! Detects rolled-back disks. A node whose disk was restored from an older copy does not know what
+//! it had acknowledged, and might vote for a leader that lacks it. Its peers remember this across
+//! its restarts, for as long as they keep running.
 
 use crate::raft::words::{store_bytes, store_number};
 use bytes::Bytes;
 use prost::Message;
 
-/// How far a node is, and since when it runs.
+/// A node's progress and start time.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct LifeWord {
-    /// Its data, 16 bytes.
+    /// The node's store ID, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub store: Bytes,
-    /// What its clock said when it started, in microseconds since 1970.
+    /// The node's clock at startup, in microseconds since 1970.
     #[prost(uint64, tag = "2")]
     pub started: u64,
-    /// The last entry it has applied, which is durable there.
+    /// The node's last applied entry, which is durable there.
     #[prost(uint64, tag = "3")]
     pub applied: u64,
-    /// The term it is in.
+    /// The node's current term.
     #[prost(uint64, tag = "4")]
     pub term: u64,
-    /// Whether it takes part in agreement already: then it may have acknowledged entries anew.
+    /// Whether the node already takes part in consensus, in which case it may have acknowledged new
+    /// entries.
     #[prost(bool, tag = "5")]
     pub introduced: bool,
 }
 
-/// A node's life as others remember it.
+/// A node's process run, as its peers remember it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Life {
-    /// Its data.
+    /// The node's store ID.
     pub store: u128,
-    /// What its clock said when it started.
+    /// The node's clock at startup.
     pub started: u64,
-    /// The last entry it is known to hold.
+    /// The last entry that the node is known to hold.
     pub held: u64,
-    /// The last entry it is known to have held in earlier lives with the same data.
+    /// The last entry that it is known to have held in earlier runs with the same store.
     pub before: u64,
-    /// What its clock said when the life before this one started, whose late words are ignored.
+    /// The start time of the previous run, whose late messages are ignored.
     pub earlier: u64,
 }
 
 impl Life {
-    /// What a node says of itself.
+    /// Returns the message that describes this run.
     pub fn word(&self, applied: u64, term: u64, introduced: bool) -> LifeWord {
         let (store, started) = (store_bytes(self.store), self.started);
         LifeWord { store, started, applied, term, introduced }
     }
 
-    /// What is remembered of a node once it has said this. Up to `acknowledged` it told this one,
-    /// which leads it still, that it holds everything.
+    /// Returns the state after receiving a node's message. `acknowledged` is the last entry that
+    /// the node acknowledged to this one, if this one is still its leader.
     pub fn next(self, word: &LifeWord, acknowledged: u64) -> Self {
         let LifeWord { started, applied, .. } = *word;
         let store = store_number(&word.store);
@@ -77,15 +78,15 @@ mod tests {
             Life { store, started, held, before, earlier }
         };
         let rows = [
-            // It runs on.
+            // The same run continues.
             (life(7, 1, 20, 5), (7, 1, 30), 99, life(7, 1, 30, 5)),
-            // It starts again with less than it had applied, or acknowledged.
+            // It restarts with fewer entries than it had applied or acknowledged.
             (life(7, 1, 20, 5), (7, 2, 10), 0, life(7, 2, 10, 20)),
             (life(7, 1, 20, 5), (7, 2, 10), 25, life(7, 2, 10, 25)),
-            // Others took its place.
+            // Its store was replaced.
             (life(7, 1, 20, 5), (8, 2, 0), 25, life(8, 2, 0, 0)),
             (Life::default(), (7, 1, 30), 0, life(7, 1, 30, 0)),
-            // A word of the life before comes late.
+            // A message from the previous run arrives late.
             (life(7, 2, 10, 20), (7, 1, 19), 0, life(7, 2, 10, 20)),
         ];
         for (former, (store, started, applied), acknowledged, expected) in rows {

@@ -1,8 +1,8 @@
-//! Entries on their way to one peer.
+//! Sends entries to one peer.
 //!
-//! openraft waits for a heartbeat's time and then sends everything again. To a peer that is busy
-//! taking in some megabytes this is the same load once more, which it takes in even later. So what
-//! is under way stays under way, whether or not openraft still waits for it.
+//! openraft waits for one heartbeat interval and then resends everything. For a peer that is busy
+//! with several megabytes, that doubles the load and delays it further. So a request stays in
+//! flight, whether or not openraft still waits for it.
 
 use crate::limits::APPEND_BYTES_PER_SECOND_MIN;
 use crate::member::Member;
@@ -20,46 +20,47 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
 
-/// How long the word of what is committed waits for entries to go with: a group's time.
+/// How long a commit notification waits for entries to piggyback on: about the time of one group.
 const FOLLOW_UP: Duration = Duration::from_millis(5);
 
-/// The way of entries and heartbeats to one peer.
+/// The stream of entries and heartbeats to one peer.
 pub(crate) struct Appends {
     peers: Peers,
     clocks: Arc<Clocks>,
     heartbeat: Duration,
     to: Member,
-    /// The vote openraft leads with.
+    /// The leader's vote, from openraft's last request.
     vote: Option<Vote>,
     under_way: Option<UnderWay>,
-    /// Up to where the peer has this log, and when it said so last.
+    /// The last entry that the peer is known to have, and when it last confirmed that.
     matched: Option<(LogId, Instant)>,
-    /// Up to where it ever said so.
+    /// The highest entry that the peer has ever acknowledged.
     acknowledged: Option<LogId>,
-    /// Up to where it was told that entries are committed.
+    /// The highest commit index sent to the peer.
     told: Option<LogId>,
-    /// When the last entries left, and those before them.
+    /// The send times of the last two requests with entries.
     left: [Option<Instant>; 2],
-    /// How many appends have left: what was to follow one says nothing new after the next.
+    /// The number of appends sent. A pending commit notification is redundant once another append
+    /// is sent.
     count: Arc<AtomicU64>,
 }
 
-/// What the peer has not answered yet.
+/// A request that the peer has not responded to yet.
 pub(crate) struct UnderWay {
-    /// What it says comes before.
+    /// The request's previous log ID.
     previous: Option<LogId>,
-    /// Up to where the peer has the log then.
+    /// The peer's last entry if the request succeeds.
     last: Option<LogId>,
-    /// Whether openraft has asked for it yet, or it was sent early.
+    /// Whether openraft has requested it yet. False if it was sent early.
     asked: bool,
     answer: oneshot::Receiver<Answered>,
 }
 
-/// What a peer answered, and when.
+/// A peer's response and its arrival time.
 type Answered = Result<(AppendedWord, Instant), Unreachable>;
 
 impl Appends {
-    /// The way to a peer, on which nothing has gone yet.
+    /// Creates an idle stream to a peer.
     pub fn new(peers: Peers, clocks: Arc<Clocks>, heartbeat: Duration, to: Member) -> Self {
         let (vote, under_way, matched, acknowledged, told) = (None, None, None, None, None);
         let (left, count) = ([None; 2], Arc::default());
@@ -78,8 +79,8 @@ impl Appends {
         }
     }
 
-    /// Sends entries that this leader has just made, before openraft asks for it, to a peer that
-    /// has everything before them and nothing else to do.
+    /// Sends the leader's new entries before openraft requests it, if the peer has all earlier
+    /// entries and no request is in flight.
     pub fn send_early(&mut self, entries: &[Entry], committed: Option<LogId>) {
         let (Some(vote), Some((last, _)), Some(first)) = (self.vote, self.matched, entries.first())
         else {
@@ -94,12 +95,13 @@ impl Appends {
         }
     }
 
-    /// Sends entries. Where openraft asks again while they are still under way, their answer is
-    /// awaited further, and it hears at once what became of them: it sends what is left itself. An
-    /// answer may so be older than openraft believes: no lease may rest on when it heard a quorum.
+    /// Sends entries. If openraft retries while they are still in flight, this keeps waiting for
+    /// the first response and reports its result immediately, and openraft sends the rest itself.
+    /// So a response may be older than openraft assumes, and no lease may depend on when it last
+    /// heard from a quorum.
     ///
     /// # Errors
-    /// When there is no answer in time, or none that makes sense.
+    /// Fails if there is no valid response in time.
     pub async fn send(
         &mut self,
         request: AppendEntriesRequest<Types>,
@@ -116,7 +118,7 @@ impl Appends {
                 self.say_leading(request.vote);
             }
             match self.answer().await {
-                // It is about what came before those entries, not before these.
+                // The conflict concerns the earlier request's previous entry, not this one's.
                 Ok(AppendEntriesResponse::Conflict) if !asked_the_same => {}
                 Ok(AppendEntriesResponse::Success) | Err(_) => {}
                 Ok(other) => return Ok(other),
@@ -142,7 +144,7 @@ impl Appends {
         self.under_way = Some(UnderWay { previous, last, asked, answer });
     }
 
-    /// Waits for what is under way, which stays so when nobody waits any longer.
+    /// Waits for the request in flight. It stays in flight if this future is dropped.
     async fn answer(&mut self) -> Result<AppendEntriesResponse<u64>, Unreachable> {
         let unknown = |reason: &str| Unreachable::Unknown { reason: reason.to_owned() };
         let under_way = self.under_way.as_mut().ok_or_else(|| unknown("nothing is under way"))?;
@@ -158,15 +160,16 @@ impl Appends {
             self.matched = last.max(before).map(|last| (last, at));
             self.acknowledged = self.acknowledged.max(last);
         }
-        // openraft would end this leader. The peer finds out by its next pulse, and ends.
+        // A conflict would make openraft stop this leader. The peer detects its rollback through
+        // gossip and stops instead.
         if answer == AppendEntriesResponse::Conflict && previous <= self.acknowledged {
             return Err(unknown("it lacks what it had acknowledged: its disk went back"));
         }
         Ok(answer)
     }
 
-    /// What openraft is told of entries that the peer has already, or has in part; none when it has
-    /// none of them.
+    /// Returns the response for entries that the peer already has in whole or in part, or `None` if
+    /// it has none of them.
     fn had_of(&self, request: &AppendEntriesRequest<Types>) -> Option<AppendEntriesResponse<u64>> {
         let (last, _) = self.matched?;
         if request.entries.is_empty() || Some(last) <= request.prev_log_id {
@@ -177,8 +180,8 @@ impl Appends {
         Some(if whole { AppendEntriesResponse::Success } else { part })
     }
 
-    /// Whether entries follow each other so closely that the next will be there in a moment, or
-    /// left already, to a peer that has just said that it has everything up to `previous`.
+    /// Returns whether more entries are imminent or already sent, and the peer has just confirmed
+    /// everything up to `previous`.
     fn more_is_coming(&self, previous: Option<LogId>) -> bool {
         let has = |(last, at): (LogId, Instant)| {
             previous <= Some(last) && at.elapsed() < self.heartbeat / 2
@@ -190,8 +193,9 @@ impl Appends {
         more && self.matched.is_some_and(has)
     }
 
-    /// openraft says by an append of its own how far is committed. Where the next entries say it
-    /// too, that is one call a group less for either side; where none come it is said after all.
+    /// Delays a commit notification, which openraft sends as a separate append. If more entries
+    /// follow, they carry the commit index, saving one call per group. Otherwise it is sent after
+    /// the delay.
     fn follow_up(&self, request: AppendEntriesRequest<Types>) {
         let told = self.tell(AppendWord::from(request));
         let (count, then) = (self.count.clone(), self.count.load(Ordering::Relaxed));
@@ -212,23 +216,24 @@ impl Appends {
         self.peers.tasks.spawn("append", async move {
             let answer: Result<AppendedWord, _> =
                 peers.call(&to, PeerCall::Append, &word, within).await;
-            // At once, for openraft may ask much later what became of it.
+            // Record the clock sample now, because openraft may ask for the result much later.
             let answer = answer.inspect(|word| {
                 clocks.heard(to.id, Moment::from_micros(word.clock));
             });
-            // Nobody is left to hear it when this node leads no longer.
+            // The receiver is gone if this node is no longer the leader.
             drop(teller.send(answer.map(|word| (word, Instant::now()))));
         });
         answer
     }
 
-    /// A voter that hears nothing while it takes in much would stand for election.
+    /// Sends a heartbeat, because a voter that is busy with a large append would otherwise start an
+    /// election.
     fn say_leading(&self, vote: Vote) {
         let word = AppendWord { vote: Some(vote.into()), ..AppendWord::default() };
         self.peers.tasks.spawn("append", self.tell(word));
     }
 
-    /// Says something to which no answer is needed.
+    /// Sends a message and ignores the response.
     fn tell(&self, word: AppendWord) -> impl Future<Output = ()> + Send + use<> {
         let (peers, to, within) = (self.peers.clone(), self.to.clone(), self.heartbeat);
         async move {
@@ -239,12 +244,12 @@ impl Appends {
     }
 }
 
-/// Up to where a peer has the log when it has taken this in.
+/// Returns the peer's last entry once it has accepted this request.
 fn end(request: &AppendEntriesRequest<Types>) -> Option<LogId> {
     request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id)
 }
 
-/// What the bytes of entries may take beside a heartbeat.
+/// Returns the extra time allowed for the size of the entries, on top of one heartbeat interval.
 fn time_for(request: &AppendEntriesRequest<Types>) -> Duration {
     let bytes = request.entries.iter().map(|entry| match &entry.payload {
         EntryPayload::Normal(proposal) => proposal.entry.len() as u64,

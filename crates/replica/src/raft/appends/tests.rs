@@ -1,4 +1,4 @@
-//! A peer that answers late gets nothing twice.
+//! Tests that a slow peer never receives the same entries twice.
 
 use super::*;
 use crate::member::{NodeId, Pact};
@@ -13,7 +13,7 @@ use std::sync::Mutex;
 
 const HEARTBEAT: Duration = Duration::from_millis(100);
 
-/// A peer that takes its time and remembers what came, and after what.
+/// A slow peer that records each append's previous index and entries.
 #[derive(Default)]
 struct Slow {
     takes: Mutex<Vec<Duration>>,
@@ -35,7 +35,7 @@ impl Network for Slow {
         let word = AppendWord::decode(message).expect("it is an append");
         let request = word.request().expect("it is whole");
         let Some(previous) = request.prev_log_id else {
-            // A word of who leads is answered at once.
+            // A bare heartbeat gets an immediate response.
             return Ok(AppendedWord::new(&AppendEntriesResponse::Success, 1)
                 .encode_to_vec()
                 .into());
@@ -84,7 +84,8 @@ async fn what_openraft_gives_up_arrives_once_and_it_hears_so_at_once() {
         let given_up = tokio::time::timeout(HEARTBEAT, appends.send(request(5..=7))).await;
         assert!(given_up.is_err());
     }
-    // Meanwhile there is more to send: openraft is told what arrived, and sends the rest itself.
+    // There are more entries by now. The response reports which ones arrived, and openraft sends
+    // the rest itself.
     let part = AppendEntriesResponse::PartialSuccess(Some(place(7)));
     for (next, expected) in [(5..=9, part), (8..=9, AppendEntriesResponse::Success)] {
         let answer = tokio::time::timeout(HEARTBEAT, appends.send(request(next))).await;
@@ -132,7 +133,7 @@ async fn what_is_committed_goes_with_the_next_entries_or_soon_by_itself() {
         prev_log_id: Some(place(index)),
         ..request(1..=1)
     };
-    // After a first group, which may be the only one, it is said at once.
+    // After a first group, which may be the only one, the commit index is sent immediately.
     appends.send(request(1..=1)).await.expect("an answer");
     appends.send(committed(1)).await.expect("an answer");
     assert_eq!(peer.came.lock().unwrap().len(), 2);

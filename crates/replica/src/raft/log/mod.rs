@@ -1,9 +1,9 @@
-//! openraft's log over the store's: guards G1 to G3 live here.
+//! Implements openraft's log storage on the store's log, with guards G1 to G3.
 //!
-//! - **G1** A leader that starts again finds its own vote as one that was never granted, so it must
-//!   win an election before it leads or answers reads. Others' votes keep their leader's lease.
-//! - **G2** Nothing is purged before a durable checkpoint covers it.
-//! - **G3** A range whose head was purged is read as nothing, never with a hole.
+//! - **G1** A restarted leader reads its own vote as uncommitted, so it must win an election before
+//!   it leads or serves reads. Votes for other nodes keep their leader's lease.
+//! - **G2** No entry is purged before a durable checkpoint covers it.
+//! - **G3** A range whose start was purged reads as empty, never with a gap.
 
 use crate::codec::{self, DecodeError};
 use crate::error::StartError;
@@ -24,23 +24,23 @@ use std::sync::Arc;
 use store::log::{LogReader, Payload};
 use tokio::sync::{mpsc, oneshot, watch};
 
-/// openraft's log.
+/// openraft's log storage.
 pub(crate) struct LogStore {
     node: u64,
     reader: LogReader,
     orders: mpsc::Sender<Order>,
     waiting: Arc<Waiting>,
     early: Arc<EarlySend>,
-    /// The last entry that a durable checkpoint covers; 0 before the first.
+    /// The last entry that a durable checkpoint covers, or 0 if there is none.
     covered: watch::Receiver<u64>,
-    /// Up to where entries are committed, not yet written: it goes with the next entries, since an
-    /// order of its own would wake the writer once more for each of them. A node that forgets it
-    /// applies those entries again when a leader tells it; one that led does so only after an
-    /// election (G1).
+    /// The commit position that has not been written yet. It is written with the next entries,
+    /// because a separate request would wake the writer once more for each. A node that loses it
+    /// applies those entries again when a leader sends its commit index. A former leader does so
+    /// only after an election (G1).
     committed: Option<LogId>,
 }
 
-/// openraft's reader of the log.
+/// openraft's log reader.
 #[derive(Clone)]
 pub(crate) struct EntryReader {
     reader: LogReader,
@@ -77,8 +77,8 @@ impl EntryReader {
         Self { reader }
     }
 
-    /// Entries of the range from its start on, within about so many bytes; none if the start is
-    /// no longer there, or not yet.
+    /// Returns entries from `start` on, up to about `bytes_max` bytes. Returns none if `start` is
+    /// purged or not yet written.
     pub fn read(&self, start: u64, end: u64, bytes_max: u64) -> Result<Vec<Entry>, String> {
         if start >= end {
             return Ok(Vec::new());
@@ -91,11 +91,11 @@ impl EntryReader {
     }
 }
 
-/// Looks whether a node that knows this feature level can go on from the entries after `covered`.
-/// What is damaged is left to whoever applies it.
+/// Checks that a node that supports level `known` can apply the entries after `covered`. Corrupt
+/// entries are reported later, when they are applied.
 ///
 /// # Errors
-/// [`StartError::Newer`] for the first entry that needs a newer program.
+/// [`StartError::Newer`] for the first entry that needs a newer version.
 pub(crate) fn check_tail(
     reader: &LogReader,
     covered: u64,
@@ -125,7 +125,7 @@ pub(crate) fn check_tail(
     }
 }
 
-/// An entry's bytes in the log.
+/// Encodes an entry for the log.
 fn encode(entry: &Entry) -> Payload {
     Payload::from(EntryWord::from(entry).encode_to_vec())
 }
@@ -139,12 +139,12 @@ fn decode(index: u64, payload: Payload) -> Result<Entry, String> {
     }
 }
 
-/// A mark's bytes in the log.
+/// Encodes a log ID as a purge or committed mark.
 fn mark(log_id: &LogId) -> Payload {
     Payload::from(LogIdWord::from(*log_id).encode_to_vec())
 }
 
-/// The place that a mark names.
+/// Decodes the log ID in a mark.
 pub(crate) fn read_mark(bytes: &[u8]) -> Result<LogId, String> {
     LogIdWord::decode(bytes).map(Into::into).map_err(|error| error.to_string())
 }
@@ -164,7 +164,8 @@ impl RaftLogReader<Types> for EntryReader {
             Bound::Excluded(end) => *end,
             Bound::Unbounded => u64::MAX,
         };
-        // openraft asks for 64 entries at a time, or for what it is about to apply, and needs all.
+        // openraft requests 64 entries at a time, or those that it is about to apply, and needs all
+        // of them.
         self.read(start, end, u64::MAX).map_err(read_error)
     }
 
@@ -218,7 +219,7 @@ impl RaftLogStorage<Types> for LogStore {
             return Ok(None);
         };
         let mut word = VoteWord::decode(&bytes[..]).map_err(read_error)?;
-        // Guard G1. openraft reads the vote once, when it starts.
+        // Guard G1. openraft reads the vote once, at startup.
         if word.node == self.node {
             word.committed = false;
         }
@@ -254,8 +255,8 @@ impl RaftLogStorage<Types> for LogStore {
                 EntryPayload::Normal(proposal) => (proposal.ticket, proposal.term),
                 _ => (0, 0),
             };
-            // openraft asks only who leads now. A node that slept through another's leadership and
-            // leads again would take every node's time back with what it stamped before.
+            // openraft checks only who leads now. A node that missed another's term and leads again
+            // would move every node's time backwards with an entry that it timestamped earlier.
             if ticket != 0 && term != entry.log_id.leader_id.term {
                 return Err(write_error("a group was stamped in a leadership that is over"));
             }
@@ -279,7 +280,7 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn purge(&mut self, upto: LogId) -> Result<(), RaftStorageError> {
-        // Guard G2. The checkpoint is being installed or is complete by now, on another task.
+        // Guard G2. Another task is installing the checkpoint, or has finished it.
         let covers = self.covered.wait_for(|covered| *covered >= upto.index).await;
         covers.map_err(|_| write_error("the checkpoint that covers the purge never came"))?;
         let bytes = mark(&upto);

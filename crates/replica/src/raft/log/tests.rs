@@ -1,4 +1,4 @@
-//! Guards G1 to G3, each by itself.
+//! Tests guards G1 to G3 individually.
 
 use crate::raft::config::{Entry, LogId, Proposal, Vote};
 use crate::raft::log::LogStore;
@@ -22,7 +22,7 @@ struct Bench {
     orders: mpsc::Sender<Order>,
 }
 
-/// The log as it is found on the disk, with its writer as a task.
+/// Opens the log on `disk`, and runs its writer as a task.
 fn open(disk: &MemoryDisk) -> Bench {
     let options = LogOptions { segment_bytes: 4 << 10, ..LogOptions::default() };
     let log = Log::open(Arc::new(disk.clone()), "log", &options).unwrap();
@@ -114,7 +114,7 @@ async fn g3_a_range_whose_head_is_gone_is_read_as_nothing() {
     let mut reader = bench.store.get_log_reader().await;
     bench.covered.send_replace(40);
     bench.store.purge(place(20)).await.unwrap();
-    // First and last index asked for, and how many come.
+    // (start index, end index, expected number of entries)
     let rows = [(5, 30, 0), (20, 30, 0), (21, 30, 9), (41, 50, 0), (39, 50, 2), (7, 7, 0)];
     for (start, end, expected) in rows {
         let found = reader.limited_get_log_entries(start, end).await.unwrap();

@@ -1,7 +1,8 @@
 //! The record of background tasks that failed while the node kept running.
 //!
-//! Every failure is logged here and listed in status. Nodes exchange their lists in pulses, because
-//! most workers run only on the leader and an operator may be connected to any node.
+//! Every failure is logged here and listed in the status. Nodes exchange their lists in status
+//! gossip, because most workers run only on the leader and an operator may be connected to any
+//! node.
 
 use crate::limits::{TASK_FAILURE_SHOWN, TASK_FAILURES_MAX};
 use crate::member::NodeId;
@@ -40,7 +41,7 @@ pub struct TaskFailure {
     pub stalled: bool,
 }
 
-/// A shared handle to the failures that a node knows of.
+/// A shared handle to the task failures known to a node.
 #[derive(Clone)]
 pub struct TaskFailures(Arc<Shared>);
 
@@ -115,19 +116,19 @@ impl TaskFailures {
         }
     }
 
-    /// Whether a task of this node is stalled.
+    /// Returns whether a task of this node is stalled.
     #[must_use]
     pub fn is_stalled(&self) -> bool {
         self.lists().local.values().any(|(_, failure)| failure.stalled)
     }
 
-    /// The number of failures on this node since it started.
+    /// Returns the number of failures on this node since it started.
     #[must_use]
     pub fn total(&self) -> u64 {
         self.lists().local.values().map(|(_, failure)| failure.count).sum()
     }
 
-    /// The tasks that failed recently or are stalled: first this node's, then its peers'.
+    /// Returns the tasks that failed recently or are stalled: first this node's, then its peers'.
     #[must_use]
     pub fn recent(&self) -> Vec<TaskFailure> {
         let mut all = self.local();
@@ -137,7 +138,7 @@ impl TaskFailures {
         all
     }
 
-    /// This node's part of [`TaskFailures::recent`].
+    /// Returns this node's part of [`TaskFailures::recent`].
     pub(crate) fn local(&self) -> Vec<TaskFailure> {
         let lists = self.lists();
         let all = lists.local.values();
@@ -145,7 +146,7 @@ impl TaskFailures {
         shown.map(|(_, failure)| failure.clone()).collect()
     }
 
-    /// Replaces the list of a peer with the one from its latest pulse.
+    /// Replaces a peer's list with the one from its latest gossip message.
     pub(crate) fn set_remote(&self, peer: NodeId, failures: &[TaskFailure]) {
         let remote = &mut self.lists().remote;
         if failures.is_empty() {

@@ -1,8 +1,8 @@
-//! Blocking work beside the async tasks: a queue of orders and one worker that takes all of them
-//! at once.
+//! Blocking work that runs outside the async tasks: a request queue, and one worker that processes
+//! all queued requests as a batch.
 //!
-//! A binary gives each worker a thread. A simulator runs it as a task, and delays what it
-//! announces by the time that the disk would have taken.
+//! In production, each worker has its own thread. A simulator runs it as a task, and delays its
+//! completion callbacks by the simulated disk time.
 
 pub(crate) mod failures;
 pub(crate) mod supervisor;
@@ -13,38 +13,38 @@ use futures::future::BoxFuture;
 use std::thread;
 use tokio::sync::mpsc;
 
-/// Runs jobs.
+/// An executor for background jobs.
 pub trait Background: Send + Sync {
-    /// Runs `job` until no more orders come.
+    /// Runs `job` until its request queue is closed.
     fn start(&self, name: &'static str, job: Box<dyn Job>);
 }
 
 /// A worker and its queue.
 pub trait Job: Send {
-    /// Blocks until there are orders; false when none will ever come again.
+    /// Blocks until there are requests. Returns false once the queue is closed and empty.
     fn wait(&mut self) -> bool;
 
-    /// The same for a task.
+    /// The async version of `wait`.
     fn ready(&mut self) -> BoxFuture<'_, bool>;
 
-    /// Carries out all orders that wait, and returns what is to be announced after that.
+    /// Processes all queued requests, and returns the callbacks to run afterwards.
     fn work(&mut self) -> Announcements;
 
-    /// Whether nobody waits for it: processors are its when they have little else to do.
+    /// Returns whether the job should run at low CPU priority, because no caller waits for it.
     fn is_patient(&self) -> bool;
 }
 
-/// What is to be told to those who wait, in order, once the work counts as done.
+/// Callbacks that notify waiting callers, run in order once the work is complete.
 #[derive(Default)]
 pub struct Announcements(Vec<Box<dyn FnOnce() + Send>>);
 
 impl Announcements {
-    /// Adds one at the end.
+    /// Appends a callback.
     pub fn push(&mut self, announcement: impl FnOnce() + Send + 'static) {
         self.0.push(Box::new(announcement));
     }
 
-    /// Tells everybody.
+    /// Runs all callbacks.
     pub fn announce(self) {
         for announcement in self.0 {
             announcement();
@@ -52,17 +52,16 @@ impl Announcements {
     }
 }
 
-/// Lets the process's other threads go first, and those of other processes. What the system does
-/// not allow is done without.
+/// Lowers the current thread's scheduling priority, if the OS allows it.
 fn give_way() {
-    // Elsewhere the whole process would give way.
+    // On other systems, `nice` would affect the whole process.
     #[cfg(target_os = "linux")]
     if let Err(error) = rustix::process::nice(10) {
         tracing::debug!(%error, "a thread keeps its priority");
     }
 }
 
-/// A thread per job.
+/// Runs each job on its own thread.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Threads;
 
@@ -81,7 +80,7 @@ impl Background for Threads {
     }
 }
 
-/// A task per job: for a single-threaded runtime.
+/// Runs each job as an async task, for a single-threaded runtime.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Tasks;
 
@@ -95,19 +94,19 @@ impl Background for Tasks {
     }
 }
 
-/// Somebody who carries out orders of one kind.
+/// A worker that processes requests of one type.
 pub(crate) trait Worker: Send + 'static {
-    /// What can be ordered.
+    /// The request type.
     type Order: Send + 'static;
 
-    /// Whether nobody waits for what it does.
+    /// Whether the worker runs at low priority, because no caller waits for it.
     const PATIENT: bool = false;
 
-    /// Carries out these orders in order.
+    /// Processes a batch of requests in order.
     fn work(&mut self, orders: Vec<Self::Order>, announcements: &mut Announcements);
 }
 
-/// A worker's job and the way to give it orders, `capacity` of which may wait.
+/// Creates a job for `worker`, and the sender for its queue of up to `capacity` requests.
 pub(crate) fn desk<W: Worker>(
     worker: W,
     capacity: usize,

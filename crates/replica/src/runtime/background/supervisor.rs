@@ -27,7 +27,7 @@ struct Shared {
 pub(crate) enum OnPanic {
     /// The node stops.
     StopNode,
-    /// The orders in progress get no reply, and the job takes the next ones.
+    /// The requests in progress get no response, and the job continues with the next batch.
     SkipBatch,
 }
 
@@ -128,7 +128,7 @@ mod tests {
     use tokio::sync::{mpsc, oneshot};
 
     impl Supervisor {
-        /// A supervisor that sends fatal errors to a channel.
+        /// Creates a supervisor that sends fatal errors to a channel.
         pub fn fake() -> (Self, mpsc::UnboundedReceiver<Fatal>) {
             let (sender, receiver) = mpsc::unbounded_channel();
             let failures = TaskFailures::new(NodeId(1), Arc::new(SystemClock::default()));
@@ -136,7 +136,7 @@ mod tests {
         }
     }
 
-    /// Divides 12 by each order, so an order of 0 panics.
+    /// Divides 12 by each requested number, so a request of 0 panics.
     struct Divider;
 
     type Division = (u32, oneshot::Sender<u32>);

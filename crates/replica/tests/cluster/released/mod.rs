@@ -1,5 +1,6 @@
-//! Data of every released format, opened at the moment they end: checkpoint, log, journal and index
-//! lead to the very state and journal that the release had. `tests/released/release.sh` makes a set.
+//! Opens data of every released format at its final timestamp. Checkpoint, log, journal and index
+//! must yield exactly the state and journal that the release had. `tests/released/release.sh`
+//! creates a data set.
 
 mod contents;
 
@@ -21,10 +22,10 @@ use store::disk::{Disk, RealDisk};
 use store::identity::{FORMAT, read_identity};
 use tempfile::TempDir;
 
-/// How long the history may take to follow the journal.
+/// Time allowed for the index to catch up with the journal.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Time stands still, so that nothing runs out.
+/// A frozen clock, so that nothing expires.
 struct Stopped(std::time::Instant, Moment);
 
 impl Clock for Stopped {
@@ -37,7 +38,7 @@ impl Clock for Stopped {
     }
 }
 
-/// The set is of one node, which has nobody to call.
+/// The network of a single-node data set, which has no peers.
 struct Nobody;
 
 #[async_trait::async_trait]
@@ -93,7 +94,7 @@ async fn replay(set: &Path) -> Arc<Ledger> {
     let check = async |index: Box<dyn IndexRoom>| {
         let replica = open(&data, index, end["moment"].parse().unwrap()).await;
         let revision = Revision(end["revision"].parse().unwrap());
-        // The log's end is known to be agreed on once the node leads.
+        // The end of the log is known to be committed once the node is leader.
         let until = Instant::now() + READY_TIMEOUT;
         let ledger = replica.read(Consistency::AtLeast(revision), until).await.unwrap();
         let status = replica.status();
@@ -106,16 +107,16 @@ async fn replay(set: &Path) -> Arc<Ledger> {
         let found = replica.look_through();
         assert!(found.is_sound() && found.checkpoint_bytes > 0, "{found:?}");
         replica.stop().await;
-        // The stop has made everything durable.
+        // Stopping has made everything durable.
         assert_eq!(replica.look_through().journal_revision, revision);
         ledger
     };
-    // Once with the index as it was stored, and once with one that is made of the journal.
+    // Once with the stored index, and once with an index rebuilt from the journal.
     check(Box::new(DirectoryRoom { path: data.join("index") })).await;
     check(Box::new(MemoryRoom)).await
 }
 
-/// A replica of data as they lie in a directory, at that moment.
+/// Starts a replica on a data directory, with its clock frozen at `micros`.
 async fn open(data: &Path, index: Box<dyn IndexRoom>, micros: u64) -> Replica {
     let disk: Arc<dyn Disk> = Arc::new(RealDisk::open(data).unwrap());
     let identity = read_identity(disk.as_ref(), "node").unwrap().expect("it says whose it is");
@@ -132,7 +133,7 @@ async fn open(data: &Path, index: Box<dyn IndexRoom>, micros: u64) -> Replica {
     Replica::start(settings, parts).await.unwrap()
 }
 
-/// The root of the journal's tree once the history has come to this revision.
+/// Returns the root of the journal's Merkle tree once the index has reached `revision`.
 async fn root(replica: &Replica, revision: Revision) -> String {
     let until = Instant::now() + READY_TIMEOUT;
     while replica.status().history < Some(revision) {

@@ -1,5 +1,5 @@
-//! A synthetic nation as a [`World`]: wards that are full, silent or claim too much, hours that are
-//! taken, and people of its institutions.
+//! A synthetic country as a [`World`]: wards that are full, have stopped reporting or over-report,
+//! partly blocked schedules, and insured people.
 
 use super::world::{MINUTE, START, World};
 use ledger::Act;
@@ -12,20 +12,20 @@ use std::collections::BTreeSet;
 use std::num::NonZeroU8;
 use synthetic::{Chance, Nation, Pattern};
 
-/// Days for which hours are published.
+/// The number of days for which schedules are published.
 pub const DAYS: u16 = 14;
 
-/// Wards speak over so many minutes: the first are silent by the end.
+/// Ward reports are spread over this many minutes, so the earliest have expired by the end.
 const MINUTES: u64 = 150;
 
-/// People of its institutions; what they permit differs.
+/// The number of insured people. Their consents differ.
 const PEOPLE: u8 = 120;
 
-/// A nation, and whoever looks for a place in it.
+/// A synthetic country and the people who search for places in it.
 pub struct Country {
     pub world: World,
     pub chance: Chance,
-    /// Where its facilities are, by their numbers.
+    /// Facility positions, indexed by facility ID.
     pub facilities: Vec<Position>,
     pub institutions: Vec<InstitutionCode>,
     pub people: Vec<PersonId>,
@@ -60,7 +60,7 @@ impl Country {
         country
     }
 
-    /// A facility opens; its wards report, and its hours are published.
+    /// Registers a facility, submits its ward reports and publishes its schedules.
     fn open(&mut self, mut record: PutFacility, patterns: &[Pattern]) {
         let first = u32::try_from(self.world.ledger.service_count()).expect("few services");
         self.facilities.push(record.profile.position);
@@ -84,8 +84,8 @@ impl Country {
         }
     }
 
-    /// Any type there can be: of themselves these hospitals have no beds for recovery, and no
-    /// intensive ones for children.
+    /// Returns a random bed type of any kind. The synthetic hospitals have no recovery beds or
+    /// paediatric intensive care beds of their own.
     pub fn bed_type(&mut self) -> BedType {
         BedType {
             area: *self.chance.pick(&BedArea::ALL),
@@ -96,7 +96,8 @@ impl Country {
         }
     }
 
-    /// A ward of so many beds says how many are free, as most do; some claim more than they have.
+    /// Sets up a ward with `beds` beds. Most wards report their free beds, and some report more
+    /// beds than they have.
     fn ward(&mut self, service: ServiceId, area: BedArea, beds: u32) {
         let sex = *self.chance.pick(&[Sex::Any, Sex::Any, Sex::Any, Sex::Female, Sex::Male]);
         let reserved = if self.chance.percent(20) { 2 } else { 0 };
@@ -105,7 +106,7 @@ impl Country {
         if self.chance.percent(5) {
             return;
         }
-        // Where nearly all are full, the search looks at those with room themselves.
+        // Where nearly all wards are full, the search scans those with free beds directly.
         let with_room = match area {
             BedArea::NeonatalIntensive | BedArea::Burns => 3,
             BedArea::Intensive | BedArea::Newborn => 20,
@@ -120,12 +121,13 @@ impl Country {
         }
     }
 
-    /// Dentists hardly ever publish their hours, so that they are as rare as free beds can be.
+    /// Dentists rarely publish schedules, so their slots are as scarce as free beds can be.
     fn publishes(&mut self, specialty: Specialty) -> bool {
         self.chance.percent(if specialty == Specialty(36) { 2 } else { 95 })
     }
 
-    /// The same hours every day, from tomorrow on; the first of them are taken, or all.
+    /// Publishes the same daily schedule from tomorrow on, and blocks none, the first few or all of
+    /// its slots.
     fn agenda(&mut self, service: ServiceId, pattern: &Pattern) {
         let weekly = &pattern.weekly;
         let shape = AgendaShape {
@@ -151,7 +153,7 @@ impl Country {
         }
     }
 
-    /// Some permit nothing, some everything, and some a few institutions; for days or hours.
+    /// Registers a person who consents to no institution, all of them or a few, for hours or days.
     fn person(&mut self, number: NonZeroU8) -> PersonId {
         let own = *self.chance.pick(&self.institutions);
         let person = self.world.insured(number, own);
@@ -167,7 +169,7 @@ impl Country {
         person
     }
 
-    /// One to three of them.
+    /// Returns one to three random institutions.
     pub fn some_institutions(&mut self) -> Vec<InstitutionCode> {
         let count = self.chance.between(1, 3);
         (0..count).map(|_| *self.chance.pick(&self.institutions)).collect()

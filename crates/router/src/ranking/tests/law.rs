@@ -1,4 +1,5 @@
-//! What the law and the services themselves leave out, and what would change the answer.
+//! Tests exclusions by legal basis or by the service itself, and the search relaxations that would
+//! change the result.
 
 use super::services;
 use super::world::{KILOMETRE_E6, MINUTE, START, WARD, World, bed, bed_need, need};
@@ -15,7 +16,7 @@ fn of(person: PersonId) -> Query {
     Query { seeker: Seeker { person: Some(person), ..Seeker::default() }, ..bed_need() }
 }
 
-/// A visit of somebody, from so many seconds on.
+/// Returns a query for a visit by `person`, at least `from` seconds after the start.
 fn visit(person: PersonId, from: u64) -> Query {
     let (earliest, latest) = (START.plus_seconds(from), Moment::MAX);
     let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
@@ -65,7 +66,7 @@ fn who_finds_nothing_is_told_what_there_is_with_less() {
     assert_eq!(told(&world, [false, true]), (true, [None, Some(ward)]));
     assert_eq!(told(&world, [true, true]), (true, [None, None]));
     assert_eq!(told(&world, [false, false]), (false, [None, None]));
-    // There is one, and it is taken.
+    // An isolation ward exists, but it is full.
     let isolated = ServiceKind::Bed(BedType { isolation: true, ..WARD });
     let isolated = world.facility(1, isolated, "IMB");
     world.done(Act::ConfirmCapacity(ConfirmCapacity { service: isolated, beds: 10 }));

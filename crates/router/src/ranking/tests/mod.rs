@@ -1,4 +1,4 @@
-//! Rankings over a small world.
+//! Tests ranking on a small fixture.
 
 mod country;
 mod law;
@@ -149,7 +149,7 @@ fn the_first_slot_with_room_in_the_window_is_offered() {
     let first = world.rank(&slot_need(0, 86_400)).candidates[0].place;
     world.book(first);
     assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((1, 4)));
-    // A slot that begins now has begun.
+    // A slot that starts now counts as started.
     world.now = START.plus_seconds(2 * 3_600);
     assert_eq!(offered(&world, &slot_need(0, 86_400)), Some((2, 3)));
 }

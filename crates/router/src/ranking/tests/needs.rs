@@ -1,4 +1,5 @@
-//! Ten thousand random needs in a whole nation: the search finds what looking at everything does.
+//! Checks that the search matches an exhaustive scan for 10,000 random needs in a synthetic
+//! country.
 
 use super::country::{Country, DAYS};
 use super::oracle::everything;
@@ -7,8 +8,8 @@ use ledger::Seeker;
 use ledger::model::{BedType, FacilityId, Level, Need, NeedKind, Position, Sex, Specialty, Triage};
 use std::sync::Arc;
 
-/// A third of the country's: to look at everything ten thousand times takes seconds here, and half
-/// a minute in all of them.
+/// A third of the real number. 10,000 exhaustive scans take seconds at this size, and half a minute
+/// at full size.
 const FACILITIES: u32 = 10_000;
 
 const NEEDS: u32 = 10_000;
@@ -46,7 +47,8 @@ impl Country {
     }
 
     fn slot(&mut self) -> NeedKind {
-        // General practice, families' doctors and dentists are everywhere, the others in hospitals.
+        // General practice, family medicine and dentistry are everywhere; the other specialties are
+        // only in hospitals.
         let specialty = Specialty(*self.chance.pick(&[1, 2, 36, 3, 4, 5, 6, 7, 8, 17, 25, 42]));
         let hours = u32::from(DAYS) * 24;
         let earliest = self.world.now.plus_seconds(u64::from(self.chance.below(hours)) * 3_600);
@@ -54,7 +56,7 @@ impl Country {
         NeedKind::Slot { specialty, remote: self.chance.percent(25), earliest, latest }
     }
 
-    /// At a facility, anywhere in the rectangle around Mexico, or nowhere in particular.
+    /// Returns a facility's position, a random point in Mexico's bounding box, or `None`.
     fn near(&mut self) -> Option<Position> {
         match self.chance.below(20) {
             0 => None,
@@ -74,7 +76,8 @@ impl Country {
         Seeker { person, triage, asks: false }
     }
 
-    /// Measured ways between municipalities, some shorter than reckoned and some longer.
+    /// Returns measured travel times between municipalities, some shorter and some longer than the
+    /// estimate.
     fn ways(&mut self) -> MeasuredWays {
         let facilities = self.world.ledger.facilities_from(FacilityId(0));
         let towns: Vec<u16> = facilities.map(|(_, known)| known.profile.municipality).collect();
@@ -99,7 +102,7 @@ fn the_first_of_a_whole_nation_are_the_best_there_are() {
         let world = &country.world;
         let search = |query: &Query| rank(atlas, &world.ledger, query, world.now).candidates;
         if number % 5 == 0 {
-            // Whoever was found has refused.
+            // Treat every candidate as having declined.
             query.passed = search(&query).iter().map(|found| found.service).collect();
             query.passed.sort_unstable();
         }

@@ -1,4 +1,4 @@
-//! The lazy search against looking at everything: the same order, always.
+//! Checks that the lazy search always returns the same order as an exhaustive scan.
 
 use super::world::{START, World, bed_need};
 use crate::geo::sphere;
@@ -13,8 +13,8 @@ use ledger::operations::PutFacility;
 use proptest::prelude::*;
 use std::sync::Arc;
 
-/// Every service of the catalogue, judged and sorted. It relies neither on what lies near on the
-/// map nor on what the ledger keeps at hand of who has room.
+/// Evaluates and sorts every service in the catalogue. Relies neither on the spatial index nor on
+/// the ledger's availability summaries.
 pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate> {
     let usual = Routing::usual();
     let routing = world.ledger.policy().map_or(&usual, |(_, policy)| &policy.routing);
@@ -44,7 +44,8 @@ pub fn everything(world: &World, atlas: &Atlas, query: &Query) -> Vec<Candidate>
     found
 }
 
-/// Places free where a candidate is: the ward's, or those of all slots in the window.
+/// Returns the free places at a candidate's service: the ward's beds, or the places of all slots in
+/// the window.
 fn free(world: &World, need: NeedKind, found: &Candidate) -> u32 {
     let NeedKind::Slot { earliest, latest, .. } = need else { return found.free };
     let service = world.ledger.service(found.service).expect("it was found");
@@ -63,8 +64,8 @@ fn free(world: &World, need: NeedKind, found: &Candidate) -> u32 {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(256))]
 
-    /// Places anywhere on the globe, with all, some, few or no beds, reported at different times;
-    /// with and without measured ways between their municipalities.
+    /// Uses wards anywhere on the globe with varying numbers of free beds and report times, with
+    /// and without measured travel times between their municipalities.
     #[test]
     fn the_first_are_the_best_there_are(
         places in proptest::collection::vec(
@@ -78,7 +79,7 @@ proptest! {
         let mut places = places;
         places.sort_by_key(|(.., at)| *at);
         for (longitude, latitude, available, at) in places {
-            // Over two and a half hours: the first are silent by the end.
+            // Reports span two and a half hours, so the earliest have expired by the end.
             world.now = world.now.max(START.plus_seconds(at * 60));
             let service = world.beds(0, 0);
             let facility = world.ledger.service(service).expect("registered").facility;

@@ -1,4 +1,4 @@
-//! Each weight moves the answer, and only where it should.
+//! Checks that each weight changes the ranking, and only where it should.
 
 use super::services;
 use super::world::{World, bed_need};
@@ -7,7 +7,7 @@ use ledger::Act;
 use ledger::model::{CommitmentId, Place, Routing, ServiceId};
 use ledger::operations::Arrive;
 
-/// Two wards, the first a little nearer; a weight turns the order round.
+/// Sets up two wards, the first slightly nearer, and checks that a weight reverses their order.
 fn check(
     prepare: impl FnOnce(&mut World, ServiceId),
     weigh: impl FnOnce(&mut Routing),

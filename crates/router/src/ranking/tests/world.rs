@@ -1,4 +1,4 @@
-//! A small world: facilities on a line going east, from no distance to a few kilometres.
+//! A small test fixture: facilities on a line going east from the origin.
 
 use crate::{Atlas, Query, Ranking, rank};
 use ledger::model::{
@@ -27,7 +27,7 @@ pub const WARD: BedType = BedType {
     censable: true,
 };
 
-/// A ledger and its present.
+/// A ledger and the current time.
 pub struct World {
     pub ledger: Ledger,
     pub now: Moment,
@@ -51,7 +51,7 @@ impl World {
         assert!(matches!(outcome[0].outcome, Outcome::Done(_)), "{outcome:?}");
     }
 
-    /// A facility this many kilometres east of the origin, with one service.
+    /// Registers a facility with one service, `kilometres` east of the origin.
     pub fn facility(&mut self, kilometres: i32, kind: ServiceKind, institution: &str) -> ServiceId {
         let number = self.ledger.facility_count();
         let code = format!("OC{institution}{number:05}0");
@@ -76,7 +76,7 @@ impl World {
         self.count(service, 10, available);
     }
 
-    /// A ward says that it has so many beds, of which so many are available.
+    /// Submits a ward report with `beds` beds, of which `available` are available.
     pub fn count(&mut self, service: ServiceId, beds: u32, available: u32) {
         let beds = BedCount { free: beds, open: beds, ..BedCount::default() };
         self.done(Act::Report(Report {
@@ -91,7 +91,7 @@ impl World {
         }));
     }
 
-    /// Hourly slots from an hour after now.
+    /// Publishes hourly slots that start an hour from now.
     pub fn agenda(&mut self, service: ServiceId, slots: u16) {
         let start = self.now.plus_seconds(60 * MINUTE);
         self.done(Act::PublishAgenda(PublishAgenda {
@@ -125,20 +125,20 @@ impl World {
         rank(&Atlas::draw(&self.ledger), &self.ledger, query, self.now)
     }
 
-    /// Puts a policy by which a consent permits everything and an emergency a bed, and a place may
-    /// be kept while its person is asked.
+    /// Installs a policy under which consent permits every action, an emergency permits a bed, and
+    /// a place may be held while consent is requested.
     pub fn policy(&mut self, routing: Routing) {
         self.put_policy(None, routing, ReferralTimes::usual());
     }
 
-    /// Puts the same policy with the usual weights, by which referrals are searched for so far.
+    /// Installs the same policy with the default weights and the given search radius for referrals.
     pub fn reaching(&mut self, reach: Reach) {
         let times = ReferralTimes { reach: Added(Some(reach)), ..ReferralTimes::usual() };
         self.put_policy(None, Routing::usual(), times);
     }
 
-    /// Puts the same policy, by which somebody in danger is sent to a full ward where no bed is
-    /// free within this way.
+    /// Installs the same policy with an overcapacity rule: an emergency is sent to a full ward if
+    /// no bed is free within this travel time.
     pub fn crowding(&mut self, way_seconds: u32) {
         let reason = Text::new("full").expect("short");
         let overcapacity = Added(Some(Overcapacity { way_seconds, beds: 2, reason }));
@@ -147,7 +147,7 @@ impl World {
         self.put_policy(current, Routing::usual(), times);
     }
 
-    /// Puts another in the place of the one in force.
+    /// Replaces the current policy with one that has these weights.
     pub fn replace_policy(&mut self, routing: Routing) {
         let current = self.ledger.policy().map(|(version, _)| version);
         self.put_policy(current, routing, ReferralTimes::usual());
@@ -193,12 +193,12 @@ impl World {
         self.done(Act::PutPolicy(PutPolicy { replaces, policy }));
     }
 
-    /// Somebody for whom IMB answers.
+    /// Registers a person insured by IMB.
     pub fn person(&mut self) -> PersonId {
         self.insured(NonZeroU8::MIN, InstitutionCode::parse("IMB").expect("three letters"))
     }
 
-    /// Somebody with this number, for whom this institution answers.
+    /// Registers a person with this number, insured by this institution.
     pub fn insured(&mut self, number: NonZeroU8, institution: InstitutionCode) -> PersonId {
         let person = PersonId(NonZeroU128::from(number));
         let link = Link { version: NonZeroU8::MIN, token: [number.get(); 16] };
@@ -208,7 +208,7 @@ impl World {
         person
     }
 
-    /// An institution answers for somebody until a day.
+    /// Records that an institution insures a person until the given day.
     pub fn insure(&mut self, person: PersonId, institution: InstitutionCode, until: Day) {
         let (coverage, from) = (Coverage::Active, Day(7_000));
         let line = AffiliationLine { person, link: None, coverage, from, until };
@@ -218,12 +218,12 @@ impl World {
         self.done(Act::FeedAffiliations(feed));
     }
 
-    /// They permit everything everywhere, for so many seconds.
+    /// Grants consent for all purposes and institutions, for `seconds`.
     pub fn consent(&mut self, person: PersonId, seconds: u64) {
         self.consent_to(Vec::new(), person, seconds);
     }
 
-    /// They permit everything at these institutions, for so many seconds.
+    /// Grants consent for all purposes at the given institutions, for `seconds`.
     pub fn consent_to(&mut self, those: Vec<InstitutionCode>, person: PersonId, seconds: u64) {
         let scope = Scope {
             purposes: Purposes::ALL,

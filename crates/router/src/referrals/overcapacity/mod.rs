@@ -8,17 +8,18 @@ use ledger::View;
 use ledger::limits::REASON_BYTES_MAX;
 use ledger::model::{FacilityId, Moment, Overcapacity, Text};
 
-/// The policy's rule about full wards, for one referral.
+/// The policy's overcapacity rule, applied to one referral.
 pub(crate) struct Crowding<'a> {
     pub policy: &'a Overcapacity,
-    /// The referring facility itself is excluded: it has no place, or it would not refer.
+    /// The referring facility. It is excluded, because it would not refer the patient if it had a
+    /// place.
     pub origin: Option<FacilityId>,
 }
 
 impl Crowding<'_> {
-    /// Keeps only the places of a ranking that the patient may be sent to. If a free bed is farther
-    /// than a full ward by more than the policy allows, those are full wards, and the reason is
-    /// returned.
+    /// Restricts a ranking to the places that the patient may be sent to. If the nearest free bed
+    /// is farther than a full ward by more than the policy allows, replaces the candidates with
+    /// full wards and returns the overcapacity reason.
     pub fn settle(
         &self,
         atlas: &Atlas,
@@ -42,7 +43,8 @@ impl Crowding<'_> {
                 ranking.excluded = any.excluded;
             }
         }
-        // Who comes too late for the first is thought of again, not driven for hours to the last.
+        // If the nearest place is taken in the meantime, plan again instead of sending the patient
+        // to a fallback hours away.
         if let Some(nearest) = ranking.candidates.first().map(way) {
             ranking.candidates.retain(|found| way(found) <= self.reach(nearest));
         }

@@ -1,4 +1,4 @@
-//! Full wards: who is sent there, and who is not.
+//! Tests which patients are sent to full wards.
 
 use crate::ranking::tests::world::{World, bed, need};
 use ledger::model::{
@@ -8,7 +8,7 @@ use ledger::operations::{Advice, Cancel, RequestReferral};
 use ledger::{Act, Outcome};
 
 impl World {
-    /// Refers somebody in danger from a facility; where they are sent, and whether it is full.
+    /// Refers an emergency patient from `origin`. Returns the chosen ward and whether it is full.
     fn danger(&mut self, origin: Option<FacilityId>) -> Option<(ServiceId, bool)> {
         let id = ReferralId(self.ledger.referral_count());
         let asked = RequestReferral {
@@ -29,7 +29,8 @@ impl World {
 
 #[test]
 fn nobody_in_danger_is_refused_nor_driven_past_able_hospitals() {
-    // All wards are full but one: how many are proposed, and whether beyond the room there is.
+    // All wards but one are full. `expected` is the number of candidates and whether they are over
+    // capacity.
     #[track_caller]
     fn check(triage: Triage, way_seconds: u32, free_at: i32, expected: (usize, bool)) {
         let mut world = World::new();
@@ -47,14 +48,14 @@ fn nobody_in_danger_is_refused_nor_driven_past_able_hospitals() {
         assert_eq!(first.is_some() && first == free, !beyond && expected.0 > 0);
         assert_eq!(world.ledger.violation(), None);
     }
-    // Fifteen kilometres take half an hour, a hundred take hours.
+    // 15 km take half an hour; 100 km take hours.
     check(Triage::Red, 3_600, 15, (1, false));
     check(Triage::Orange, 3_600, 100, (1, true));
     check(Triage::Red, 3_600, 0, (1, true));
     check(Triage::Red, 3_600, 1, (1, false));
-    // Nearer than any that is full, it is taken however far that is.
+    // A free bed that is nearer than every full ward is chosen at any distance.
     check(Triage::Red, 0, 1, (1, false));
-    // Who can wait does.
+    // A non-urgent patient waits.
     check(Triage::Green, 3_600, 0, (0, false));
 }
 

@@ -1,4 +1,4 @@
-//! Decides what to propose for a referral that is searching: whom to ask, and how.
+//! Plans the offers for a searching referral: which facilities get one, and in which mode.
 
 use crate::geo::atlas::Atlas;
 use crate::ranking::cost::{Cost, Facts};
@@ -9,17 +9,18 @@ use ledger::View;
 use ledger::model::{Author, Decision, Moment, PolicyVersion, ReferralId, Routing, Row};
 use ledger::operations::{Advice, MakeOffers, RequestReferral};
 
-/// The proposal for a referral; none if it is not searching, or if nothing has changed.
+/// Returns the offers to make for a referral, or `None` if it is not searching or nothing has
+/// changed.
 ///
-/// In an emergency the nearest suitable place is booked and its facility is informed. Urgent cases
-/// are offered to several facilities at once, as many as the policy says: the first to accept gets
-/// the patient. Others are offered to one facility at a time, and the place is held meanwhile. How
-/// far to search follows from the policy and the time passed. If there is no place, that is
-/// recorded too, and again after a while or when the search has widened.
+/// In an emergency, the nearest suitable place is booked and its facility is notified. Urgent cases
+/// are offered to as many facilities at once as the policy specifies, and the first to accept gets
+/// the patient. Other cases are offered to one facility at a time, with the place on hold. The
+/// search radius depends on the policy and the elapsed time. An empty result is recorded too, and
+/// is recorded again after a delay or when the search widens.
 #[must_use]
 pub fn plan(atlas: &Atlas, view: &View, id: ReferralId, now: Moment) -> Option<MakeOffers> {
     let referral = view.referral(id)?;
-    // The ledger would refuse it, and go on refusing it until the other one is over.
+    // The ledger would reject the offers until the patient's other referral ends.
     if view.held_elsewhere(id).is_some() {
         return None;
     }
@@ -28,8 +29,9 @@ pub fn plan(atlas: &Atlas, view: &View, id: ReferralId, now: Moment) -> Option<M
     Some(MakeOffers { referral: id, round: referral.round, offering })
 }
 
-/// The offer to send along with a new request: the one that would be proposed a moment later. None
-/// if somebody else who could use the place has waited longer.
+/// Returns the offers to attach to a new referral request: those that the planner would propose
+/// right afterwards. The advice is empty if another patient who could use the place has waited
+/// longer.
 #[must_use]
 pub fn advise(
     atlas: &Atlas,
@@ -48,19 +50,19 @@ pub fn advise(
     }))
 }
 
-/// A row of a decision, computed again from what was known.
+/// A decision row, recomputed from its recorded facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recomputed {
-    /// The row.
+    /// The recorded row.
     pub row: Row,
-    /// The parts of its cost.
+    /// The components of the recomputed cost.
     pub cost: Cost,
-    /// Whether they match the recorded ones.
+    /// Whether the recomputed total equals the recorded cost.
     pub holds: bool,
 }
 
-/// Computes the costs of a decision again from the recorded facts, with the weights of its policy
-/// version. None if that version is unknown here.
+/// Recomputes the costs of a decision from its recorded facts, with the weights of its policy
+/// version. Returns `None` if that version is not in the view.
 #[must_use]
 pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<Recomputed>> {
     let routing = match decision.policy {
@@ -75,7 +77,7 @@ pub fn recompute(view: &View, decision: &Decision) -> Option<Vec<Recomputed>> {
     Some(rows)
 }
 
-/// Whether a decision's rows are in the order of their costs.
+/// Returns whether a decision's rows are sorted by cost.
 #[must_use]
 pub fn is_ordered(decision: &Decision) -> bool {
     decision.rows.is_sorted_by_key(|row| (row.cost, row.service))

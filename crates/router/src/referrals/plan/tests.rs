@@ -1,4 +1,4 @@
-//! What is proposed for a referral, as the ledger takes it.
+//! Tests the planner's offers and how the ledger applies them.
 
 use crate::ranking::tests::world::{WARD, World, bed, need};
 use crate::{Atlas, Exclusion, advise, is_ordered, nearer, plan, recompute};
@@ -13,7 +13,7 @@ use ledger::operations::{
 use ledger::{Act, Command, Outcome};
 use std::sync::Arc;
 
-/// Somebody says how urgent a referral is.
+/// Returns an operation that sets a referral's triage level.
 fn level(referral: ReferralId, triage: Triage) -> TriageReferral {
     let (triage, advice) = (Some(triage), Advice::default());
     TriageReferral { referral, triage, suggested: None, advice }
@@ -63,7 +63,7 @@ impl World {
         planned.map(|made| made.offering)
     }
 
-    /// Plans, lets the ledger take it, and gives what was planned.
+    /// Plans the offers, applies them to the ledger and returns them.
     pub(crate) fn proceed(&mut self, id: ReferralId) -> Offering {
         let offering = self.plan(id).expect("there is something to propose");
         let round = self.ledger.referral(id).expect("it searches").round;
@@ -84,7 +84,7 @@ fn how_places_are_offered_follows_urgency() {
     #[track_caller]
     fn check(triage: Triage, mode: OfferMode, places: usize, stage: Stage) {
         check_under(true, triage, mode, places, stage);
-        // Without a policy the usual times and numbers hold.
+        // Without a policy, the default timeouts and counts apply.
         check_under(false, triage, mode, places, stage);
     }
     #[track_caller]
@@ -110,7 +110,7 @@ fn how_places_are_offered_follows_urgency() {
     check(Triage::Blue, OfferMode::Held, 5, Stage::Offered);
 }
 
-/// While a ward thinks an invitation over, who comes after is sent elsewhere.
+/// While an invitation is pending, lower-priority patients are sent elsewhere.
 #[test]
 fn nobody_is_sent_to_a_bed_that_somebody_before_them_is_invited_to() {
     let mut world = World::new();
@@ -147,7 +147,7 @@ fn what_is_advised_is_what_would_be_proposed_a_moment_later() {
         world.by(Role::Desk, Act::RequestReferral(asked));
         let mut planned = world.plan(ReferralId(0));
         if let (Some(advised), Some(planned)) = (&advice.0, &mut planned) {
-            // It is the same decision, looked up in a newer picture.
+            // It is the same decision, made on a newer view.
             Arc::make_mut(&mut planned.decision).revision = advised.decision.revision;
         }
         assert_eq!(advice.0, planned);
@@ -175,21 +175,23 @@ fn a_cascade_goes_on_after_a_refusal_and_asks_again_before_nobody_is_asked() {
         assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
         assert_eq!(world.stage(id), Stage::Searching);
     }
-    // Both have refused: that is proposed once, with its reason, and not every second.
+    // Both wards have declined. The empty result is proposed once, with its reason, and not on
+    // every tick.
     let nothing = world.proceed(id);
     assert_eq!(nothing.candidates, []);
     assert_eq!(nothing.decision.excluded.len(), 1);
     assert_eq!(nothing.decision.excluded[0].reason, Exclusion::Passed as u16);
     world.now = world.now.plus_seconds(60);
     assert_eq!(world.plan(id), None);
-    // After as long as an answer may take they are asked once more.
+    // After the answer timeout, they get another offer.
     world.now = world.now.plus_seconds(1_800);
     let again = world.proceed(id);
     assert!(again.widened);
     assert_eq!(world.stage(id), Stage::Offered);
 }
 
-/// The next of another institution is not asked about either; their own stays, however far.
+/// No consent is requested for that institution's next facility either. The patient's own
+/// institution remains, at any distance.
 #[test]
 fn who_did_not_permit_it_is_not_asked_about_that_institution_again() {
     #[track_caller]
@@ -243,7 +245,7 @@ fn whoever_was_refused_at_once_is_asked_for_again_though_it_is_said_again_that_t
         let answer = OfferReply::Refuse(RefusalReason::NoStaff);
         let answer = AnswerOffer { referral: id, offer: 1, answer };
         assert!(matches!(world.by(Role::Facility, Act::AnswerOffer(answer)), Outcome::Done(_)));
-        // The worker looks every minute, as long as an answer may take and a little longer.
+        // The worker plans every minute, for slightly longer than the answer timeout.
         let usual = ReferralTimes::usual().answer.of(triage);
         for minute in 0..=usual / 60 {
             if world.plan(id).is_some() {
@@ -296,7 +298,8 @@ fn where_somebody_is_known_weighs_in_the_search_but_not_in_an_emergency() {
     fn check(triage: Triage, first: usize) {
         let mut world = World::new();
         world.policy(Routing::usual());
-        // A kilometre more takes less than the five minutes that a stranger's history is worth.
+        // One more kilometre costs less than the five-minute penalty for a facility that does not
+        // know the patient.
         let wards = [world.beds(1, 1), world.beds(2, 1)];
         let known_at = world.ledger.service(wards[1]).expect("a ward").facility;
         let id = world.refer_known(triage, Some(known_at));
@@ -342,7 +345,7 @@ fn a_decision_is_recomputed_to_the_same_costs_and_a_changed_one_is_found() {
     world.beds(1, 1);
     let id = world.refer(Triage::Green);
     let planned = world.proceed(id);
-    // Another version of the policy does not change what an older one decided.
+    // A new policy version does not affect decisions made under an older one.
     let other = Routing { load_seconds: 1, ..Routing::usual() };
     world.replace_policy(other);
     let decision = (*planned.decision).clone();
@@ -376,7 +379,8 @@ fn the_waiting_are_told_once_and_found_when_there_is_room() {
 
 #[test]
 fn whoever_is_in_danger_goes_to_a_nearer_place_than_the_one_that_is_kept_for_them() {
-    // From where the bed is that is kept, from where there are others by now, and how many do.
+    // The arguments are the distance of the held bed, the distances of beds that are now free, the
+    // new triage level, and how many of those beds qualify.
     #[track_caller]
     fn check(kept: i32, free: &[i32], triage: Triage, found: usize) {
         let mut world = World::new();
@@ -397,7 +401,7 @@ fn whoever_is_in_danger_goes_to_a_nearer_place_than_the_one_that_is_kept_for_the
         assert_eq!(world.ledger.violation(), None);
     }
     check(40, &[5], Triage::Red, 1);
-    // What is farther than that is no better, be the nearer one taken or not.
+    // A bed farther than the held one never qualifies, even if the nearer one is taken.
     check(40, &[5, 60], Triage::Red, 1);
     check(5, &[40], Triage::Red, 0);
     check(40, &[5], Triage::Yellow, 0);

@@ -1,4 +1,4 @@
-//! How far to search for a referral: nearby at first, and farther with time.
+//! The search radius of a referral, which starts small and widens over time.
 
 use crate::geo::atlas::Atlas;
 use crate::ranking::exclusion::Exclusion;
@@ -7,17 +7,18 @@ use crate::ranking::{Ranking, rank};
 use ledger::View;
 use ledger::model::{Moment, Reach, Referral, Triage};
 
-/// How far to search for one referral at this moment.
+/// The current search radius of one referral.
 pub(crate) struct Horizon {
     reach: Reach,
-    /// The present maximum travel time, in seconds.
+    /// The current maximum travel time, in seconds.
     way_seconds: u32,
-    /// Whether to wait before widening, even if there is no place.
+    /// Whether to wait before widening, even if no place is found.
     stays: bool,
 }
 
 impl Horizon {
-    /// None for the whole country, which is also searched once the referral's time has run out.
+    /// Returns the radius, or `None` for the whole country. The whole country is also searched once
+    /// the referral has been escalated.
     pub fn of(reach: &Reach, referral: &Referral, triage: Triage, now: Moment) -> Option<Self> {
         let way_seconds = reach.after(triage, now.seconds_since(referral.since));
         let bounded = way_seconds > 0 && referral.escalated.is_none();
@@ -25,14 +26,14 @@ impl Horizon {
         bounded.then_some(Self { reach: *reach, way_seconds, stays })
     }
 
-    /// The present maximum travel time, in seconds.
+    /// Returns the current maximum travel time, in seconds.
     pub const fn way_seconds(&self) -> u32 {
         self.way_seconds
     }
 
-    /// Ranks the places within reach. If there is none, the search widens at once, unless it should
-    /// wait; it does not wait if those who had a place refused. The query then says how far it
-    /// went.
+    /// Ranks the places within the radius. If there are none, widens the search immediately, unless
+    /// the policy requires a wait. There is no wait if the services that had a place declined. On
+    /// return, `query` holds the radius that was searched.
     pub fn rank(&self, atlas: &Atlas, view: &View, query: &mut Query, now: Moment) -> Ranking {
         let mut refused = 0;
         query.way_seconds = self.way_seconds;

@@ -1,4 +1,4 @@
-//! How far a referral is searched for, and when it is searched for farther away.
+//! Tests a referral's search radius and when it widens.
 
 use crate::Exclusion;
 use crate::ranking::tests::world::World;
@@ -9,12 +9,13 @@ use ledger::operations::{AnswerOffer, OfferReply};
 const HOUR: u32 = 3_600;
 const QUARTER: u64 = 900;
 
-/// An hour of way at every level, which grows every quarter of an hour; for blue at once.
+/// One hour of travel at every triage level. The radius doubles every 15 minutes, or immediately
+/// for blue.
 const REACH: Reach =
     Reach { way: ByTriage([HOUR; 5]), stay: ByTriage([900, 900, 900, 900, 0]), growth: 2 };
 
-/// A ward without room 20 km away, and one with room so far away: 300 km are seven and a half hours
-/// of mountain roads by night, 60 km are less than two.
+/// Sets up a full ward 20 km away and a ward with a free bed `kilometres` away. On mountain roads
+/// at night, 300 km take seven and a half hours, and 60 km less than two.
 fn world(reach: Reach, kilometres: i32) -> World {
     let mut world = World::new();
     world.reaching(reach);
@@ -23,7 +24,7 @@ fn world(reach: Reach, kilometres: i32) -> World {
     world
 }
 
-/// The way within which the newest decision was made, in hours.
+/// Returns the search radius of the latest decision, in hours.
 fn hours(world: &World, id: ReferralId) -> Option<u32> {
     let referral = world.ledger.referral(id).expect("it is remembered");
     let decision = referral.decision.as_ref().expect("something was decided");
@@ -83,7 +84,7 @@ fn whose_time_has_run_out_is_searched_for_everywhere() {
     let mut world = world(Reach { stay, ..REACH }, 300);
     let id = world.refer(Triage::Green);
     assert_eq!(world.proceed(id).candidates, []);
-    // Two hours are what a green patient has to wait at most.
+    // The maximum wait for a green patient is two hours.
     world.now = world.now.plus_seconds(7_201);
     let far = world.beds(300, 1);
     assert_eq!(world.proceed(id).decision.rows[0].service, far);
@@ -98,7 +99,8 @@ fn who_finds_nobody_with_room_in_the_whole_nation_is_told_so() {
     let id = world.refer(Triage::Green);
     assert_eq!(world.proceed(id).candidates, []);
     assert_eq!(hours(&world, id), None);
-    // A bed far away comes free: it is too far for now, and that nobody near has one is known.
+    // A distant bed becomes free. It is outside the current radius, and the empty result is already
+    // recorded.
     world.beds(300, 1);
     assert_eq!(world.plan(id), None);
 }

@@ -1,4 +1,4 @@
-//! Checks whether somebody has waited longer for the same place.
+//! Checks whether another referral has waited longer for the same place.
 
 use crate::geo::atlas::Atlas;
 use crate::ranking::suits;
@@ -6,11 +6,12 @@ use crate::referrals::search::sought;
 use ledger::View;
 use ledger::model::{Moment, Referral, ReferralId, ServiceId};
 
-/// Waiting referrals looked at, in the whole country. If there are more, the decision is left to
-/// the worker, which considers all of them in turn.
+/// The maximum number of waiting referrals to check, nationwide. If there are more, the decision is
+/// left to the worker, which plans all of them in queue order.
 const RIVALS_MAX: usize = 256;
 
-/// Whether somebody before this referral in the queue could use a place at this service, or might.
+/// Returns whether a referral ahead of this one in the queue could use a place at this service.
+/// Also true if there are too many to check.
 pub(crate) fn is_waited_for(
     atlas: &Atlas,
     view: &View,
@@ -24,7 +25,7 @@ pub(crate) fn is_waited_for(
     before.by_ref().take(RIVALS_MAX).any(could) || before.next().is_some()
 }
 
-/// Whether a referral that is searching could get a place at this service now.
+/// Returns whether a searching referral could get a place at this service now.
 pub(crate) fn could_take(
     atlas: &Atlas,
     view: &View,

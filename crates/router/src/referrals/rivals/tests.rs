@@ -1,4 +1,4 @@
-//! Who waits is not overtaken by who has just come.
+//! Tests that a new referral does not overtake waiting ones.
 
 use crate::ranking::tests::world::{World, bed, need};
 use crate::{Atlas, advise};
@@ -6,7 +6,7 @@ use ledger::Act;
 use ledger::model::{Added, AgeGroup, Author, ByTriage, Need, Position, Reach, Role, Sex, Triage};
 use ledger::operations::{Advice, RequestReferral};
 
-/// A green referral from so many kilometres east of the origin.
+/// Returns a referral request from `kilometres` east of the origin.
 fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
     let near = Some(Position { latitude_e6: 0, longitude_e6: kilometres * 8_993 });
     let need = Need { near, sex, ..need(bed(AgeGroup::Any, false, false)) };
@@ -21,8 +21,8 @@ fn asked(triage: Triage, kilometres: i32, sex: Sex) -> RequestReferral {
     }
 }
 
-/// Whether a green referral at the origin is answered with the free bed beside it, while these
-/// wait.
+/// Checks whether a green referral at the origin is advised the nearby free bed while the `waiting`
+/// referrals are queued.
 #[track_caller]
 fn check(waiting: &[RequestReferral], expected: bool) {
     let mut world = World::new();
@@ -48,9 +48,9 @@ fn whoever_waits_longer_for_the_same_place_is_next() {
 #[test]
 fn who_could_not_take_it_or_comes_later_is_nobodys_rival() {
     check(&[asked(Triage::Blue, 0, Sex::Any)], true);
-    // Too far away for somebody who can wait, at least for now.
+    // The bed is outside this non-urgent referral's current radius.
     check(&[asked(Triage::Green, 900, Sex::Any)], true);
-    // Many may wait elsewhere; but nobody looks at more than some hundreds of them.
+    // Many referrals may wait elsewhere, but only a few hundred are checked.
     check(&vec![asked(Triage::Green, 900, Sex::Any); 200], true);
     check(&vec![asked(Triage::Green, 900, Sex::Any); 300], false);
 }

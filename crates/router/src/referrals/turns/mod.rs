@@ -1,6 +1,8 @@
-//! Chooses which searching referrals to consider now, and remembers those already considered.
+//! The dispatch queue: selects the searching referrals to plan now, and tracks those already
+//! planned.
 //!
-//! This memory can be lost at any time: a proposal names its round, and a repeated one is refused.
+//! This state is safe to lose at any time: each proposal carries its round, and the ledger rejects
+//! duplicates.
 
 use crate::geo::atlas::Atlas;
 use crate::limits::{LOOKED_AT_MAX, PLANNED_MAX, REMEMBERED_MAX};
@@ -12,46 +14,47 @@ use ledger::operations::MakeOffers;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// A referral without a place is considered again after this time, or as soon as more services of
-/// its class have room or it is next for a place that became free.
+/// A referral without a place is planned again after this interval. It is planned sooner if more
+/// services of its class have free capacity, or if it is next in line for a freed place.
 const LOOKED_AGAIN: Duration = Duration::from_secs(5);
 
-/// A proposal that was refused is made again after this time: by then the view shows what came
-/// first, and a proposal that is always refused costs little.
+/// A rejected proposal is retried after this delay. By then the view includes the conflicting
+/// change, and a proposal that is always rejected costs little.
 const TRIED_AGAIN: Duration = Duration::from_millis(200);
 
-/// What is remembered of the referrals considered. Times are those of a monotonic clock.
+/// Tracks which referrals have been planned. Times come from a monotonic clock.
 #[derive(Clone, Debug, Default)]
 pub struct Turns {
     looked: BTreeMap<ReferralId, Looked>,
     freed: Freed,
-    /// The last proposals: the newest view may not contain them yet, so other free places go to
-    /// those behind them in the queue.
+    /// The referrals in the latest proposals. The newest view may not include those proposals yet,
+    /// so other free places go to the referrals behind them.
     served: BTreeSet<ReferralId>,
 }
 
-/// The result of considering a referral.
+/// The last planning attempt for a referral.
 #[derive(Clone, Copy, Debug)]
 struct Looked {
-    /// Services of its class that had room.
+    /// The number of services of its class that had free capacity.
     roomy: usize,
-    /// Its round.
+    /// The referral's round at the time.
     round: u32,
-    /// When it is considered again in any case.
+    /// The latest time at which it is planned again.
     again: Duration,
 }
 
-/// The result of one pass.
+/// The result of one planning pass.
 #[derive(Clone, Debug, Default)]
 pub struct Planned {
-    /// The proposals in the order of the queue: more urgent and longest waiting first.
+    /// The proposals in queue order: most urgent and longest waiting first.
     pub proposals: Vec<MakeOffers>,
-    /// Whether others could be considered at once.
+    /// Whether more referrals may be due immediately.
     pub more: bool,
 }
 
 impl Turns {
-    /// Considers those whose turn it is: `now` is the moment of the log, `clock` the local time.
+    /// Plans the referrals that are due. `now` is the log's time, and `clock` the local monotonic
+    /// time.
     pub fn plan(&mut self, atlas: &Atlas, view: &View, now: Moment, clock: Duration) -> Planned {
         self.plan_with(atlas, view, now, clock, &mut |id| plan(atlas, view, id, now))
     }
@@ -70,7 +73,7 @@ impl Turns {
         }
         let due = turns(view).into_iter().filter(|id| self.is_due(view, *id, clock));
         let due: Vec<ReferralId> = due.take(PLANNED_MAX).collect();
-        // Those that search no more are forgotten when there is time, and before they are too many.
+        // Evict stale entries when idle, or when there are too many.
         if due.is_empty() {
             self.looked.retain(|_, last| last.again > clock);
         } else if self.looked.len() > REMEMBERED_MAX {
@@ -89,8 +92,7 @@ impl Turns {
         Planned { proposals, more }
     }
 
-    /// The proposals for these were not accepted: something else came first, or the result is
-    /// unknown.
+    /// Schedules a retry for referrals whose proposals were rejected or have an unknown outcome.
     pub fn try_again(&mut self, referrals: &[ReferralId], clock: Duration) {
         for id in referrals {
             if let Some(last) = self.looked.get_mut(id) {
@@ -117,8 +119,8 @@ impl Turns {
     }
 }
 
-/// The searching referrals in the order of the queue. If there are too many, the head of each
-/// class's queue, so that a long queue for specialists does not hide those who need a bed.
+/// Returns the searching referrals in queue order. If there are too many, returns the head of each
+/// class's queue, so that a long queue for specialists does not starve referrals for beds.
 pub(crate) fn turns(view: &View) -> Vec<ReferralId> {
     let mut queues: Vec<_> = view.queued_classes().map(|class| view.queue(class)).collect();
     let mut turns = Vec::new();

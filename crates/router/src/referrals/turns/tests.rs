@@ -1,4 +1,4 @@
-//! Whose turn it is.
+//! Tests the order and timing of planning.
 
 use crate::limits::LOOKED_AT_MAX;
 use crate::ranking::tests::world::{World, bed, need};
@@ -56,17 +56,17 @@ fn nobody_is_thought_of_twice_for_nothing_and_nobody_is_forgotten() {
     let ward = world.beds(1, 5);
     let (one, mut turns) = (world.requested(Triage::Green), Turns::default());
     assert_eq!(whose(&world.turn(&mut turns, 0)), [0]);
-    // It has been proposed, and nothing was heard: for a while that is waited for.
+    // The proposal has no outcome yet, so the queue waits before planning again.
     assert!(world.turn(&mut turns, 4).is_empty());
     assert_eq!(whose(&world.turn(&mut turns, 5)), [0]);
-    // It was refused: soon again.
+    // A rejected proposal is retried soon.
     turns.try_again(&[one], Duration::from_secs(5));
     assert!(world.turn(&mut turns, 5).is_empty());
     assert_eq!(whose(&world.turn(&mut turns, 6)), [0]);
-    // More services have room than when it was last thought of.
+    // More services have free capacity than at the last attempt.
     world.beds(2, 5);
     assert_eq!(whose(&world.turn(&mut turns, 7)), [0]);
-    // It moved on, so that its round is another.
+    // The referral has advanced to a new round.
     let made = world.turn(&mut turns, 13).remove(0);
     let command = Command::natural(Act::MakeOffers(made));
     world.ledger.apply(world.now, &[command], &mut Vec::new());
@@ -74,7 +74,7 @@ fn nobody_is_thought_of_twice_for_nothing_and_nobody_is_forgotten() {
     world.now = world.now.plus_seconds(3_600);
     world.report(ward, 5);
     assert_eq!(whose(&world.turn(&mut turns, 15)), [0], "nobody answered");
-    // Who begins afresh thinks of everybody.
+    // A new queue plans every referral.
     assert_eq!(whose(&world.turn(&mut Turns::default(), 0)), [0]);
 }
 
@@ -89,7 +89,7 @@ fn a_place_that_is_given_up_is_offered_at_once_to_who_is_next() {
     let visit = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
     let waiting = [(); 3].map(|()| world.asked_for(visit, Triage::Green));
     let mut turns = Turns::default();
-    // That there is nothing is proposed, so that the journal says why, and then no more.
+    // The empty result is proposed once, so that the journal records the reason.
     for made in world.turn(&mut turns, 0) {
         world.done(Act::MakeOffers(made));
     }
@@ -99,10 +99,10 @@ fn a_place_that_is_given_up_is_offered_at_once_to_who_is_next() {
     let made = world.turn(&mut turns, 1);
     assert_eq!(whose(&made), [waiting[0].0], "nobody else is next for it");
     assert_eq!(made[0].offering.candidates, [slots[1]]);
-    // While that is agreed on, what else is given up is for whoever comes next.
+    // While that proposal is in flight, another freed place goes to the next referral.
     world.done(Act::Cancel(Cancel { commitment: CommitmentId(0) }));
     assert_eq!(whose(&world.turn(&mut turns, 1)), [waiting[1].0]);
-    // What is taken again before anybody thinks of it is nobody's.
+    // A place that is booked again before the next pass triggers no planning.
     slots.into_iter().for_each(|slot| world.book(slot));
     world.done(Act::Cancel(Cancel { commitment: CommitmentId(2) }));
     world.book(slots[0]);

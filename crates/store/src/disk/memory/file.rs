@@ -5,7 +5,7 @@ use crate::disk::DiskFile;
 use crate::error::StoreError;
 use std::io;
 
-/// A handle that dies with the process that opened it.
+/// A file handle that becomes invalid when the simulated process restarts.
 pub(super) struct MemoryFile {
     pub(super) disk: MemoryDisk,
     pub(super) file: String,
@@ -28,7 +28,7 @@ impl MemoryFile {
         act(&mut world, self.inode)
     }
 
-    /// Writes at `offset`, or at the end where there is none.
+    /// Writes at `offset`, or appends if it is `None`.
     fn write(&self, offset: Option<u64>, bytes: &[u8]) -> Result<(), StoreError> {
         self.disk.tell(Operation::Append(bytes.len() as u64), &self.file);
         self.change("write", |world, number| {
@@ -39,7 +39,7 @@ impl MemoryFile {
             let offset =
                 offset.map_or(size, |offset| usize::try_from(offset).unwrap_or(usize::MAX));
             assert!(offset <= size, "nobody leaves a hole");
-            // Only what lies beyond the end takes room.
+            // Only bytes past the current end need free space.
             let room = usize::try_from(room).unwrap_or(usize::MAX);
             let fits = room.saturating_add(size - offset).min(bytes.len());
             inode.write_at(offset, &bytes[..fits]);

@@ -1,17 +1,16 @@
-//! The content of one simulated file: what programs see, what the platter holds, and what lies
-//! between the two.
+//! The content of one simulated file: the visible bytes, the durable bytes, and the pending
+//! changes.
 
 use crate::random::Random;
 
-/// A file's bytes now, its bytes as of the last sync, and the changes since.
+/// A file's current bytes, its bytes as of the last sync, and the changes since.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Inode {
-    /// What a running program reads.
+    /// The bytes that reads return.
     pub(super) current: Vec<u8>,
     durable: Vec<u8>,
     changes: Vec<Change>,
-    /// How many of the changes, the oldest, are on their way to the platter by a sync that has not
-    /// come to its end.
+    /// The number of changes, oldest first, that belong to an in-flight sync.
     under_way: usize,
 }
 
@@ -32,17 +31,17 @@ impl Inode {
         self.changes.push(Change::Truncate { size, doomed: false });
     }
 
-    /// Everything since the last sync is on its way to the platter, until [`Inode::settle`].
+    /// Starts syncing all pending changes. They become durable in [`Inode::settle`].
     pub(super) fn begin_sync(&mut self) {
         self.under_way = self.changes.len();
     }
 
-    /// Whether something is on its way.
+    /// Returns whether a sync is in flight.
     pub(super) fn is_syncing(&self) -> bool {
         self.under_way > 0
     }
 
-    /// What a sync has set on its way reaches the platter, except what a failed sync doomed.
+    /// Makes the in-flight changes durable, except those lost to a failed sync.
     pub(super) fn settle(&mut self) {
         for change in self.changes.drain(..std::mem::take(&mut self.under_way)) {
             match change {
@@ -55,8 +54,8 @@ impl Inode {
         }
     }
 
-    /// A failed sync: the operating system marks the pages clean, so that no later sync will
-    /// ever write them, although running programs go on reading them.
+    /// Simulates a failed sync. The OS marks the pages clean, so no later sync writes them,
+    /// although reads still return them.
     pub(super) fn doom(&mut self) {
         for change in &mut self.changes {
             match change {
@@ -65,11 +64,11 @@ impl Inode {
         }
     }
 
-    /// What the platter shows after the power went: all that was synced, and of every later
-    /// change a random subset of its pieces, the others absent, zeroed or garbled.
+    /// Simulates a power cut. All synced data survives. Of each later change, a random subset of
+    /// blocks survives, and the others are missing, zeroed or garbled.
     pub(super) fn power_cut(&mut self, random: &mut Random) {
         self.under_way = 0;
-        // The length may have reached the platter before what belongs there.
+        // The new length may have become durable before the data.
         let keeps_length = random.chance(50) && !self.changes.is_empty();
         let piece = if random.chance(50) { 512 } else { 4096 };
         let kept_percent = [0, 20, 50, 80, 100][random.below(5) as usize];
@@ -82,7 +81,7 @@ impl Inode {
                     }
                 }
                 Change::Write { offset, bytes, .. } => {
-                    // Pieces lie on the platter's own grid, not on the write's beginning.
+                    // Blocks are aligned to the disk, not to the start of the write.
                     let mut start = 0;
                     while start < bytes.len() {
                         let end = (piece - (offset + start) % piece + start).min(bytes.len());
@@ -104,7 +103,7 @@ impl Inode {
         self.current = self.durable.clone();
     }
 
-    /// Turns the bits of `mask` at `offset`, in what programs see and on the platter alike.
+    /// Flips the bits of `mask` at `offset`, in both the visible and the durable bytes.
     pub(super) fn corrupt(&mut self, offset: usize, mask: u8) {
         for content in [&mut self.current, &mut self.durable] {
             if let Some(byte) = content.get_mut(offset) {
@@ -114,7 +113,7 @@ impl Inode {
     }
 }
 
-/// Lays `bytes` over `content` at `offset`, filling a hole before them with zeros.
+/// Writes `bytes` into `content` at `offset`, filling any gap with zeros.
 fn overlay(content: &mut Vec<u8>, offset: usize, bytes: &[u8]) {
     let end = offset + bytes.len();
     if content.len() < end {

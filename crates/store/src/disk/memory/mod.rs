@@ -1,4 +1,5 @@
-//! A disk in memory that can lose power, fill up, refuse syncs and rot, all from one seed.
+//! An in-memory disk that simulates power cuts, a full disk, failed syncs and bit rot,
+//! deterministically from a seed.
 
 mod file;
 mod inode;
@@ -13,10 +14,10 @@ use names::{Names, parent};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// An operation about to happen, told to the hook of [`MemoryDisk::set_hook`].
+/// An operation about to be performed, passed to the hook of [`MemoryDisk::set_hook`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Operation {
-    /// That many bytes are written, at the end or over others.
+    /// A write of this many bytes, appending or overwriting.
     Append(u64),
     /// A file is synced.
     Sync,
@@ -24,10 +25,11 @@ pub enum Operation {
     SyncDirectory,
 }
 
-/// Called before an operation with the file's name: a simulator accounts for time here.
+/// A callback that runs before an operation, with the file's name. Simulators use it to account for
+/// I/O time.
 pub type OperationHook = Arc<dyn Fn(Operation, &str) + Send + Sync>;
 
-/// A deterministic disk in memory. Clones share one disk, as processes share a machine's.
+/// A deterministic in-memory disk. Clones share the same disk, like processes on one machine.
 #[derive(Clone)]
 pub struct MemoryDisk {
     shared: Arc<Mutex<World>>,
@@ -39,21 +41,21 @@ struct World {
     inode_next: u64,
     names: Names,
     directories: BTreeSet<String>,
-    /// Counts the restarts: a handle from before the last one no longer works.
+    /// The number of restarts. Handles opened before the latest restart are invalid.
     generation: u64,
     random: Random,
     faults: Faults,
     refusals: Refusals,
 }
 
-/// What a disk has refused because of the faults it was told to have.
+/// Counts of the operations that failed because of injected faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Refusals {
     /// Syncs that failed.
     pub syncs: u64,
-    /// Writes for which there was no room.
+    /// Writes that failed because the disk was full.
     pub full: u64,
-    /// Changes while it was read-only.
+    /// Changes that failed because the disk was read-only.
     pub read_only: u64,
 }
 
@@ -62,15 +64,15 @@ struct Faults {
     capacity_bytes: Option<u64>,
     read_only: bool,
     syncs_lie: bool,
-    /// Whether a sync that returned is only over with [`MemoryDisk::settle`].
+    /// Whether a sync stays in flight after it returns, until [`MemoryDisk::settle`].
     syncs_linger: bool,
-    /// How many syncs still succeed before one fails.
+    /// The number of syncs that succeed before one fails.
     sync_fails_after: Option<u64>,
     hook: Option<OperationHook>,
 }
 
 impl MemoryDisk {
-    /// An empty disk whose every later choice follows from `seed`.
+    /// Creates an empty disk whose random choices derive from `seed`.
     pub fn new(seed: u64) -> Self {
         let world = World {
             inodes: BTreeMap::new(),
@@ -85,15 +87,16 @@ impl MemoryDisk {
         Self { shared: Arc::new(Mutex::new(world)) }
     }
 
-    /// A separate disk with the same content and faults, drawing its later choices from `seed`.
+    /// Returns an independent copy with the same content and faults, whose random choices derive
+    /// from `seed`.
     pub fn fork(&self, seed: u64) -> Self {
         let mut world = self.world().clone();
         world.random = Random::new(seed);
         Self { shared: Arc::new(Mutex::new(world)) }
     }
 
-    /// The power goes and comes back: what was synced stays, of the rest a random subset, and
-    /// every open handle is dead.
+    /// Simulates a power cut. Synced data survives, along with a random subset of the rest. All
+    /// open handles become invalid.
     pub fn power_cut(&self) {
         let mut world = self.world();
         let World { inodes, names, random, generation, .. } = &mut *world;
@@ -105,46 +108,47 @@ impl MemoryDisk {
         world.forget_unreachable();
     }
 
-    /// The process dies and starts again on a machine that stayed up: nothing written is lost,
-    /// and every open handle is dead.
+    /// Simulates a process restart without a reboot. No written data is lost, but all open handles
+    /// become invalid.
     pub fn process_restart(&self) {
         self.world().generation += 1;
     }
 
-    /// Bounds the sum of all file sizes; a write beyond it writes what fits and is refused.
+    /// Limits the total size of all files. A write past the limit writes what fits and then fails.
     pub fn set_capacity(&self, bytes: Option<u64>) {
         self.world().faults.capacity_bytes = bytes;
     }
 
-    /// Refuses every change while set.
+    /// Makes every change fail while set.
     pub fn set_read_only(&self, read_only: bool) {
         self.world().faults.read_only = read_only;
     }
 
-    /// Makes one sync fail after `successes` more have succeeded. What that sync covered will
-    /// never reach the platter, even if a later sync succeeds.
+    /// Makes one sync fail after `successes` more have succeeded. The data of that sync never
+    /// becomes durable, even if a later sync succeeds.
     pub fn fail_sync_after(&self, successes: u64) {
         self.world().faults.sync_fails_after = Some(successes);
     }
 
-    /// Makes syncs claim success and do nothing: the negative control of a power-cut test.
+    /// Makes syncs report success without doing anything, as a negative control for power-cut
+    /// tests.
     pub fn set_syncs_lie(&self, lie: bool) {
         self.world().faults.syncs_lie = lie;
     }
 
-    /// Lets a power cut still find the last sync under way although it has returned, until
-    /// [`MemoryDisk::settle`]: for a simulator, in which a program's step takes no time and the
-    /// time of its syncs passes afterwards, before anybody is told.
+    /// Keeps the last sync in flight after it returns, until [`MemoryDisk::settle`], so that a
+    /// power cut can still interrupt it. This is for simulators in which code runs in zero time and
+    /// the duration of its syncs elapses afterwards, before the result is reported.
     pub fn set_syncs_linger(&self, linger: bool) {
         self.world().faults.syncs_linger = linger;
     }
 
-    /// Whatever was synced has reached the platter.
+    /// Completes all in-flight syncs.
     pub fn settle(&self) {
         self.world().settle();
     }
 
-    /// Whether a sync is still under way.
+    /// Returns whether a sync is in flight.
     pub fn is_syncing(&self) -> bool {
         self.world().inodes.values().any(Inode::is_syncing)
     }
@@ -154,19 +158,20 @@ impl MemoryDisk {
         self.world().faults.hook = hook;
     }
 
-    /// Turns the bits of `mask` in the byte at `offset` of `file`: bit rot.
+    /// Simulates bit rot: flips the bits of `mask` in the byte at `offset` of `file`.
     pub fn corrupt(&self, file: &str, offset: u64, mask: u8) -> Result<(), StoreError> {
         let offset = usize::try_from(offset).unwrap_or(usize::MAX);
         self.world().inode(file)?.corrupt(offset, mask);
         Ok(())
     }
 
-    /// What it has refused so far: a fault that nothing met has broken nothing.
+    /// Returns how many operations have failed so far, which shows whether an injected fault was
+    /// hit.
     pub fn refusals(&self) -> Refusals {
         self.world().refusals
     }
 
-    /// The sum of all file sizes, in bytes.
+    /// Returns the total size of all files, in bytes.
     pub fn used_bytes(&self) -> u64 {
         self.world().used_bytes()
     }
@@ -176,7 +181,7 @@ impl MemoryDisk {
     }
 
     fn tell(&self, operation: Operation, file: &str) {
-        // The hook runs outside the lock, so that it may look at the disk.
+        // The hook runs outside the lock, so that it can access the disk.
         let hook = self.world().faults.hook.clone();
         if let Some(hook) = hook {
             hook(operation, file);
@@ -212,7 +217,7 @@ impl World {
         left == 0
     }
 
-    /// Ends the syncs under way: whoever synced and goes on relies on it.
+    /// Completes in-flight syncs, because a caller that continues after a sync relies on it.
     fn settle(&mut self) {
         self.inodes.values_mut().for_each(Inode::settle);
     }

@@ -1,9 +1,9 @@
-//! The directory entries of a simulated disk: which names exist now, and which would survive.
+//! The directory entries of a simulated disk, both current and durable.
 
 use crate::random::Random;
 use std::collections::BTreeMap;
 
-/// Names now, names as of each directory's last sync, and the changes since.
+/// The current entries, the entries as of each directory's last sync, and the changes since.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Names {
     current: BTreeMap<String, u64>,
@@ -66,14 +66,14 @@ impl Names {
         self.changes.push(change);
     }
 
-    /// The names directly in `directory`, sorted.
+    /// Returns the names directly in `directory`, sorted.
     pub(super) fn list(&self, directory: &str) -> Vec<String> {
         let inside = |name: &&String| parent(name) == directory;
         let base = |name: &String| name.rsplit('/').next().unwrap_or(name).to_owned();
         self.current.keys().filter(inside).map(base).collect()
     }
 
-    /// Makes the changes in `directory` durable, in their order.
+    /// Makes the changes in `directory` durable, in order.
     pub(super) fn sync(&mut self, directory: &str) {
         for change in std::mem::take(&mut self.changes) {
             if change.directory() == directory {
@@ -84,7 +84,7 @@ impl Names {
         }
     }
 
-    /// Each change since its directory's last sync survives or not, on its own.
+    /// Simulates a power cut. Each unsynced change survives or is lost independently.
     pub(super) fn power_cut(&mut self, random: &mut Random) {
         let kept_percent = [0, 50, 100][random.below(3) as usize];
         for change in std::mem::take(&mut self.changes) {
@@ -95,7 +95,7 @@ impl Names {
         self.current = self.durable.clone();
     }
 
-    /// Whether anything may still lead to `inode`.
+    /// Returns whether a current, durable or pending entry refers to `inode`.
     pub(super) fn refers_to(&self, inode: u64) -> bool {
         let pending = |change: &Change| match change {
             Change::Link { inode: linked, .. } | Change::Rename { inode: linked, .. } => {
@@ -108,7 +108,7 @@ impl Names {
     }
 }
 
-/// The directory part of a name; empty at the root.
+/// Returns the directory part of a path, which is empty at the root.
 pub(super) fn parent(name: &str) -> &str {
     name.rsplit_once('/').map_or("", |(directory, _)| directory)
 }

@@ -1,17 +1,16 @@
 //! Preallocates a segment with zeros, so that a sync writes only the records' bytes.
 //!
-//! Where a file grows, each sync must also commit its new size and place, which takes as long
-//! again; over zeros that are durable already it need not. They go with a sync that is due anyway.
-//! The last segment alone may end in them, and none lie beyond the size at which it is followed by
-//! another.
+//! When a file grows, each sync must also commit its new size and blocks, which doubles the time.
+//! Overwriting durable zeros avoids that. The zeros are written with a sync that is needed anyway.
+//! Only the last segment may end in zeros, and they never extend past the segment size.
 
 use super::Segments;
 use crate::error::StoreError;
 use crate::limits::ZEROS_SYNCS_MIN;
 
 impl Segments {
-    /// Lays the next zeros when the records have used up the last, for the coming sync to make
-    /// durable. A disk without room for them keeps what it has for the records.
+    /// Writes more zeros once the records have used up the previous ones. The next sync makes them
+    /// durable. If they do not fit, the remaining disk space is left for records.
     pub(super) fn lay_zeros(&mut self) -> Result<(), StoreError> {
         let (active, step) = (&mut self.active, self.stream.zeros_bytes);
         let end = (active.written + step).min(self.stream.segment_bytes);
@@ -28,7 +27,7 @@ impl Segments {
         Ok(())
     }
 
-    /// Cuts the active segment to its records, durably: a complete one has nothing else.
+    /// Durably truncates the preallocated zeros, because a sealed segment holds only records.
     pub(super) fn cut_zeros(&mut self) -> Result<(), StoreError> {
         if self.active.zeros_due > self.active.written {
             self.active.file.truncate(self.active.written)?;

@@ -1,4 +1,5 @@
-//! Preallocated zeros are never read as a record, and never keep one from being written.
+//! Tests that preallocated zeros are never read as a record and never prevent one from being
+//! written.
 
 use crate::disk::{Disk, MemoryDisk, RecordingDisk};
 use crate::error::StoreError;
@@ -8,7 +9,7 @@ use proptest::prelude::*;
 use std::sync::Arc;
 
 const FILE: &str = "log/00000001.seg";
-/// A record of [`push`] in bytes.
+/// The size in bytes of a record written by [`push`].
 const RECORD: u64 = RECORD_HEADER_BYTES as u64 + 20;
 
 fn open(disk: Arc<dyn Disk>) -> Result<(Segments, Vec<Vec<u8>>), StoreError> {
@@ -30,7 +31,7 @@ fn push(segments: &mut Segments, number: u8) {
     segments.push(1, &[&[number; 20]]);
 }
 
-/// Records 1 to `count`, each with its own sync.
+/// Writes records 1 to `count`, syncing after each.
 fn filled(count: u8) -> (MemoryDisk, Segments) {
     let disk = MemoryDisk::new(1);
     let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
@@ -103,7 +104,7 @@ fn a_disk_without_room_for_zeros_still_takes_the_records() {
 #[test]
 fn what_stands_before_the_zeros_is_told_apart() {
     let third = HEADER_BYTES as u64 + 2 * RECORD;
-    // (name, the byte turned, records found, bytes of an unfinished write)
+    // (name, offset to corrupt, records found, bytes of the torn write)
     let rows = [
         ("nothing", None, Some(5), 0),
         ("a torn header", Some(third + 2 * RECORD + 3), Some(4), RECORD),
@@ -131,7 +132,7 @@ fn what_stands_before_the_zeros_is_told_apart() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(300))]
 
-    /// Over several steps of zeros and segments, the power may go anywhere.
+    /// Cuts power at any point, across several preallocations and segments.
     #[test]
     fn no_cut_loses_a_synced_record_or_finds_another(
         groups in prop::collection::vec(1_u8..5, 1..60),
@@ -142,7 +143,7 @@ proptest! {
         let (mut segments, _) = open(Arc::new(disk.clone())).expect("an empty disk opens");
         let (mut written, mut confirmed) = (0_u8, vec![(disk.steps(), 0)]);
         for group in groups {
-            // Some segments are complete before their size, with zeros still ahead.
+            // Some segments are sealed early, with preallocated zeros left.
             if segments.is_due() || group == 4 {
                 segments.roll(0, [0; 64], &[]).expect("memory has room");
             }

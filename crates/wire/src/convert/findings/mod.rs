@@ -1,4 +1,4 @@
-//! What was found at triage, and what the rules make of it.
+//! Conversions for triage findings and the suggestions derived from them.
 
 use crate::input::{FieldError, Problem};
 use crate::v1;
@@ -7,10 +7,10 @@ use triage::bounds;
 use triage::limits::SIGNS_MAX;
 use triage::{Consciousness, Findings, Measure, Pregnancy, Sign};
 
-/// What was found, as the rules read it.
+/// Parses findings into the input of the triage rules.
 ///
 /// # Errors
-/// When a number is out of its bounds, or an answer is none of the published ones.
+/// Fails if a number is out of range or an enum value is undefined.
 pub fn read(given: &v1::Findings) -> Result<Findings, FieldError> {
     if given.signs.len() > SIGNS_MAX {
         let problem = Problem::Count { given: given.signs.len(), max: SIGNS_MAX };
@@ -49,16 +49,17 @@ pub fn read(given: &v1::Findings) -> Result<Findings, FieldError> {
     })
 }
 
-/// What the rules make of findings, where there are any and a rule speaks.
+/// Returns the suggested triage level, if findings are present and a rule matches.
 ///
 /// # Errors
-/// When the findings are wrong.
+/// Fails if the findings are invalid.
 pub fn suggest(given: Option<&v1::Findings>) -> Result<Option<Suggestion>, FieldError> {
     let read = given.map(read).transpose().map_err(|error| error.within("findings"))?;
     Ok(read.and_then(|found| triage::suggest(&found)))
 }
 
-/// A suggestion with what its rules say, where they are of this rule set.
+/// Converts a suggestion to a message, with the rule texts if it was made with the current rule
+/// set.
 #[must_use]
 pub fn explained(given: Suggestion) -> v1::Suggestion {
     let rule = |(number, rule): (u32, &triage::Rule)| v1::TriageRule {
@@ -72,7 +73,7 @@ pub fn explained(given: Suggestion) -> v1::Suggestion {
     v1::Suggestion { reasons: triage::reasons(given).map(rule).collect(), ..brief(given) }
 }
 
-/// A suggestion by the numbers of its rules alone.
+/// Converts a suggestion to a message with rule numbers only.
 pub(crate) fn brief(given: Suggestion) -> v1::Suggestion {
     v1::Suggestion {
         triage: given.triage as i32,
@@ -82,7 +83,7 @@ pub(crate) fn brief(given: Suggestion) -> v1::Suggestion {
     }
 }
 
-/// The version of the rules here.
+/// Returns the version of the triage rules in this build.
 #[must_use]
 pub const fn rules_version() -> u32 {
     triage::VERSION

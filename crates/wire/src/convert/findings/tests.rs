@@ -1,4 +1,4 @@
-//! Findings from outside.
+//! Tests of parsing triage findings.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Tokens, good and bad, and what each proves.
+//! Tests token authentication with valid and invalid tokens.
 
 pub(crate) mod entra;
 pub(crate) mod provider;
@@ -28,7 +28,8 @@ referencias = "desk"
 sistemas = "operator"
 "#;
 
-/// A node's files: `callers` with this text, where `KEYS` is a file with these keys.
+/// Creates an authenticator from this `callers` text, with `KEYS` replaced by a file that holds
+/// these keys.
 fn logins(text: &str, keys: &[Value]) -> (Logins, TempDir) {
     let folder = tempfile::tempdir().expect("there is room for a directory");
     let published = folder.path().join("keys.json");
@@ -77,7 +78,7 @@ async fn every_way_to_sign_is_known() {
         assert!(logins.check(&token, None).await.is_ok(), "{algorithm}");
         let nameless = signer.token(&json!({ "typ": "at+jwt", "alg": algorithm }), &clerk());
         assert!(logins.check(&nameless, None).await.is_ok(), "{algorithm} without a key's name");
-        // The last character's low bits may mean nothing; one in the middle does.
+        // Change a middle character: the last one's low bits may be padding.
         let (head, tail) = token.split_at(token.len() - 20);
         let changed = if tail.starts_with('A') { "B" } else { "A" };
         let forged = format!("{head}{changed}{}", &tail[1..]);
@@ -85,7 +86,7 @@ async fn every_way_to_sign_is_known() {
     }
 }
 
-/// What is wrong with a token, by what is changed in a good one.
+/// Each case changes one part of a valid token.
 #[tokio::test]
 async fn a_bad_token_is_refused_for_its_reason() {
     use Unproven::*;
@@ -271,7 +272,7 @@ async fn a_token_that_is_bound_to_a_key_needs_a_new_proof_for_each_request() {
     let token = rsa.token(&header("RS256", "1"), &claims);
     let target =
         Target { method: http::Method::GET, host: "cupo.example".into(), path: "/a:b".into() };
-    // Header and claims have no name in common, so that one object serves as both.
+    // Header and claims share no field names, so one object serves as both.
     let good = json!({
         "typ": "dpop+jwt", "alg": "ES256", "jwk": app.published(""), "jti": "1", "iat": now(),
         "htm": "GET", "htu": "https://Cupo.example:443/a%3Ab",

@@ -1,5 +1,5 @@
-//! Issuers that are asked for their keys, and what becomes of callers when they change them, are
-//! slow, or answer nonsense. All of them are servers that a test starts on this machine.
+//! Tests remote issuers that rotate keys, respond slowly or return invalid data. Each is a local
+//! mock server.
 
 use crate::limits::{ANSWER_BYTES_MAX, KEYS_PATIENCE};
 use crate::testing::{Signer, clerk, header};
@@ -13,7 +13,7 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-/// What it answers when it is asked for its keys, after how long, and how often that was.
+/// The mock's key set, its response delay and its request count.
 #[derive(Clone, Debug, Default)]
 struct Answer {
     keys: String,
@@ -21,7 +21,7 @@ struct Answer {
     asked: usize,
 }
 
-/// An issuer on this machine, and a node's logins that take its tokens.
+/// A local mock issuer, and an authenticator that trusts it.
 struct World {
     issuer: String,
     answer: Arc<Mutex<Answer>>,
@@ -136,7 +136,7 @@ async fn a_changed_file_is_read_and_a_wrong_one_is_not_taken() {
         std::fs::write(world.folder.path().join("callers.toml"), text).expect("there is room");
         tokio::time::sleep(FILE_INTERVAL * 3 / 2)
     };
-    // Its keys are kept over the change: it could be down now.
+    // Cached keys survive a reload, because the issuer may be down.
     world.says(|answer| answer.after = Duration::from_secs(60));
     write("trust_loopback = 7".to_owned()).await;
     assert!(!world.logins.trust_loopback());
